@@ -6,6 +6,7 @@ millrace_use_precompiled_header(ui)
 
 millrace_add_module(millrace_app AUTOMOC
     DEPENDS
+        millrace_authoring
         millrace_services
         millrace_ui_shell
         Qt6::Network

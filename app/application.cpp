@@ -57,9 +57,11 @@ void Application::close()
         QEventLoop loop;
         QTimer shutdownTimer;
         shutdownTimer.setSingleShot(true);
-        connect(&shutdownTimer, &QTimer::timeout, &loop, [this] { m_engine->interruptAll(); });
+        connect(&shutdownTimer, &QTimer::timeout, &loop,
+                [this] { m_engine->deployment().interruptAll(); });
         shutdownTimer.start(shutdownTimeout);
-        whenReady(&loop, m_engine->undeployAll(), [&loop](const Result<void> &) { loop.quit(); });
+        whenReady(&loop, m_engine->deployment().undeployAll(),
+                  [&loop](const Result<void> &) { loop.quit(); });
         loop.exec();
         QGuiApplication::setQuitOnLastWindowClosed(quits);
     }
@@ -78,12 +80,12 @@ Result<void> Application::openWorkspace(const QString &folder)
     close();
     m_engine = std::move(*opened);
     Log::toFile(folder);
-    m_control = std::make_unique<ControlServer>(*m_engine);
+    m_control = std::make_unique<ControlServer>(m_engine->services());
     if (const auto listening = m_control->listen(); !listening)
         Log::warning("app", listening.error().message); // Only the command line needs the socket.
     showWindow();
-    if (m_engine->workspaceSettings().deployAtStart)
-        m_engine->deployAll(); // Failures are shown on each channel.
+    if (m_engine->configuration().workspaceSettings().deployAtStart)
+        m_engine->deployment().deployAll(); // Failures are shown on each channel.
     return {};
 }
 
@@ -93,7 +95,7 @@ void Application::showWindow()
     const bool quits = QGuiApplication::quitOnLastWindowClosed();
     QGuiApplication::setQuitOnLastWindowClosed(false);
     m_window.reset();
-    m_window = std::make_unique<ui::MainWindow>(*m_engine);
+    m_window = std::make_unique<ui::MainWindow>(m_engine->services());
     connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this,
             &Application::openAnother, Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,

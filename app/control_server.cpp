@@ -5,7 +5,6 @@
 #include "app/message_selection.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
-#include "engine/base/thread_name.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
 
@@ -95,7 +94,7 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
     return {{u"channels"_s, rows}};
 }
 
-ControlServer::ControlServer(Engine &engine) : m_engine(engine)
+ControlServer::ControlServer(const EngineServices &services) : m_services(services)
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &ControlServer::accept);
@@ -103,7 +102,7 @@ ControlServer::ControlServer(Engine &engine) : m_engine(engine)
 
 Result<void> ControlServer::listen()
 {
-    const QString path = controlSocketPath(m_engine.dataDir());
+    const QString path = controlSocketPath(m_services.dataDir);
     if (path.isEmpty())
         return Error{ErrorCode::Io,
                      u"There is no private folder for the control socket (set XDG_RUNTIME_DIR)"_s};
@@ -138,17 +137,21 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
 {
     const QString command = request.value(QLatin1String("command")).toString();
     if (command == QLatin1String("status")) {
-        reply(successResponse(statusJson(m_engine.channels())));
+        reply(successResponse(statusJson(m_services.channels.snapshots())));
     } else if (command == QLatin1String("threads")) {
-        QJsonArray names;
-        for (const QString &name : ThreadName::all())
-            names.append(name);
-        reply(successResponse(QJsonObject{{u"threads"_s, names}}));
+        whenReady(this, m_services.monitor.threadNames(), [reply](const auto &threads) {
+            if (!threads)
+                return reply(errorResponse(threads.error()));
+            QJsonArray names;
+            for (const QString &name : *threads)
+                names.append(name);
+            reply(successResponse(QJsonObject{{u"threads"_s, names}}));
+        });
     } else if (command == QLatin1String("send")) {
         send(request, reply);
     } else if (command == QLatin1String("import")) {
         whenReady(this,
-                  m_engine.importXml(QByteArray::fromBase64(
+                  m_services.channels.importXml(QByteArray::fromBase64(
                       request.value(QLatin1String("xml")).toString().toLatin1())),
                   [reply](const Result<ImportOutcome> &outcome) {
                       if (!outcome) {
@@ -162,14 +165,16 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                           {u"warnings"_s, QJsonArray::fromStringList(outcome->warnings)}}));
                   });
     } else if (command == QLatin1String("alert")) {
-        replyWhenDone(changeAlert(m_engine, request.value(QLatin1String("verb")).toString(),
+        replyWhenDone(changeAlert(m_services.configuration,
+                                  request.value(QLatin1String("verb")).toString(),
                                   request.value(QLatin1String("name")).toString()),
                       reply);
     } else if (command == QLatin1String("settings")) {
-        replyWhenDone(changeSettings(m_engine, request.value(QLatin1String("values")).toObject()),
+        replyWhenDone(changeSettings(m_services.configuration,
+                                     request.value(QLatin1String("values")).toObject()),
                       reply);
     } else if (command == QLatin1String("redeploy")) {
-        whenReady(this, m_engine.redeployAll(),
+        whenReady(this, m_services.deployment.redeployAll(),
                   [reply](const std::vector<ChannelFailure> &failures) {
                       reply(failures.empty() ? successResponse(QJsonValue())
                                              : errorResponse(failures.front().error));
@@ -177,13 +182,13 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
     } else if (command == QLatin1String("prune")) {
         prune(reply);
     } else if (command == QLatin1String("halt-pruner")) {
-        m_engine.haltPruner();
+        m_services.messages.haltPruner();
         reply(successResponse(QJsonValue()));
     } else if (command == QLatin1String("pruner-settings")) {
         prunerSettings(request.value(QLatin1String("changes")).toObject(), reply);
     } else if (isMessageJob(command)) {
         const QString name = request.value(QLatin1String("channel")).toString();
-        const ChannelId id = m_engine.channelIdByName(name);
+        const ChannelId id = m_services.channels.channelIdByName(name);
         if (id.isEmpty())
             reply(errorResponse(
                 {ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
@@ -211,28 +216,29 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         request.value(QLatin1String("destinations")));
     if (command == QLatin1String("reprocess")) {
         const bool overwrites = request.value(QLatin1String("overwrite")).toBool();
-        whenReady(this,
-                  m_engine.reprocess({messages, destinations,
-                                      overwrites ? ReprocessRequest::Target::Overwrite
-                                                 : ReprocessRequest::Target::NewMessages}),
-                  answerTo(jobJson));
+        whenReady(
+            this,
+            m_services.messages.reprocess({messages, destinations,
+                                           overwrites ? ReprocessRequest::Target::Overwrite
+                                                      : ReprocessRequest::Target::NewMessages}),
+            answerTo(jobJson));
     } else if (command == QLatin1String("import-messages")) {
         QStringList files;
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())
             files << file.toString();
-        whenReady(this, m_engine.importMessages(id, files), answerTo(jobJson));
+        whenReady(this, m_services.messages.importMessages(id, files), answerTo(jobJson));
     } else if (command == QLatin1String("delete-messages")
                && request.value(QLatin1String("all")).toBool()) {
         const bool restarts = request.value(QLatin1String("restart")).toBool();
-        whenReady(
-            this,
-            m_engine.deleteAllMessages({id,
-                                        restarts ? DeleteAllRequest::WhenRunning::StopAndRestart
-                                                 : DeleteAllRequest::WhenRunning::Refuse,
-                                        request.value(QLatin1String("clearStatistics")).toBool()}),
-            answerDone);
+        whenReady(this,
+                  m_services.messages.deleteAllMessages(
+                      {id,
+                       restarts ? DeleteAllRequest::WhenRunning::StopAndRestart
+                                : DeleteAllRequest::WhenRunning::Refuse,
+                       request.value(QLatin1String("clearStatistics")).toBool()}),
+                  answerDone);
     } else if (command == QLatin1String("delete-messages")) {
-        whenReady(this, m_engine.deleteMessages({messages, destinations}),
+        whenReady(this, m_services.messages.deleteMessages({messages, destinations}),
                   answerTo([](qint64 count) { return QJsonObject{{u"done"_s, count}}; }));
     } else {
         ClearStatisticsRequest clearing;
@@ -243,14 +249,14 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         if (const QJsonValue statuses = request.value(QLatin1String("statuses"));
             statuses.isArray())
             clearing.statuses = selectionFromJson(id, request).query.statuses;
-        whenReady(this, m_engine.clearStatistics(clearing), answerDone);
+        whenReady(this, m_services.messages.clearStatistics(clearing), answerDone);
     }
 }
 
 void ControlServer::send(const QJsonObject &request, const Reply &reply)
 {
     const QString name = request.value(QLatin1String("channel")).toString();
-    const ChannelId id = m_engine.channelIdByName(name);
+    const ChannelId id = m_services.channels.channelIdByName(name);
     if (id.isEmpty()) {
         reply(
             errorResponse({ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
@@ -268,39 +274,41 @@ void ControlServer::send(const QJsonObject &request, const Reply &reply)
         for (const QJsonValue &destination : destinations.toArray())
             message.destinationIds->push_back(destination.toInt());
     }
-    whenReady(
-        this, m_engine.send(id, std::move(message)), [reply](const Result<SendOutcome> &outcome) {
-            if (!outcome) {
-                reply(errorResponse(outcome.error()));
-                return;
-            }
-            reply(successResponse(
-                QJsonObject{{u"messageId"_s, outcome->messageId},
-                            {u"status"_s, statusName(outcome->status)},
-                            {u"response"_s,
-                             outcome->response ? QJsonValue(responseToJson(*outcome->response))
-                                               : QJsonValue()}}));
-        });
+    whenReady(this, m_services.messages.send(id, std::move(message)),
+              [reply](const Result<SendOutcome> &outcome) {
+                  if (!outcome) {
+                      reply(errorResponse(outcome.error()));
+                      return;
+                  }
+                  reply(successResponse(QJsonObject{
+                      {u"messageId"_s, outcome->messageId},
+                      {u"status"_s, statusName(outcome->status)},
+                      {u"response"_s,
+                       outcome->response ? QJsonValue(responseToJson(*outcome->response))
+                                         : QJsonValue()}}));
+              });
 }
 
 void ControlServer::prune(const Reply &reply)
 {
-    whenReady(this, m_engine.prune(), [reply](const Result<std::vector<PruneReport>> &reports) {
-        if (!reports) {
-            reply(errorResponse(reports.error()));
-            return;
-        }
-        QJsonArray channels;
-        for (const PruneReport &report : *reports)
-            channels.append(pruneJson(report));
-        reply(successResponse(QJsonObject{{u"channels"_s, channels}}));
-    });
+    whenReady(this, m_services.messages.prune(),
+              [reply](const Result<std::vector<PruneReport>> &reports) {
+                  if (!reports) {
+                      reply(errorResponse(reports.error()));
+                      return;
+                  }
+                  QJsonArray channels;
+                  for (const PruneReport &report : *reports)
+                      channels.append(pruneJson(report));
+                  reply(successResponse(QJsonObject{{u"channels"_s, channels}}));
+              });
 }
 
 void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &reply)
 {
     whenReady(
-        this, m_engine.prunerSettings(), [this, changes, reply](const Result<PrunerSettings> &now) {
+        this, m_services.messages.prunerSettings(),
+        [this, changes, reply](const Result<PrunerSettings> &now) {
             if (!now) {
                 reply(errorResponse(now.error()));
                 return;
@@ -326,7 +334,7 @@ void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &repl
                                      {u"eventDays"_s,
                                       settings.eventDays ? QJsonValue(*settings.eventDays)
                                                          : QJsonValue(QJsonValue::Null)}};
-            whenReady(this, m_engine.setPrunerSettings(settings),
+            whenReady(this, m_services.messages.setPrunerSettings(settings),
                       [reply, answer](const Result<void> &saved) {
                           reply(saved ? successResponse(answer) : errorResponse(saved.error()));
                       });
@@ -336,11 +344,11 @@ void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &repl
 void ControlServer::lifecycle(const QString &command, const QJsonObject &request,
                               const Reply &reply)
 {
-    using Operation = QFuture<Result<void>> (Engine::*)(const ChannelId &);
-    static const std::map<QString, Operation> operations{
-        {u"deploy"_s, &Engine::deploy}, {u"undeploy"_s, &Engine::undeploy},
-        {u"start"_s, &Engine::start},   {u"stop"_s, &Engine::stop},
-        {u"pause"_s, &Engine::pause},   {u"halt"_s, &Engine::halt},
+
+    static const std::map<QString, ChannelAction> operations{
+        {u"deploy"_s, ChannelAction::Deploy}, {u"undeploy"_s, ChannelAction::Undeploy},
+        {u"start"_s, ChannelAction::Start},   {u"stop"_s, ChannelAction::Stop},
+        {u"pause"_s, ChannelAction::Pause},   {u"halt"_s, ChannelAction::Halt},
     };
     const auto operation = operations.find(command);
     if (operation == operations.end()) {
@@ -348,7 +356,7 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
         return;
     }
     const QString name = request.value(QLatin1String("channel")).toString();
-    const ChannelId id = m_engine.channelIdByName(name);
+    const ChannelId id = m_services.channels.channelIdByName(name);
     if (id.isEmpty()) {
         reply(
             errorResponse({ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
@@ -357,9 +365,10 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
     const QJsonValue destination = request.value(QLatin1String("destination"));
     const auto task = [&] {
         if (!destination.isDouble())
-            return (m_engine.*operation->second)(id);
-        return command == QLatin1String("start") ? m_engine.startConnector(id, destination.toInt())
-                                                 : m_engine.stopConnector(id, destination.toInt());
+            return m_services.deployment.apply(operation->second, id);
+        return command == QLatin1String("start")
+            ? m_services.deployment.startConnector(id, destination.toInt())
+            : m_services.deployment.stopConnector(id, destination.toInt());
     };
     replyWhenDone(task(), reply);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/engine_services.h"
 
 #include <QJsonObject>
 #include <QLocalServer>
@@ -13,13 +13,13 @@ namespace millrace {
 /// Serves command line requests for a running engine; see control_protocol.h. A malformed or
 /// unknown request gets an Invalid response, and engine errors are passed on.
 ///
-/// Runs in the main thread's event loop and never blocks it. The engine must outlive the server.
+/// Runs in the main thread's event loop and never blocks it. The services must outlive the server.
 class ControlServer : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit ControlServer(Engine &engine);
+    explicit ControlServer(const EngineServices &services);
 
     /// Starts listening, replacing any socket left by a killed engine. Fails with Io.
     Result<void> listen();
@@ -36,7 +36,7 @@ private:
     void prunerSettings(const QJsonObject &changes, const Reply &reply);
     void lifecycle(const QString &command, const QJsonObject &request, const Reply &reply);
 
-    Engine &m_engine;
+    const EngineServices m_services;
     QLocalServer m_server;
 };
 

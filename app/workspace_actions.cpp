@@ -19,20 +19,22 @@ QFuture<Result<void>> refused(const Error &error)
 
 } // namespace
 
-QFuture<Result<void>> changeAlert(Engine &engine, const QString &verb, const QString &name)
+QFuture<Result<void>> changeAlert(ConfigurationService &configurationService, const QString &verb,
+                                  const QString &name)
 {
-    for (const Alert &alert : engine.alerts()) {
+    for (const Alert &alert : configurationService.alerts()) {
         if (alert.name == name)
             return verb == QLatin1String("remove")
-                ? engine.removeAlert(alert.id)
-                : engine.setAlertEnabled(alert.id, verb == QLatin1String("enable"));
+                ? configurationService.removeAlert(alert.id)
+                : configurationService.setAlertEnabled(alert.id, verb == QLatin1String("enable"));
     }
     return refused({ErrorCode::NotFound, u"there is no alert named \"%1\""_s.arg(name)});
 }
 
-QFuture<Result<void>> changeSettings(Engine &engine, const QJsonObject &values)
+QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
+                                     const QJsonObject &values)
 {
-    WorkspaceSettings settings = engine.workspaceSettings();
+    WorkspaceSettings settings = configurationService.workspaceSettings();
     const std::vector<WorkspaceSetting> &all = workspaceSettingList();
     for (auto it = values.begin(); it != values.end(); ++it) {
         const auto setting = std::find_if(
@@ -53,7 +55,7 @@ QFuture<Result<void>> changeSettings(Engine &engine, const QJsonObject &values)
             return refused({ErrorCode::Invalid, form.arg(it.key(), text)});
         }
     }
-    return engine.saveWorkspaceSettings(settings);
+    return configurationService.saveWorkspaceSettings(settings);
 }
 
 QJsonObject settingsJson(const WorkspaceSettings &settings)

@@ -5,17 +5,19 @@
 /// Changes to alerts and settings, shared by the control server and by commands that open the
 /// workspace themselves. Main thread only.
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
 
 #include <QJsonObject>
 
 namespace millrace {
 
 /// Applies "enable", "disable" or "remove" to the alert called `name`. Fails with NotFound.
-QFuture<Result<void>> changeAlert(Engine &engine, const QString &verb, const QString &name);
+QFuture<Result<void>> changeAlert(ConfigurationService &configurationService, const QString &verb,
+                                  const QString &name);
 /// Saves settings given as strings, with the keys of settingsJson(). Fails with Invalid, saving
 /// nothing, if a name or value is not valid.
-QFuture<Result<void>> changeSettings(Engine &engine, const QJsonObject &values);
+QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
+                                     const QJsonObject &values);
 
 /// These return the output of `millrace settings`, `alerts` and `events`.
 QJsonObject settingsJson(const WorkspaceSettings &settings);

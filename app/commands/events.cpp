@@ -59,7 +59,7 @@ ExitCode events(const CommandLine &line)
     if (!engine)
         return failed(engine.error());
     for (;;) {
-        const auto page = (*engine)->serverEvents(query).result();
+        const auto page = (*engine)->monitor().serverEvents(query).result();
         if (!page)
             return failed(page.error());
         if (page->empty())
@@ -77,8 +77,9 @@ ExitCode alerts(const CommandLine &line)
         for (const QString &name : line.values(u"--"_s + verb)) {
             const QJsonObject request{
                 {u"command"_s, u"alert"_s}, {u"verb"_s, verb}, {u"name"_s, name}};
-            const ExitCode code = changeWorkspace(
-                line, request, [&](Engine &engine) { return changeAlert(engine, verb, name); });
+            const ExitCode code = changeWorkspace(line, request, [&](Engine &engine) {
+                return changeAlert(engine.configuration(), verb, name);
+            });
             if (code != ExitCode::Done)
                 return code;
             changes = true;
@@ -89,7 +90,7 @@ ExitCode alerts(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    for (const Alert &alert : (*engine)->alerts())
+    for (const Alert &alert : (*engine)->configuration().alerts())
         printJson(alertJson(alert));
     return ExitCode::Done;
 }
@@ -108,12 +109,12 @@ ExitCode settings(const CommandLine &line)
     if (!values.isEmpty()) {
         return changeWorkspace(
             line, {{u"command"_s, u"settings"_s}, {u"values"_s, values}},
-            [&values](Engine &engine) { return changeSettings(engine, values); });
+            [&values](Engine &engine) { return changeSettings(engine.configuration(), values); });
     }
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    printJson(settingsJson((*engine)->workspaceSettings()));
+    printJson(settingsJson((*engine)->configuration().workspaceSettings()));
     return ExitCode::Done;
 }
 

@@ -4,6 +4,7 @@
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -60,10 +61,10 @@ Result<Target> openTarget(const CommandLine &line)
     if (!opened)
         return opened.error();
     const std::shared_ptr<Engine> engine = std::move(*opened);
-    for (const ChannelSnapshot &channel : engine->channels())
+    for (const ChannelSnapshot &channel : engine->channels().snapshots())
         target.channels.emplace(channel.id, channel.name);
     target.import = [engine](const QByteArray &xml) -> Result<QStringList> {
-        const auto outcome = engine->importXml(xml).result();
+        const auto outcome = engine->channels().importXml(xml).result();
         return outcome ? Result<QStringList>(outcome->warnings) : outcome.error();
     };
     return target;
@@ -86,7 +87,7 @@ Result<void> checkNew(const std::vector<File> &files, const Target &target)
 {
     for (const File &file : files) {
         QStringList refused;
-        if (const auto tree = Engine::readElement(file.xml))
+        if (const auto tree = authoring::readElement(file.xml))
             refuseKnown(*tree, target.channels, refused);
         if (!refused.isEmpty()) {
             return Error{ErrorCode::Invalid,

@@ -134,11 +134,11 @@ ExitCode exportMessages(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
+    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
     request.messages.query.channelId = *channel;
-    const auto written = (*engine)->exportMessages(request).result();
+    const auto written = (*engine)->messages().exportMessages(request).result();
     if (!written)
         return failed(written.error());
     printOut(QJsonDocument(QJsonObject{{u"done"_s, *written}}).toJson(QJsonDocument::Compact));

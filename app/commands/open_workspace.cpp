@@ -13,9 +13,9 @@ Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOpt
     return Engine::open(options);
 }
 
-Result<ChannelId> namedChannel(const Engine &engine, const QString &name)
+Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name)
 {
-    const ChannelId id = engine.channelIdByName(name);
+    const ChannelId id = channelService.channelIdByName(name);
     if (id.isEmpty())
         return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
     return id;

@@ -16,6 +16,6 @@ namespace millrace::commands {
 Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line,
                                               EngineOptions::Access access);
 /// Returns the ID of the channel called `name`. Fails with NotFound.
-Result<ChannelId> namedChannel(const Engine &engine, const QString &name);
+Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name);
 
 } // namespace millrace::commands

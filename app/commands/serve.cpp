@@ -46,9 +46,9 @@ void stopOnSignals(Engine &engine, QCoreApplication &application)
                          char byte = 0;
                          [[maybe_unused]] const ssize_t taken = ::read(signalPipe[0], &byte, 1);
                          if (std::exchange(isStopping, true))
-                             engine.interruptAll();
+                             engine.deployment().interruptAll();
                          else
-                             whenReady(&application, engine.undeployAll(),
+                             whenReady(&application, engine.deployment().undeployAll(),
                                        [](const Result<void> &) { QCoreApplication::quit(); });
                      });
     struct sigaction action = {};
@@ -65,7 +65,7 @@ std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &n
         printError(xml.error().message);
         return std::nullopt;
     }
-    const auto outcome = engine.importXml(*xml).result();
+    const auto outcome = engine.channels().importXml(*xml).result();
     if (!outcome) {
         printError(u"%1: %2"_s.arg(name, outcome.error().message));
         return std::nullopt;
@@ -97,14 +97,14 @@ Imported importAll(Engine &engine, const QStringList &names)
 bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
 {
     std::vector<ChannelId> enabled;
-    for (const ChannelSnapshot &channel : engine.channels()) {
+    for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         if (channel.enabled && std::find(ids.begin(), ids.end(), channel.id) != ids.end())
             enabled.push_back(channel.id);
     }
     if (enabled.empty())
         return true;
     const std::vector<ChannelFailure> failures =
-        engine.forChannels(ChannelAction::Deploy, enabled).result();
+        engine.deployment().applyToSet(ChannelAction::Deploy, enabled).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
     return failures.empty();
@@ -114,7 +114,7 @@ bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
 // then the other enabled channels.
 bool deployAll(Engine &engine, const Imported &imported)
 {
-    if (!engine.workspaceSettings().deployAtStart)
+    if (!engine.configuration().workspaceSettings().deployAtStart)
         return true;
     std::set<ChannelId> done;
     bool all = true;
@@ -123,7 +123,7 @@ bool deployAll(Engine &engine, const Imported &imported)
         done.insert(ids.begin(), ids.end());
     }
     std::vector<ChannelId> others;
-    for (const ChannelSnapshot &channel : engine.channels()) {
+    for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         if (!done.contains(channel.id))
             others.push_back(channel.id);
     }
@@ -155,7 +155,7 @@ ExitCode serve(const CommandLine &line)
     Log::toFile(line.dataDir);
     QCoreApplication &application = *QCoreApplication::instance();
     stopOnSignals(*engine, application);
-    ControlServer control(*engine);
+    ControlServer control(engine->services());
     if (const auto listening = control.listen(); !listening)
         return failed(listening.error());
 

@@ -13,7 +13,7 @@ namespace {
 
 Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id)
 {
-    const auto message = engine.loadMessage(channel, id).result();
+    const auto message = engine.messages().loadMessage(channel, id).result();
     if (!message)
         return message.error();
     printJsonLine(messageToJson(*message));
@@ -24,7 +24,7 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
 Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId since)
 {
     for (;;) {
-        const auto ids = engine.messageIds(channel, since, 1000).result();
+        const auto ids = engine.messages().messageIds(channel, since, 1000).result();
         if (!ids)
             return ids.error();
         for (const MessageId id : *ids) {
@@ -59,7 +59,7 @@ ExitCode messages(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
+    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
     const auto id = numberOf(line, u"--id"_s, 0);
@@ -83,10 +83,11 @@ ExitCode attachment(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
+    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
-    const auto read = (*engine)->attachment(*channel, *id, line.value(u"--attachment"_s)).result();
+    const auto read =
+        (*engine)->messages().attachment(*channel, *id, line.value(u"--attachment"_s)).result();
     if (!read)
         return failed(read.error());
     const auto written = writeOut(read->content);
@@ -98,10 +99,10 @@ ExitCode exportChannel(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
+    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
-    const auto xml = (*engine)->exportChannel(*channel);
+    const auto xml = (*engine)->channels().exportChannel(*channel).result();
     if (!xml)
         return failed(xml.error());
     printOut(xml->trimmed());

@@ -33,7 +33,7 @@ enum class ChannelState {
 QString channelStateName(ChannelState state);
 
 /// A lifecycle operation on a channel.
-enum class ChannelAction { Deploy, Undeploy, Start, Stop, Pause };
+enum class ChannelAction { Deploy, Undeploy, Start, Stop, Pause, Halt };
 
 /// The reason why an operation on several channels failed for one of them.
 struct ChannelFailure

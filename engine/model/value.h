@@ -42,6 +42,17 @@ public:
     virtual QString text() const = 0;
 };
 
+/// The text of a script object at one moment. Unlike the object, it can leave the engine.
+class ScriptObjectSnapshot final : public ScriptObject
+{
+public:
+    explicit ScriptObjectSnapshot(QString text) : m_text(std::move(text)) {}
+    QString text() const override { return m_text; }
+
+private:
+    QString m_text;
+};
+
 /// A value in a map, independent of the script engine. Cheap to copy; copies may be used from
 /// different threads. See docs/scripting.md.
 ///

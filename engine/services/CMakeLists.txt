@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_services AUTOMOC
+millrace_add_module(millrace_services
     DEPENDS
         millrace_base
         millrace_model
@@ -11,24 +11,34 @@ millrace_add_module(millrace_services AUTOMOC
         millrace_store
         millrace_channel
         millrace_connectors
+        millrace_api
     SOURCES
         alert_manager.cpp
-        channel_deployment.cpp
-        channel_directory.cpp
+        change_notifier.cpp
+        channel_compiler.cpp
+        channel_deployer.cpp
         channel_operations.cpp
+        channel_repository.cpp
+        connection_log.cpp
+        deployment_registry.cpp
         destination_check.cpp
         engine.cpp
-        engine_jobs.cpp
-        engine_state.cpp
-        engine_workspace.cpp
         event_log.cpp
         global_scripts.cpp
-        message_export.cpp
+        local_channel_service.cpp
+        local_configuration_service.cpp
+        local_deployment_service.cpp
+        local_message_service.cpp
+        local_monitor_service.cpp
+        message_files.cpp
         message_jobs.cpp
+        message_router.cpp
         prune_scheduler.cpp
         reader_thread.cpp
         script_channels.cpp
         shared_code.cpp
+        status_reporter.cpp
+        workspace_files.cpp
         workspace_keys.cpp
         workspace_repository.cpp
 )

@@ -6,6 +6,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/services/event_log.h"
+#include "engine/services/message_router.h"
 
 #include <QDateTime>
 
@@ -65,8 +66,8 @@ QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope)
 
 } // namespace
 
-AlertManager::AlertManager(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events)
-    : m_store(store), m_directory(directory), m_events(events)
+AlertManager::AlertManager(ConfigurationStore &store, MessageRouter &router, EventBus &events)
+    : m_store(store), m_router(router), m_events(events)
 {}
 
 AlertManager::~AlertManager() = default;
@@ -92,6 +93,7 @@ Result<void> AlertManager::load()
     sortByName(alerts);
     const std::lock_guard lock(m_mutex);
     m_alerts = std::make_shared<const Alerts>(std::move(alerts));
+    ++m_version;
     return {};
 }
 
@@ -136,6 +138,7 @@ Result<void> AlertManager::store(Alert alert)
     sortByName(alerts);
     const std::lock_guard lock(m_mutex);
     m_alerts = std::make_shared<const Alerts>(std::move(alerts));
+    ++m_version;
     return {};
 }
 
@@ -174,6 +177,7 @@ Result<void> AlertManager::remove(const QString &id)
     std::erase_if(alerts, [&id](const Alert &alert) { return alert.id == id; });
     const std::lock_guard lock(m_mutex);
     m_alerts = std::make_shared<const Alerts>(std::move(alerts));
+    ++m_version;
     return {};
 }
 
@@ -208,12 +212,12 @@ Result<void> AlertManager::send(const Alert &alert, const AlertAction &action,
     if (!isActionSupported(action))
         return Error{ErrorCode::Invalid,
                      u"%1 was not sent: email alerts are not supported yet"_s.arg(action.protocol)};
-    const ChannelId named = m_directory.channelIdByName(action.recipient);
+    const ChannelId named = m_router.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;
     message.sourceMap.insert(MapKey::alertId, alert.id);
-    const auto sent = m_directory.routeMessage(named.isEmpty() ? action.recipient : named,
-                                               std::move(message));
+    const auto sent = m_router.routeMessage(named.isEmpty() ? action.recipient : named,
+                                            std::move(message));
     return sent ? Result<void>() : Result<void>(sent.error());
 }
 

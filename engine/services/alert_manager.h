@@ -3,14 +3,16 @@
 
 #include "engine/events/event_bus.h"
 #include "engine/model/alert.h"
-#include "engine/services/channel_directory.h"
 #include "engine/store/configuration_store.h"
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <vector>
 
 namespace millrace {
+
+class MessageRouter;
 
 /// Stores the workspace's alerts and sends them when an error event matches.
 ///
@@ -20,7 +22,7 @@ class AlertManager
 {
 public:
     /// The arguments must outlive this object.
-    AlertManager(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events);
+    AlertManager(ConfigurationStore &store, MessageRouter &router, EventBus &events);
     /// Handles the errors that are still queued.
     ~AlertManager();
 
@@ -31,6 +33,8 @@ public:
 
     /// Returns all alerts, sorted by name.
     std::vector<Alert> alerts() const;
+    /// Returns a counter that increases with each change.
+    int version() const { return m_version; }
     /// Adds or replaces an alert. Fails with Invalid if another alert has the same name.
     Result<void> save(Alert alert);
     /// Enables or disables an alert. Fails with NotFound.
@@ -46,7 +50,7 @@ private:
     Result<void> send(const Alert &alert, const AlertAction &action, const QByteArray &text);
 
     ConfigurationStore &m_store;
-    ChannelDirectory &m_directory;
+    MessageRouter &m_router;
     EventBus &m_events;
     QString m_serverId; ///< Constant after load().
     /// Serializes changes. Held while writing to the store; locked before m_mutex.
@@ -54,6 +58,7 @@ private:
     mutable std::mutex m_mutex;
     /// Sorted by name and copied on write. Guarded by m_mutex.
     std::shared_ptr<const Alerts> m_alerts = std::make_shared<const Alerts>();
+    std::atomic<int> m_version = 0;
     std::unique_ptr<EventListener> m_listener;
 };
 

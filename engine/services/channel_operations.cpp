@@ -2,6 +2,8 @@
 #include "engine/services/channel_operations.h"
 
 #include "engine/base/literals.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/global_scripts.h"
 
 #include <algorithm>
 #include <future>
@@ -13,21 +15,21 @@ namespace {
 
 // Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
 // when stopping.
-std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDirectory::Task task,
+std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
                               const ChannelDependencies &dependencies)
 {
     switch (task) {
-    case ChannelDirectory::Task::Deploy:
-    case ChannelDirectory::Task::Start: return dependencies.dependentsOf(id);
-    case ChannelDirectory::Task::Stop:
-    case ChannelDirectory::Task::Pause: return dependencies.dependenciesOf(id);
+    case ChannelDeployer::Task::Deploy:
+    case ChannelDeployer::Task::Start: return dependencies.dependentsOf(id);
+    case ChannelDeployer::Task::Stop:
+    case ChannelDeployer::Task::Pause: return dependencies.dependenciesOf(id);
     default: return {};
     }
 }
 
-bool isStartup(ChannelDirectory::Task task)
+bool isStartup(ChannelDeployer::Task task)
 {
-    return task == ChannelDirectory::Task::Deploy || task == ChannelDirectory::Task::Start;
+    return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Start;
 }
 
 } // namespace
@@ -44,16 +46,16 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
                   superseded = std::move(superseded)] { done(operation(superseded)); });
 }
 
-void ChannelOperations::run(ChannelAction verb, std::vector<ChannelId> ids, Done done)
+void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)
 {
-    post([this, verb,
-          ids = std::move(ids)](const std::stop_token &stop) { return runAction(verb, ids, stop); },
+    post([this, action, ids = std::move(ids)](
+             const std::stop_token &stop) { return runAction(action, ids, stop); },
          std::move(done));
 }
 
 void ChannelOperations::deployAll(Done done)
 {
-    post([this](const std::stop_token &stop) { return deploy(m_directory.enabledIds(), stop); },
+    post([this](const std::stop_token &stop) { return deploy(m_repository.enabledIds(), stop); },
          std::move(done));
 }
 
@@ -61,9 +63,9 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
 {
     post(
         [this, map](const std::stop_token &stop) {
-            std::vector<ChannelId> enabled = m_directory.enabledIds();
-            Failures failures = takeRefused(enabled, m_directory.ids());
-            std::vector<ChannelId> deployed = m_directory.deployedIds();
+            std::vector<ChannelId> enabled = m_repository.enabledIds();
+            Failures failures = takeRefused(enabled, m_repository.ids());
+            std::vector<ChannelId> deployed = m_deployer.activeIds();
             std::erase_if(deployed, [&failures](const ChannelId &id) {
                 return std::any_of(
                     failures.begin(), failures.end(),
@@ -72,7 +74,7 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
             undeploy(deployed, stop);
             if (map == GlobalMap::Clear
                 && failures.empty()) // Channels that keep running still use it.
-                m_directory.clearGlobalMap();
+                m_globalMap.clear();
             const Failures others = deploy(std::move(enabled), stop);
             failures.insert(failures.end(), others.begin(), others.end());
             return failures;
@@ -88,22 +90,19 @@ void ChannelOperations::undeployAll(Done done)
         superseded = std::exchange(m_superseded, std::stop_source());
     }
     superseded.request_stop();
-    post([this](const std::stop_token &stop) { return undeploy(m_directory.deployedIds(), stop); },
+    post([this](const std::stop_token &stop) { return undeploy(m_deployer.activeIds(), stop); },
          std::move(done));
 }
 
-ChannelOperations::Failures ChannelOperations::runAction(ChannelAction verb,
+ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
                                                          const std::vector<ChannelId> &ids,
                                                          const std::stop_token &stop)
 {
-    switch (verb) {
-    case ChannelAction::Deploy: return deploy(ids, stop);
-    case ChannelAction::Undeploy: return undeploy(ids, stop);
-    case ChannelAction::Start: return runTiers(Task::Start, ids, stop);
-    case ChannelAction::Stop: return runTiers(Task::Stop, ids, stop);
-    case ChannelAction::Pause: return runTiers(Task::Pause, ids, stop);
-    }
-    return {};
+    if (action == ChannelAction::Deploy)
+        return deploy(ids, stop);
+    if (action == ChannelAction::Undeploy)
+        return undeploy(ids, stop);
+    return runTiers(ChannelDeployer::taskFor(action), ids, stop);
 }
 
 // Removes from `ids` the deployed channels whose saved version is invalid, and returns their
@@ -116,8 +115,8 @@ ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId
     for (size_t known = 0;; known = refused.size()) {
         std::vector<ChannelId> others;
         for (const ChannelId &id : ids) {
-            const bool isDeployed = m_directory.isDeployed(id);
-            if (const std::optional<Error> error = m_directory.refuseRedeploy(id, along, others)) {
+            const bool isDeployed = m_deployer.isDeployed(id);
+            if (const std::optional<Error> error = m_deployer.checkRedeploy(id, along, others)) {
                 refused.push_back({id, *error});
                 std::erase(along, id);
             } else if (isDeployed) {
@@ -140,13 +139,13 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     Failures failures = takeRefused(ids, ids);
     std::vector<ChannelId> deployed;
     for (const ChannelId &id : ids) {
-        if (m_directory.isDeployed(id))
+        if (m_deployer.isDeployed(id))
             deployed.push_back(id);
     }
     undeploy(deployed, stop);
     if (ids.empty() || stop.stop_requested())
         return failures;
-    m_directory.globalScripts().runDeploy();
+    m_globalScripts.runDeploy();
     const Failures others = runTiers(Task::Deploy, ids, stop);
     failures.insert(failures.end(), others.begin(), others.end());
     return failures;
@@ -158,7 +157,7 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
     if (ids.empty())
         return {};
     Failures failures = runTiers(Task::Undeploy, ids, stop);
-    m_directory.globalScripts().runUndeploy();
+    m_globalScripts.runUndeploy();
     return failures;
 }
 
@@ -166,7 +165,7 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                                         const std::vector<ChannelId> &ids,
                                                         const std::stop_token &stop)
 {
-    const ChannelDependencies dependencies = m_directory.dependencies();
+    const ChannelDependencies dependencies = m_repository.dependencies();
     const auto plan = dependencies.plan(ids,
                                         isStartup(task)
                                             ? ChannelDependencies::Order::DependenciesFirst
@@ -179,13 +178,13 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
         Running running;
         for (const ChannelId &id : tier) {
             if (const auto found = blocked.find(id); found != blocked.end()) {
-                failures.push_back({id, m_directory.leaveOut(id, task, found->second)});
+                failures.push_back({id, m_deployer.skip(id, task, found->second)});
                 continue;
             }
             const auto done = std::make_shared<std::promise<Result<void>>>();
             running.emplace_back(id, done->get_future());
-            m_directory.post(id, task, ChannelDirectory::Scope::PartOfSet,
-                             [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
+            m_deployer.post(id, task, ChannelDeployer::Scope::PartOfSet,
+                            [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
         }
         return running;
     };

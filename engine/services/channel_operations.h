@@ -3,7 +3,7 @@
 
 #include "engine/channel/channel_tasks.h"
 #include "engine/model/channel_state.h"
-#include "engine/services/channel_directory.h"
+#include "engine/services/channel_deployer.h"
 
 #include <functional>
 #include <mutex>
@@ -11,6 +11,8 @@
 #include <vector>
 
 namespace millrace {
+
+class SharedMap;
 
 /// Applies lifecycle actions to sets of channels in dependency order, running the global deploy and
 /// undeploy scripts once per operation.
@@ -21,7 +23,12 @@ namespace millrace {
 class ChannelOperations
 {
 public:
-    explicit ChannelOperations(ChannelDirectory &directory) : m_directory(directory) {}
+    /// The arguments must outlive this object.
+    ChannelOperations(const ChannelRepository &repository, ChannelDeployer &deployer,
+                      GlobalScripts &globalScripts, SharedMap &globalMap)
+        : m_repository(repository), m_deployer(deployer), m_globalScripts(globalScripts),
+          m_globalMap(globalMap)
+    {}
     /// Waits for all queued operations.
     ~ChannelOperations() { m_tasks.finish(); }
 
@@ -30,7 +37,7 @@ public:
 
     /// Applies an action to exactly these channels. If a channel fails to deploy or start, its
     /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
-    void run(ChannelAction verb, std::vector<ChannelId> ids, Done done);
+    void run(ChannelAction action, std::vector<ChannelId> ids, Done done);
     /// Deploys all enabled channels.
     void deployAll(Done done);
     enum class GlobalMap { Keep, Clear };
@@ -40,16 +47,19 @@ public:
     void undeployAll(Done done);
 
 private:
-    using Task = ChannelDirectory::Task;
+    using Task = ChannelDeployer::Task;
     void post(std::function<Failures(const std::stop_token &)> operation, Done done);
-    Failures runAction(ChannelAction verb, const std::vector<ChannelId> &ids,
+    Failures runAction(ChannelAction action, const std::vector<ChannelId> &ids,
                        const std::stop_token &stop);
     Failures deploy(std::vector<ChannelId> ids, const std::stop_token &stop);
     Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);
     Failures runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop);
 
-    ChannelDirectory &m_directory;
+    const ChannelRepository &m_repository;
+    ChannelDeployer &m_deployer;
+    GlobalScripts &m_globalScripts;
+    SharedMap &m_globalMap;
     std::mutex m_mutex;
     std::stop_source m_superseded; ///< Cancels earlier operations. Guarded by m_mutex.
     ChannelTasks m_tasks; ///< Declared last because its thread uses the other members.

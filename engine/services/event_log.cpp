@@ -33,24 +33,32 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
     return event;
 }
 
+Result<void> storeEvents(EventStore &store, const EventBus::Events &events)
+{
+    std::vector<ServerEvent> rows;
+    for (const auto &event : events) {
+        if (const auto *server = std::get_if<ServerEvent>(&*event))
+            rows.push_back(*server);
+        else if (auto row = scriptErrorEvent(std::get<ErrorEvent>(*event)))
+            rows.push_back(std::move(*row));
+    }
+    return rows.empty() ? Result<void>() : store.appendEvents(rows);
+}
+
 } // namespace
 
 EventLog::EventLog(EventBus &bus, EventStore &store)
-    : m_listener(
-          bus.listen(u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
-                     [&store](const EventBus::Events &events) -> Result<void> {
-                         std::vector<ServerEvent> rows;
-                         for (const auto &event : events) {
-                             if (const auto *server = std::get_if<ServerEvent>(&*event))
-                                 rows.push_back(*server);
-                             else if (auto row = scriptErrorEvent(std::get<ErrorEvent>(*event)))
-                                 rows.push_back(std::move(*row));
-                         }
-                         return rows.empty() ? Result<void>() : store.appendEvents(rows);
-                     }))
-{}
+    : m_bus(bus),
+      m_listener(bus.listen(u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
+                            [&store](const auto &events) { return storeEvents(store, events); }))
+{
+    m_bus.publish(auditEvent(u"Server startup"_s, {}, {}));
+}
 
-EventLog::~EventLog() = default;
+EventLog::~EventLog()
+{
+    m_bus.publish(auditEvent(u"Server shutdown"_s, {}, {}));
+}
 
 ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
                        const QMap<QString, QString> &attributes)

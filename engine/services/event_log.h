@@ -11,12 +11,13 @@ namespace millrace {
 class EventLog
 {
 public:
-    /// Starts listening. Both arguments must outlive this object.
+    /// Starts listening and records "Server startup". Both arguments must outlive this object.
     EventLog(EventBus &bus, EventStore &store);
-    /// Writes the events that are still queued.
+    /// Records "Server shutdown" and writes the events that are still queued.
     ~EventLog();
 
 private:
+    EventBus &m_bus;
     std::unique_ptr<EventListener> m_listener;
 };
 

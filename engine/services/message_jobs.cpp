@@ -3,7 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/services/channel_directory.h"
+#include "engine/services/channel_deployer.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/message_router.h"
 
 #include <algorithm>
 
@@ -22,9 +24,9 @@ bool runs(const Channel *channel)
 
 } // namespace
 
-Result<std::vector<MessageId>> MessageJobs::selected(MessageReader &reader,
-                                                     const MessageSelection &selection,
-                                                     const JobControl &control) const
+Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
+                                              const MessageSelection &selection,
+                                              const JobControl &control)
 {
     std::vector<MessageId> ids;
     if (selection.ids) {
@@ -57,7 +59,7 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
     if (!config)
         return config.error();
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selected(*reader, request.messages, control);
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
     JobOutcome outcome;
@@ -106,7 +108,7 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     raw.destinationIds = request.destinations;
     raw.reprocessing = Reprocessing{
         messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
-    Result<DispatchResult> result = m_channels.reprocess(channelId, std::move(raw));
+    Result<DispatchResult> result = m_router.reprocess(channelId, std::move(raw));
     if (!result)
         return result.error();
     result->delivered({}); // There is no sender to reply to.
@@ -118,7 +120,7 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
 {
     const ChannelId &channelId = request.messages.query.channelId;
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selected(*reader, request.messages, control);
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
 
@@ -140,7 +142,7 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
          start += deletedPerTask) {
         const auto first = ids->begin() + qsizetype(start);
         removal.ids.assign(first, first + qsizetype(std::min(deletedPerTask, ids->size() - start)));
-        const Result<void> removed = m_channels.runJob(
+        const Result<void> removed = m_deployer.runJob(
             channelId, u"RemoveMessages"_s, [&](Channel *channel) -> Result<void> {
                 removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed
                                               : MessageRemoval::Spare::Nothing;
@@ -162,7 +164,7 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
 Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request)
 {
     const auto permit = m_deletions.acquire();
-    return m_channels.runJob(
+    return m_deployer.runJob(
         request.channelId, u"RemoveAllMessages"_s,
         [this, &request](Channel *channel) -> Result<void> {
             const bool restarts = runs(channel);

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Work on many stored messages that a person asked for: reprocess, delete, export, import.
-// spec/engine.md section 16. Each function runs to its end on the calling thread, which is one of
-// the engine's own for jobs; several may run at once. A job ends early when its control says so,
-// with what it has done so far.
-
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
@@ -17,69 +12,65 @@
 
 namespace millrace {
 
-class ChannelDirectory;
-struct ChannelConfig;
-struct MessageDocument;
+class ChannelDeployer;
+class ChannelRepository;
+class MessageRouter;
 
-// What a job hears and tells while it runs.
+/// Lets a long-running job report progress and detect cancellation.
 struct JobControl
 {
-    std::stop_token stop; // requested when a person cancels the job, and when the engine closes
-    std::function<void(qint64 done, qint64 total)> report = [](qint64, qint64) {
-    }; // total 0: not known yet
+    std::stop_token stop; ///< Requested when the user cancels the job or the engine closes.
+    /// Receives the progress. `total` is zero while it is unknown.
+    std::function<void(qint64 done, qint64 total)> report = [](qint64, qint64) {};
 
     bool isStopped() const { return stop.stop_requested(); }
-    // Tells how far it is, which is when a cancel is heard; false: end here, before the next piece
-    // of work.
+    /// Reports progress, which also polls for cancellation. Returns false if the job must end.
     bool checkpoint(qint64 done, qint64 total) const
     {
         report(done, total);
         return !isStopped();
     }
+    /// Returns the error message of a stopped job.
     static QString reason() { return u"The job was canceled, or the engine is closing"_s; }
 };
 
+/// Returns the selected message IDs in ascending order, or the reader's error. The list is
+/// incomplete if the job is stopped.
+Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
+                                              const MessageSelection &selection,
+                                              const JobControl &control);
+
+/// Reprocesses and deletes stored messages in bulk.
+///
+/// Methods block until they finish or `control` stops them; completed work is not undone. They fail
+/// with NotFound for an unknown channel, or with Io. Thread-safe.
 class MessageJobs
 {
 public:
-    MessageJobs(ChannelDirectory &channels, MessageStore &store)
-        : m_channels(channels), m_store(store)
+    /// The arguments must outlive this object.
+    MessageJobs(const ChannelRepository &channels, ChannelDeployer &deployer, MessageRouter &router,
+                MessageStore &store)
+        : m_channels(channels), m_deployer(deployer), m_router(router), m_store(store)
     {}
 
-    // Ascending ids, one after the other, also into a paused channel. A channel that stops ends the
-    // job; a message that can't be run is noted, and the next one follows. Error: NotFound, Stopped
-    // (not deployed), Invalid (the mode keeps no raw).
+    /// Reprocesses messages one at a time in ID order, recording those that fail. Ends early if the
+    /// channel stops, and fails with Stopped if that happens before the first message.
     Result<JobOutcome> reprocess(const ReprocessRequest &request, const JobControl &control);
-
-    // Of a channel that runs, what is processed; else all. Error: NotFound, Io.
+    /// Deletes messages. While the channel is running, unprocessed ones are kept.
     Result<RemovalCounts> deleteMessages(const DeleteRequest &request, const JobControl &control);
-    // Error: Invalid (the channel runs), NotFound, Io; what could not be started again.
+    /// Deletes all messages of a channel. If it is running, fails with Invalid or restarts it, as
+    /// the request says; a failed restart is returned too.
     Result<void> deleteAll(const DeleteAllRequest &request);
 
-    // The number of messages written. Error: NotFound, Io.
-    Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
-    // Message files as export writes them; all of a file that can be read. Error: NotFound, Stopped
-    // (not deployed), Invalid (the mode keeps nothing), Io.
-    Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,
-                                      const JobControl &control);
-
 private:
-    // Ids in ascending order.
-    Result<std::vector<MessageId>> selected(MessageReader &reader,
-                                            const MessageSelection &selection,
-                                            const JobControl &control) const;
     Result<void> reprocessOne(MessageReader &reader, const ReprocessRequest &request,
                               MessageId messageId);
-    Result<void> importFile(const ChannelConfig &channel, const QString &path, JobOutcome &outcome,
-                            const JobControl &control);
 
-    ChannelDirectory &m_channels;
+    const ChannelRepository &m_channels;
+    ChannelDeployer &m_deployer;
+    MessageRouter &m_router;
     MessageStore &m_store;
-    FairSemaphore m_deletions{2}; // at a time, over all channels (spec section 24, decision O19)
+    FairSemaphore m_deletions{2}; ///< Limits concurrent deletions over all channels.
 };
-
-// A stored message whole, with its attachments. Error: NotFound, Io, Corrupt.
-Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
-                                     MessageId messageId);
 
 } // namespace millrace

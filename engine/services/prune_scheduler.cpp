@@ -6,9 +6,9 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/model/message_document.h"
-#include "engine/services/channel_directory.h"
+#include "engine/services/channel_repository.h"
 #include "engine/services/event_log.h"
-#include "engine/services/message_jobs.h"
+#include "engine/services/message_files.h"
 #include "engine/store/data_pruner.h"
 
 #include <QDateTime>
@@ -80,7 +80,8 @@ Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId,
 
 } // namespace
 
-PruneScheduler::PruneScheduler(ChannelDirectory &channels, const Stores &stores, EventBus &bus)
+PruneScheduler::PruneScheduler(const ChannelRepository &channels, const Stores &stores,
+                               EventBus &bus)
     : m_channels(channels), m_stores(stores), m_bus(bus)
 {}
 

@@ -11,7 +11,7 @@
 
 namespace millrace {
 
-class ChannelDirectory;
+class ChannelRepository;
 class ConfigurationStore;
 class EventBus;
 class EventStore;
@@ -30,7 +30,7 @@ public:
         EventStore &events;
     };
     /// The objects referred to must outlive this one.
-    PruneScheduler(ChannelDirectory &channels, const Stores &stores, EventBus &bus);
+    PruneScheduler(const ChannelRepository &channels, const Stores &stores, EventBus &bus);
     /// Calls close() and joins the scheduler thread.
     ~PruneScheduler();
 
@@ -58,7 +58,7 @@ private:
     PruneReport pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings,
                              const QString &archiveFolder, const std::stop_token &stop);
 
-    ChannelDirectory &m_channels;
+    const ChannelRepository &m_channels;
     const Stores m_stores;
     EventBus &m_bus;
 

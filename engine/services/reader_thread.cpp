@@ -18,7 +18,7 @@ ReaderThread::~ReaderThread()
     m_thread.join();
 }
 
-void ReaderThread::read(std::function<void(MessageReader &)> job)
+void ReaderThread::post(std::function<void(MessageReader &)> job)
 {
     {
         const std::lock_guard lock(m_mutex);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/shared_promise.h"
 #include "engine/store/message_store.h"
 
 #include <condition_variable>
@@ -21,10 +22,18 @@ public:
     /// Waits for all queued jobs.
     ~ReaderThread();
 
-    /// Queues `job` and returns. Every job runs; it sees database errors in the reader's results.
-    void read(std::function<void(MessageReader &)> job);
+    /// Queues `query` and returns a future of its result. Every query runs; it sees database errors
+    /// in the results of the MessageReader.
+    template<typename Query, typename T = std::invoke_result_t<Query, MessageReader &>>
+    QFuture<T> read(Query query)
+    {
+        const SharedPromise<T> promise;
+        post([query, promise](MessageReader &reader) { promise(query(reader)); });
+        return promise.future();
+    }
 
 private:
+    void post(std::function<void(MessageReader &)> job);
     void work(MessageStore &store);
 
     std::mutex m_mutex;

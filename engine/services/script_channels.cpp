@@ -3,28 +3,30 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/services/channel_directory.h"
+#include "engine/services/channel_deployer.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/status_reporter.h"
 
 namespace millrace {
 
 namespace {
 
-ChannelDirectory::Task taskOf(ScriptChannels::Operation operation)
+ChannelDeployer::Task taskOf(ScriptChannels::Operation operation)
 {
     switch (operation) {
-    case ScriptChannels::Operation::Deploy: return ChannelDirectory::Task::Deploy;
-    case ScriptChannels::Operation::Undeploy: return ChannelDirectory::Task::Undeploy;
+    case ScriptChannels::Operation::Deploy: return ChannelDeployer::Task::Deploy;
+    case ScriptChannels::Operation::Undeploy: return ChannelDeployer::Task::Undeploy;
     case ScriptChannels::Operation::Start:
-    case ScriptChannels::Operation::Resume: return ChannelDirectory::Task::Start;
-    case ScriptChannels::Operation::Stop: return ChannelDirectory::Task::Stop;
-    case ScriptChannels::Operation::Pause: return ChannelDirectory::Task::Pause;
-    case ScriptChannels::Operation::Halt: return ChannelDirectory::Task::Halt;
+    case ScriptChannels::Operation::Resume: return ChannelDeployer::Task::Start;
+    case ScriptChannels::Operation::Stop: return ChannelDeployer::Task::Stop;
+    case ScriptChannels::Operation::Pause: return ChannelDeployer::Task::Pause;
+    case ScriptChannels::Operation::Halt: return ChannelDeployer::Task::Halt;
     }
-    return ChannelDirectory::Task::Stop;
+    return ChannelDeployer::Task::Stop;
 }
 
-// "Started", as the reference's DeployedState prints it.
-QString stateWord(ChannelState state)
+// Returns the state as OIE's DeployedState prints it, such as "Started".
+QString deployedStateName(ChannelState state)
 {
     if (state == ChannelState::Undeployed)
         return {};
@@ -34,23 +36,23 @@ QString stateWord(ChannelState state)
 
 } // namespace
 
-std::vector<ScriptChannels::Info> DirectoryScriptChannels::channels() const
+std::vector<ScriptChannels::Info> WorkspaceScriptChannels::channels() const
 {
     std::vector<Info> result;
-    for (const ChannelSnapshot &shot : m_directory.snapshots()) {
+    for (const ChannelSnapshot &shot : m_status.snapshots()) {
         const Counters &counters = shot.statistics.current;
-        result.push_back({shot.id, shot.name, stateWord(shot.state), counters.received,
+        result.push_back({shot.id, shot.name, deployedStateName(shot.state), counters.received,
                           counters.filtered, counters.sent, counters.error, counters.queued});
     }
     return result;
 }
 
-Result<void> DirectoryScriptChannels::operate(const ChannelId &channel, Operation operation)
+Result<void> WorkspaceScriptChannels::operate(const ChannelId &channel, Operation operation)
 {
-    if (const auto config = m_directory.config(channel); !config)
-        return config.error();
-    m_directory.post(
-        channel, taskOf(operation), ChannelDirectory::Scope::Alone, [](Result<void> done) {
+    if (!m_repository.find(channel))
+        return noSuchChannel(channel);
+    m_deployer.post(
+        channel, taskOf(operation), ChannelDeployer::Scope::Alone, [](Result<void> done) {
             if (!done)
                 Log::warning("engine",
                              u"A channel operation requested by a script failed: %1"_s.arg(

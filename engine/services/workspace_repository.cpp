@@ -240,7 +240,7 @@ Result<void> WorkspaceRepository::saveConfigurationMap(ConfigurationMap map)
     return put(std::move(map));
 }
 
-Result<void> WorkspaceRepository::takeGroups(const std::vector<ChannelGroup> &others)
+Result<void> WorkspaceRepository::importGroups(const std::vector<ChannelGroup> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelGroup> all = groups();
@@ -248,7 +248,7 @@ Result<void> WorkspaceRepository::takeGroups(const std::vector<ChannelGroup> &ot
     return put(std::move(all));
 }
 
-Result<void> WorkspaceRepository::takeTags(const std::vector<ChannelTag> &others)
+Result<void> WorkspaceRepository::importTags(const std::vector<ChannelTag> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelTag> all = tags();
@@ -256,7 +256,7 @@ Result<void> WorkspaceRepository::takeTags(const std::vector<ChannelTag> &others
     return put(std::move(all));
 }
 
-Result<void> WorkspaceRepository::takeLibraries(const std::vector<CodeTemplateLibrary> &others)
+Result<void> WorkspaceRepository::importLibraries(const std::vector<CodeTemplateLibrary> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
@@ -264,7 +264,7 @@ Result<void> WorkspaceRepository::takeLibraries(const std::vector<CodeTemplateLi
     return put(std::move(all));
 }
 
-Result<QStringList> WorkspaceRepository::takeBundledLibraries(
+Result<QStringList> WorkspaceRepository::importBundledLibraries(
     const std::vector<CodeTemplateLibrary> &others)
 {
     const std::lock_guard saving(m_saveMutex);
@@ -275,7 +275,7 @@ Result<QStringList> WorkspaceRepository::takeBundledLibraries(
     return notes;
 }
 
-Result<void> WorkspaceRepository::takeConfigurationMap(const ConfigurationMap &others)
+Result<void> WorkspaceRepository::importConfigurationMap(const ConfigurationMap &others)
 {
     const std::lock_guard saving(m_saveMutex);
     ConfigurationMap all = configurationMap();
@@ -283,7 +283,7 @@ Result<void> WorkspaceRepository::takeConfigurationMap(const ConfigurationMap &o
     return put(std::move(all));
 }
 
-Result<void> WorkspaceRepository::forget(const ChannelId &channel)
+Result<void> WorkspaceRepository::removeChannel(const ChannelId &channel)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelGroup> allGroups = groups();

@@ -48,14 +48,14 @@ public:
     Result<void> saveConfigurationMap(ConfigurationMap map);
 
     // These methods merge imported items into the existing ones.
-    Result<void> takeGroups(const std::vector<ChannelGroup> &groups);
-    Result<void> takeTags(const std::vector<ChannelTag> &tags);
-    Result<void> takeLibraries(const std::vector<CodeTemplateLibrary> &libraries);
+    Result<void> importGroups(const std::vector<ChannelGroup> &groups);
+    Result<void> importTags(const std::vector<ChannelTag> &tags);
+    Result<void> importLibraries(const std::vector<CodeTemplateLibrary> &libraries);
     /// Returns the warnings of mergeBundledLibraries().
-    Result<QStringList> takeBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries);
-    Result<void> takeConfigurationMap(const ConfigurationMap &map);
+    Result<QStringList> importBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries);
+    Result<void> importConfigurationMap(const ConfigurationMap &map);
     /// Removes a deleted channel from all groups, tags and libraries.
-    Result<void> forget(const ChannelId &channel);
+    Result<void> removeChannel(const ChannelId &channel);
 
 private:
     // These methods require m_saveMutex.

@@ -11,6 +11,7 @@
 // not be made each time. PROGRAM is tests/tools/mllp_load, built. Compare lines of one run with
 // each other, never figures of two machines.
 
+#include "engine/authoring/documents.h"
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "tests/bench/stall_meter.h"
@@ -154,7 +155,7 @@ std::unique_ptr<Engine> openEngine(const QString &folder)
 
 std::unique_ptr<MainWindow> openWindow(Engine &engine)
 {
-    auto window = std::make_unique<MainWindow>(engine);
+    auto window = std::make_unique<MainWindow>(engine.services());
     window->resize(1440, 900);
     window->show();
     settle(300);
@@ -197,12 +198,12 @@ private:
 int runAsProgram(const QString &folder)
 {
     const auto engine = openEngine(folder);
-    MainWindow window(*engine);
+    MainWindow window(engine->services());
     FirstPaint first;
     window.installEventFilter(&first);
     window.show();
-    if (engine->workspaceSettings().deployAtStart)
-        engine->deployAll();
+    if (engine->configuration().workspaceSettings().deployAtStart)
+        engine->deployment().deployAll();
     return QApplication::exec();
 }
 
@@ -234,7 +235,7 @@ void fillWithChannels(const QString &folder, int count)
         xml.replace(exampleChannelId().toUtf8(),
                     u"5b1a7f0e-0000-4000-8000-%1"_s.arg(number, 12, 10, QLatin1Char('0')).toUtf8());
         xml.replace("ADT example", QByteArray("ADT example ") + QByteArray::number(number));
-        awaited(engine->importXml(xml));
+        awaited(engine->channels().importXml(xml));
     }
 }
 
@@ -244,9 +245,9 @@ void fillWithChannels(const QString &folder, int count)
 void importFilled(Engine &engine, const Filled &filled)
 {
     QByteArray xml = fillTemplate(channelTemplates()[3], {QString::fromLatin1(filled.name), 0, {}});
-    const QByteArray id = need(Engine::readChannelFile(xml)).id.toUtf8();
+    const QByteArray id = need(authoring::readChannelFile(xml)).id.toUtf8();
     xml.replace(id, filled.id.toUtf8());
-    awaited(engine.importXml(xml));
+    awaited(engine.channels().importXml(xml));
 }
 
 MessageBrowser *openMessages(MainWindow &window, const ChannelId &id)
@@ -343,9 +344,10 @@ QByteArray largeMessage(qsizetype size)
 
 ChannelId importExample(Engine &engine)
 {
-    const int port = ChannelList(engine).freePort(46900);
-    const ChannelId id = awaited(engine.importXml(exampleChannel(port))).channels.front();
-    auto deployed = engine.deploy(id);
+    const int port = engine.channels().findFreePort(46900).result();
+    const ChannelId id =
+        awaited(engine.channels().importXml(exampleChannel(port))).channels.front();
+    auto deployed = engine.deployment().apply(ChannelAction::Deploy, id);
     wait("deployed", [&] { return deployed.isFinished(); });
     return id;
 }
@@ -365,7 +367,7 @@ void benchSelect()
     const auto window = openWindow(*engine);
     RawMessage message;
     message.content = largeMessage(1 << 20);
-    awaited(engine->send(id, message));
+    awaited(engine->messages().send(id, message));
     MessageBrowser *browser = openMessages(*window, id);
     Stopwatch timer;
     browser->panes()->setStages({{0, ContentType::Raw},
@@ -412,7 +414,7 @@ void benchSelect()
 // 60 steps of 200 lines at the source, and 50 destinations with steps of their own.
 ChannelId importLargeChannel(Engine &engine)
 {
-    ChannelConfig channel = need(Engine::readChannelFile(
+    ChannelConfig channel = need(authoring::readChannelFile(
         fillTemplate(channelTemplates()[2], {u"Large"_s, 0, QDir::tempPath()})));
     PropertyTree document = channel.document;
     QByteArray script;
@@ -435,8 +437,8 @@ ChannelId importLargeChannel(Engine &engine)
                 {mapper, mapper, mapper, mapper, mapper});
     for (int number = 2; number <= 50; ++number)
         cloneDestination(document, 1, u"Destination %1"_s.arg(number));
-    const ChannelConfig large = need(Engine::readChannel(std::move(document)));
-    auto saved = engine.saveChannel(large);
+    const ChannelConfig large = need(authoring::readChannel(std::move(document)));
+    auto saved = engine.channels().saveChannel(large);
     wait("saved", [&] { return saved.isFinished(); });
     if (!saved.result())
         qFatal("%s", qPrintable(saved.result().error().message));
@@ -455,7 +457,7 @@ ChannelId importTemplates(Engine &engine)
         code += "function convert" + QByteArray::number(number)
             + "(a, b) {\n    return a + b;\n}\n";
     library.templates = {{u"Large"_s, code, allCodeContexts(), u"t1"_s}};
-    auto saved = engine.saveCodeTemplateLibraries({library});
+    auto saved = engine.configuration().saveCodeTemplateLibraries({library});
     wait("saved", [&] { return saved.isFinished(); });
     return library.templates.front().id;
 }
@@ -517,24 +519,24 @@ public:
         message.content = ::largeMessage(20 << 20);
         // Kept, and not processed: that takes its time and is not the window's.
         const ChannelId nowhere =
-            awaited(m_engine.importXml(
+            awaited(m_engine.channels().importXml(
                         fillTemplate(channelTemplates()[2], {u"20 MB"_s, 0, QDir::tempPath()})))
                 .channels.front();
-        auto deployed = m_engine.deploy(nowhere);
+        auto deployed = m_engine.deployment().apply(ChannelAction::Deploy, nowhere);
         wait("deployed", [&] { return deployed.isFinished(); });
-        m_largeMessage = {nowhere, awaited(m_engine.send(nowhere, message)).messageId};
+        m_largeMessage = {nowhere, awaited(m_engine.messages().send(nowhere, message)).messageId};
         message.content = ::largeMessage(
             60 << 10); // its contents are just not worked out beside the window's thread
-        m_mediumMessage = awaited(m_engine.send(m_example, message)).messageId;
+        m_mediumMessage = awaited(m_engine.messages().send(m_example, message)).messageId;
         message.content = "{\"values\":[" + QByteArray("12.5,true,\"text\",").repeated(60'000)
             + "0]}"; // one line of 1 MB
-        m_longLine = awaited(m_engine.send(nowhere, message)).messageId;
+        m_longLine = awaited(m_engine.messages().send(nowhere, message)).messageId;
     }
 
 private:
     ChannelId tenMillionsOr(const ChannelId &other) const
     {
-        return m_engine.channelConfig(tenMillions.id) ? tenMillions.id : other;
+        return m_engine.channels().channelConfig(tenMillions.id) ? tenMillions.id : other;
     }
 
     void go(const QString &phase, const NavigationTarget &place)
@@ -723,7 +725,7 @@ private:
 
 int portOf(Engine &engine, const ChannelId &id)
 {
-    return need(engine.channelConfig(id))
+    return need(engine.channels().channelConfig(id))
         .source.properties.trimmed("listenerConnectorProperties/port")
         .toInt();
 }
@@ -753,13 +755,13 @@ void benchStalls(StallMeter &meter, const QString &store, const QString &load, i
                     figures.longestWall.wallMillis, qPrintable(figures.longestOwn.what));
     }
     std::printf("  received meanwhile: %lld messages\n", [&] {
-        for (const ChannelSnapshot &channel : engine->channels()) {
+        for (const ChannelSnapshot &channel : engine->channels().snapshots()) {
             if (channel.id == session.example())
                 return channel.statistics.current.received;
         }
         return qint64(0);
     }());
-    auto stopped = engine->undeployAll();
+    auto stopped = engine->deployment().undeployAll();
     wait("stopped", [&] { return stopped.isFinished(); });
 }
 

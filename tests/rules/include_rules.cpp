@@ -23,7 +23,8 @@ const QStringList belowChannel = foundation + QStringList{"engine/events/",   "e
                                                           "engine/datatype/", "engine/template/"};
 const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/", "engine/net/"};
 // What is seen of the engine from outside.
-const QStringList publicEngine = {"engine/services/engine.h", "engine/base/", "engine/model/"};
+const QStringList publicEngine = {"engine/base/", "engine/model/", "engine/authoring/",
+                                  "engine/api/"};
 const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
                                  "QtSvg",  "QtSvgWidgets", "Qsci"};
 
@@ -56,6 +57,8 @@ const std::vector<Module> modules = {
     {"engine/channel/", belowChannel, {"QtCore"}},
     {"engine/connectors/database/", belowConnectors, {"QtCore", "QtSql"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
+    {"engine/authoring/", belowConnectors + QStringList{"engine/connectors/"}, {"QtCore"}},
+    {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
     {"engine/services/", {"engine/"}, {"QtCore"}},
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
@@ -76,7 +79,8 @@ const std::vector<Module> modules = {
     uiModule("settings", "theme widgets core forms"),
     uiModule("start", "theme widgets core commands"),
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
-    {"app/", publicEngine + QStringList{"ui/"}, uiQtModules + QStringList{"QtNetwork"}},
+    {"app/", publicEngine + QStringList{"engine/services/engine.h", "ui/"},
+     uiQtModules + QStringList{"QtNetwork"}},
 };
 
 // Headers that only one module may see: each has one owner in the design.
@@ -108,6 +112,9 @@ const QRegularExpression qtThreading("^Q(Thread|ThreadPool|Runnable|Mutex|MutexL
 const QRegularExpression connectorName("\"(TCP|HTTP|File|Channel|Database|JavaScript|SMTP|Document|"
                                        "JMS|DICOM|Web Service|AMQP|AS4|Email)"
                                        " (Listener|Sender|Reader|Writer)\"");
+
+// These see only the calling process, which need not be the engine's.
+const QRegularExpression processLocalCall("Log::(after|setLevel)|ThreadName::all");
 
 bool startsWithAny(const QString &path, const QStringList &starts)
 {
@@ -204,6 +211,8 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
                 if (const auto name = connectorName.match(lines[i]); name.hasMatch())
                     found << at + name.captured() + ": channel/ knows no connector by name";
             }
+            if (file.path.startsWith("ui/") && lines[i].contains(processLocalCall))
+                found << at + "the UI must use MonitorService";
             const auto match = include.match(lines[i]);
             if (!match.hasMatch())
                 continue;

@@ -182,7 +182,13 @@ void IncludesTest::checkerTellsBreaches_data()
     row("channel names a connector", "engine/channel/a.cpp", "if (name == u\"Channel Writer\"_s)",
         "knows no connector by name");
     row("channel's comment may", "engine/channel/a.cpp", "// as \"Channel Writer\" does", "");
-    row("UI and facade", "ui/shell/a.cpp", "#include \"engine/services/engine.h\"", "");
+    row("UI and interface", "ui/shell/a.cpp", "#include \"engine/api/channel_service.h\"", "");
+    row("UI and engine", "ui/shell/a.cpp", "#include \"engine/services/engine.h\"",
+        "may not include it");
+    row("UI and local log", "ui/shell/a.cpp", "Log::after(0);", "must use MonitorService");
+    row("app and engine", "app/a.cpp", "#include \"engine/services/engine.h\"", "");
+    row("interface and store", "engine/api/a.h", "#include \"engine/store/message_store.h\"",
+        "may not include it");
     row("UI and model", "ui/shell/a.cpp", "#include \"engine/model/message.h\"", "");
     row("UI and store", "ui/shell/a.cpp", "#include \"engine/store/message_store.h\"",
         "ui/shell/ may not include it");

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(services_tests
     DEPENDS
+        millrace_authoring
         millrace_services
         Qt6::Network
 )

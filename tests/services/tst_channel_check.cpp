@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // All that is wrong with a channel, kind by kind, and that deploying is refused for exactly the
 // errors.
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -33,7 +34,7 @@ ChannelConfig caseChannel(const QString &name, const QString &out)
 {
     QByteArray xml = fileText(name);
     xml.replace("@OUT@", out.toUtf8()).replace("@IN@", out.toUtf8());
-    const auto channel = Engine::readChannelFile(xml);
+    const auto channel = authoring::readChannelFile(xml);
     if (!channel)
         qFatal("%s: %s", qPrintable(name), qPrintable(channel.error().message));
     return *channel;
@@ -159,14 +160,14 @@ private:
         document.set("sourceConnector/properties/listenerConnectorProperties/port",
                      QByteArray::number(m_port));
         edit(document);
-        const auto read = Engine::readChannel(document);
+        const auto read = authoring::readChannel(document);
         if (!read)
             qFatal("%s", qPrintable(read.error().message));
         return *read;
     }
     std::vector<ChannelProblem> check(const ChannelConfig &config) const
     {
-        auto problems = m_engine->checkChannel(config);
+        auto problems = m_engine->channels().checkChannel(config);
         problems.waitForFinished();
         return problems.result();
     }
@@ -179,13 +180,13 @@ private:
     }
     Result<void> save(const ChannelConfig &config)
     {
-        auto saved = m_engine->saveChannel(config);
+        auto saved = m_engine->channels().saveChannel(config);
         saved.waitForFinished();
         return saved.result();
     }
     Result<void> deploy(const ChannelId &id)
     {
-        auto deployed = m_engine->deploy(id);
+        auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, id);
         deployed.waitForFinished();
         return deployed.result();
     }
@@ -529,7 +530,7 @@ void TestChannelCheck::aDestinationIsNeverLeftOut()
     library.includeNewChannels = true;
     library.templates = {
         {u"f"_s, "function f( {", {CodeContext::ResponseTransformer}, u"template"_s}};
-    QVERIFY(m_engine->saveCodeTemplateLibraries({library}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({library}).result());
     const ChannelConfig config = channel([](PropertyTree &c) {
         PropertyTree &second = destination(c, 1);
         std::erase_if(second.children, [](const PropertyTree &child) {
@@ -606,7 +607,7 @@ void TestChannelCheck::aRunningChannelKeepsItsPort()
     QVERIFY(!deploy(config.id).ok());
     QVERIFY(check(other).front().severity == ProblemSeverity::Warning); // it runs
 
-    m_engine->stop(other.id).waitForFinished();
+    m_engine->deployment().apply(ChannelAction::Stop, other.id).waitForFinished();
     QVERIFY(deploy(config.id).ok());
 }
 
@@ -625,7 +626,7 @@ void TestChannelCheck::channelsMayTakeTurnsOnAPort()
              1);
 
     other.document.set("exportData/metadata/enabled", "false");
-    QVERIFY(save(*Engine::readChannel(other.document)).ok());
+    QVERIFY(save(*authoring::readChannel(other.document)).ok());
     QCOMPARE(found(channel([](PropertyTree &) {})), QByteArrayList());
 }
 
@@ -643,7 +644,7 @@ void TestChannelCheck::findsNamesAndCircles()
     document.set("sourceConnector/properties/listenerConnectorProperties/port",
                  QByteArray::number(freePort()));
     needs(document, first.id.toUtf8());
-    QVERIFY(save(*Engine::readChannel(document)).ok());
+    QVERIFY(save(*authoring::readChannel(document)).ok());
 
     QCOMPARE(found(channel([&](PropertyTree &c) { needs(c, document.value("id")); })),
              QByteArrayList{"Error Dependency - Dependencies :0"});
@@ -669,7 +670,7 @@ void TestChannelCheck::triesDestinationsWhenAsked()
         sender(c, 1, closed);
     });
     QVERIFY(check(config).empty()); // never by itself
-    auto checked = m_engine->checkDestinations(config);
+    auto checked = m_engine->channels().checkDestinations(config);
     checked.waitForFinished();
     const std::vector<ChannelProblem> problems = checked.result();
     QCOMPARE(problems.size(), size_t(1));
@@ -693,14 +694,14 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         if (expectedFailures.contains("\n    " + caseName + '\n'))
             continue; // Known not to deploy.
         xml.replace("@OUT@", m_folder->path().toUtf8()).replace("@IN@", m_folder->path().toUtf8());
-        const auto config = Engine::readChannelFile(xml);
+        const auto config = authoring::readChannelFile(xml);
         if (!config)
             continue; // a list of channels
         ++count;
         QVERIFY(save(*config)
                     .ok()); // with its code templates, and without neighbours that know its names
         const std::vector<ChannelProblem> problems = check(*config);
-        m_engine->removeChannel(config->id).waitForFinished();
+        m_engine->channels().removeChannel(config->id).waitForFinished();
         for (const ChannelProblem &problem : problems) {
             const bool isAlarm = problem.kind == ProblemKind::Variable
                 || problem.kind == ProblemKind::Function || problem.isError();

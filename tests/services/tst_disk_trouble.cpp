@@ -114,10 +114,11 @@ void TestDiskTrouble::workGoesOnAfterwards()
     auto engine = Engine::open(options);
     QVERIFY(engine);
     const quint16 port = freePort();
-    const auto imported = (*engine)->importXml(channelFile(port, folder.path(), queues)).result();
+    const auto imported =
+        (*engine)->channels().importXml(channelFile(port, folder.path(), queues)).result();
     QVERIFY(imported);
     const ChannelId id = imported->channels.front();
-    const auto deployed = (*engine)->deploy(id).result();
+    const auto deployed = (*engine)->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 
     QSet<QByteArray> acknowledged, refused;
@@ -157,9 +158,9 @@ void TestDiskTrouble::workGoesOnAfterwards()
     const auto allDone = [&] {
         QSet<QByteArray> done;
         states.clear();
-        const auto ids = (*engine)->messageIds(id, 1, 1000).result();
+        const auto ids = (*engine)->messages().messageIds(id, 1, 1000).result();
         for (const MessageId messageId : ids ? *ids : std::vector<MessageId>()) {
-            const auto message = (*engine)->loadMessage(id, messageId).result();
+            const auto message = (*engine)->messages().loadMessage(id, messageId).result();
             if (!message || message->connectorMessages.empty())
                 continue;
             QByteArray state = message->connectorMessages.front().raw->data.split('|').value(9)
@@ -195,19 +196,20 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
     QVERIFY(engine);
     const auto imported =
         (*engine)
-            ->importXml(channelFile(freePort(), folder.path(), Queues::SourceAndDestinations))
+            ->channels()
+            .importXml(channelFile(freePort(), folder.path(), Queues::SourceAndDestinations))
             .result();
     QVERIFY(imported);
     const ChannelId id = imported->channels.front();
-    QVERIFY((*engine)->deploy(id).result());
-    QVERIFY((*engine)->stopConnector(id, 1).result());
+    QVERIFY((*engine)->deployment().apply(ChannelAction::Deploy, id).result());
+    QVERIFY((*engine)->deployment().stopConnector(id, 1).result());
     RawMessage raw;
     raw.content = adt("waits");
-    QVERIFY((*engine)->send(id, std::move(raw)).result());
+    QVERIFY((*engine)->messages().send(id, std::move(raw)).result());
     // The stopped destination's queue keeps it; the source queue and the other destination's have
     // it for a moment only.
     const auto queued = [&] {
-        const auto queues = (*engine)->queues().result();
+        const auto queues = (*engine)->monitor().queues().result();
         return queues && std::any_of(queues->begin(), queues->end(), [](const QueueState &queue) {
                    return queue.metaDataId == 1 && queue.oldest == 1;
                });
@@ -222,11 +224,11 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
     };
     sqlite3_busy_timeout(database, 20000);
     QCOMPARE(rename("ALTER TABLE d_mm1 RENAME TO elsewhere"), SQLITE_OK);
-    const auto queues = (*engine)->queues().result();
+    const auto queues = (*engine)->monitor().queues().result();
     QCOMPARE(rename("ALTER TABLE elsewhere RENAME TO d_mm1"), SQLITE_OK);
     sqlite3_close(database);
     QVERIFY(!queues);
-    QVERIFY2(queues.error().message.contains((*engine)->channels().front().name),
+    QVERIFY2(queues.error().message.contains((*engine)->channels().snapshots().front().name),
              qPrintable(queues.error().message));
     QTRY_VERIFY(queued());
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The façade over a real workspace: import, lifecycle, messages by MLLP, reopen, and what is wrong
-// named in place.
+// Tests the services on a real workspace: import, lifecycle, MLLP messages, reopening and errors.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -100,7 +99,7 @@ private:
     }
     ChannelId import(const QByteArray &xml)
     {
-        const auto outcome = m_engine->importXml(xml).result();
+        const auto outcome = m_engine->channels().importXml(xml).result();
         if (!outcome)
             qFatal("%s", qPrintable(outcome.error().message));
         return outcome->channels.front();
@@ -108,7 +107,7 @@ private:
     ChannelId importAdt() { return import(adtChannel(m_port, m_folder->path())); }
     ChannelSnapshot snapshot(const ChannelId &id)
     {
-        for (const ChannelSnapshot &channel : m_engine->channels()) {
+        for (const ChannelSnapshot &channel : m_engine->channels().snapshots()) {
             if (channel.id == id)
                 return channel;
         }
@@ -124,11 +123,11 @@ void TestEngine::aChannelNeverDeployedHasNoMessages()
 {
     MessageQuery query;
     query.channelId = importAdt();
-    const auto page = m_engine->findMessages(query).result();
+    const auto page = m_engine->messages().findMessages(query).result();
     QVERIFY2(page, page ? "" : qPrintable(page.error().message));
     QVERIFY(page->messages.empty());
     query.channelId = u"nobody"_s;
-    QCOMPARE(m_engine->findMessages(query).result().error().code, ErrorCode::NotFound);
+    QCOMPARE(m_engine->messages().findMessages(query).result().error().code, ErrorCode::NotFound);
 }
 
 // Which port a channel would take was to be seen in its editor only.
@@ -140,12 +139,12 @@ void TestEngine::endpointsAreToldBeforeDeployment()
     QCOMPARE(saved.state, ChannelState::Undeployed);
     QCOMPARE(saved.connectors[0].endpoint, port);
     QCOMPARE(saved.connectors[1].endpoint, m_folder->path());
-    QVERIFY(m_engine->deploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     for (const size_t row : {0, 1})
         QCOMPARE(snapshot(id).connectors[row].endpoint, saved.connectors[row].endpoint);
     // What depends on a map is not guessed.
     import(adtChannel(m_port, m_folder->path()).replace(QByteArray::number(m_port), "${port}"));
-    QVERIFY(m_engine->undeploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, id).result());
     QCOMPARE(snapshot(id).connectors[0].endpoint, QString());
 }
 
@@ -168,27 +167,28 @@ void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
     const int firstPort = freePort();
     make(first, firstPort);
     make(second, m_port);
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(bothRun());
 
     // The first is broken and stays, so the second can't have its port.
     make(first, firstPort, "var a = ;");
     make(second, firstPort);
-    QCOMPARE(m_engine->forChannels(ChannelAction::Deploy, {second, first}).result().size(),
-             size_t(2));
+    QCOMPARE(
+        m_engine->deployment().applyToSet(ChannelAction::Deploy, {second, first}).result().size(),
+        size_t(2));
     QVERIFY(bothRun());
 
     // Both want the same one.
     const int wanted = freePort();
     make(first, wanted);
     make(second, wanted);
-    QCOMPARE(m_engine->redeployAll().result().size(), size_t(1));
+    QCOMPARE(m_engine->deployment().redeployAll().result().size(), size_t(1));
     QVERIFY(bothRun());
 
     // They swap.
     make(first, m_port);
     make(second, wanted);
-    QVERIFY(m_engine->redeployAll().result().empty());
+    QVERIFY(m_engine->deployment().redeployAll().result().empty());
     QVERIFY(bothRun());
 }
 
@@ -196,14 +196,14 @@ void TestEngine::importsDeploysAndReadsMessages()
 {
     const ChannelId id = importAdt();
     QCOMPARE(snapshot(id).state, ChannelState::Undeployed);
-    const auto deployed = m_engine->deploy(id).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
     QCOMPARE(snapshot(id).state, ChannelState::Started);
 
     const QByteArray reply = mllp(m_port, adt);
     QVERIFY2(reply.contains("MSA|AA|42"), reply.constData());
-    const auto page = m_engine
-                          ->findMessages([&] {
+    const auto page = m_engine->messages()
+                          .findMessages([&] {
                               MessageQuery q;
                               q.channelId = id;
                               return q;
@@ -211,7 +211,7 @@ void TestEngine::importsDeploysAndReadsMessages()
                           .result();
     QVERIFY(page);
     QCOMPARE(page->messages.size(), size_t(1));
-    const auto message = m_engine->loadMessage(id, page->messages[0].messageId).result();
+    const auto message = m_engine->messages().loadMessage(id, page->messages[0].messageId).result();
     QVERIFY(message);
     QVERIFY(message->connectorMessages[0].encoded->data.contains("FAM_X"));
     QCOMPARE(snapshot(id).statistics.lifetime.received, qint64(1));
@@ -220,7 +220,7 @@ void TestEngine::importsDeploysAndReadsMessages()
 
     RawMessage raw;
     raw.content = adt;
-    const auto sent = m_engine->send(id, raw).result();
+    const auto sent = m_engine->messages().send(id, raw).result();
     QVERIFY(sent);
     QCOMPARE(sent->status, MessageStatus::Transformed);
     QVERIFY(sent->response->message.contains("MSA|AA"));
@@ -229,15 +229,15 @@ void TestEngine::importsDeploysAndReadsMessages()
 void TestEngine::channelsAndMessagesSurviveReopening()
 {
     const ChannelId id = importAdt();
-    QVERIFY(m_engine->deploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
     m_engine.reset();
     open();
-    QCOMPARE(m_engine->channels().size(), size_t(1));
-    QVERIFY(m_engine->loadMessage(id, 1).result());
-    QVERIFY(m_engine->deploy(id).result());
+    QCOMPARE(m_engine->channels().snapshots().size(), size_t(1));
+    QVERIFY(m_engine->messages().loadMessage(id, 1).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
-    QVERIFY(m_engine->loadMessage(id, 2).result()); // ids go on
+    QVERIFY(m_engine->messages().loadMessage(id, 2).result()); // ids go on
     QCOMPARE(snapshot(id).statistics.lifetime.received, qint64(2));
 }
 
@@ -251,7 +251,7 @@ void TestEngine::importingAgainRaisesTheRevisionOnlyOnChange()
     changed.replace("toUpperCase()", "toLowerCase()");
     import(changed);
     QCOMPARE(snapshot(id).revision, revision + 1);
-    QVERIFY(m_engine->exportChannel(id)->contains("toLowerCase()"));
+    QVERIFY(m_engine->channels().exportChannel(id).result()->contains("toLowerCase()"));
 }
 
 void TestEngine::theLargestRevisionStays_data()
@@ -268,28 +268,29 @@ void TestEngine::theLargestRevisionStays()
     const qsizetype at = xml.indexOf("<revision>") + 10;
     xml.replace(at, xml.indexOf('<', at) - at, revision);
     import(xml);
-    const ChannelId id = m_engine->channels().front().id;
+    const ChannelId id = m_engine->channels().snapshots().front().id;
     for (const char *change : {"toLowerCase()", "trim()"}) {
         QCOMPARE(snapshot(id).revision, std::numeric_limits<int>::max());
         import(QByteArray(xml).replace("toUpperCase()", change));
-        QVERIFY(m_engine->exportChannel(id)->contains(change));
+        QVERIFY(m_engine->channels().exportChannel(id).result()->contains(change));
     }
     QCOMPARE(snapshot(id).revision, std::numeric_limits<int>::max());
     std::vector<ChannelGroup> groups{{u"g"_s, u"Lab"_s, {}, std::numeric_limits<int>::max(), {}}};
-    QVERIFY(m_engine->saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
     groups[0].name = u"Ward"_s;
-    QVERIFY(m_engine->saveChannelGroups(groups).result());
-    QCOMPARE(m_engine->channelGroups()[0].revision, std::numeric_limits<int>::max());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QCOMPARE(m_engine->configuration().channelGroups()[0].revision,
+             std::numeric_limits<int>::max());
 }
 
 void TestEngine::signalsTellOfChannelsAndMessages()
 {
     qRegisterMetaType<std::vector<ChannelSnapshot>>();
-    QSignalSpy list(m_engine.get(), &Engine::channelListChanged);
-    QSignalSpy messages(m_engine.get(), &Engine::messagesChanged);
+    QSignalSpy list(&m_engine->channels(), &ChannelService::channelListChanged);
+    QSignalSpy messages(&m_engine->messages(), &MessageService::messagesChanged);
     const ChannelId id = importAdt();
     QTRY_VERIFY(!list.isEmpty());
-    QVERIFY(m_engine->deploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
     QTRY_VERIFY(!messages.isEmpty());
     QCOMPARE(messages.first().first().toStringList(), QStringList{id});
@@ -298,21 +299,21 @@ void TestEngine::signalsTellOfChannelsAndMessages()
 void TestEngine::pauseResumeAndStop()
 {
     const ChannelId id = importAdt();
-    QVERIFY(m_engine->deploy(id).result());
-    QVERIFY(m_engine->pause(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Pause, id).result());
     QCOMPARE(snapshot(id).state, ChannelState::Paused);
     QVERIFY(mllp(m_port, adt).isEmpty()); // nobody listens
     RawMessage message;
     message.content = adt;
-    QVERIFY(m_engine->send(id, message).result()); // a person may
-    QVERIFY(m_engine->start(id).result());
+    QVERIFY(m_engine->messages().send(id, message).result()); // a person may
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Start, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
-    QVERIFY(m_engine->stop(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, id).result());
     QCOMPARE(snapshot(id).state, ChannelState::Stopped);
-    const auto refused = m_engine->send(id, {}).result();
+    const auto refused = m_engine->messages().send(id, {}).result();
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Stopped);
-    QVERIFY(m_engine->undeploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, id).result());
     QCOMPARE(snapshot(id).state, ChannelState::Undeployed);
 }
 
@@ -321,14 +322,14 @@ void TestEngine::aPortInUseIsNamed()
     QTcpServer other;
     QVERIFY(other.listen(QHostAddress::LocalHost, quint16(m_port)));
     const ChannelId id = importAdt();
-    const auto deployed = m_engine->deploy(id).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY(!deployed);
     QVERIFY2(deployed.error().message.contains(QString::number(m_port)),
              qPrintable(deployed.error().message));
     QCOMPARE(snapshot(id).state, ChannelState::Stopped); // deployed, only the start failed
     QCOMPARE(snapshot(id).problem, deployed.error().message);
     other.close();
-    QVERIFY(m_engine->start(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Start, id).result());
     QVERIFY(snapshot(id).problem.isEmpty());
 }
 
@@ -345,10 +346,10 @@ void TestEngine::badFilesAreNamed()
 {
     QFETCH(QByteArray, xml);
     QFETCH(QString, named);
-    const auto outcome = m_engine->importXml(xml).result();
+    const auto outcome = m_engine->channels().importXml(xml).result();
     QVERIFY(!outcome);
     QVERIFY2(outcome.error().message.contains(named), qPrintable(outcome.error().message));
-    QVERIFY(m_engine->channels().empty());
+    QVERIFY(m_engine->channels().snapshots().empty());
 }
 
 void TestEngine::anUnknownConnectorAndABadScriptAreNamedAtDeploy()
@@ -356,14 +357,16 @@ void TestEngine::anUnknownConnectorAndABadScriptAreNamedAtDeploy()
     QByteArray unknown = fileText("raw_raw/channel.xml");
     unknown.replace("<transportName>Channel Writer</transportName>",
                     "<transportName>Pigeon Sender</transportName>");
-    const auto first = m_engine->deploy(import(unknown)).result();
+    const auto first =
+        m_engine->deployment().apply(ChannelAction::Deploy, import(unknown)).result();
     QVERIFY(!first);
     QVERIFY2(first.error().message.contains(u"Pigeon Sender"_s), qPrintable(first.error().message));
 
     QByteArray broken = adtChannel(m_port, m_folder->path());
     broken.replace("connectorMap.put('stepRan', true);",
                    "connectorMap.put('stepRan' true);"); // line 4 of the step
-    const auto second = m_engine->deploy(import(broken)).result();
+    const auto second =
+        m_engine->deployment().apply(ChannelAction::Deploy, import(broken)).result();
     QVERIFY(!second);
     QVERIFY2(second.error().message.contains(u"line 4"_s), qPrintable(second.error().message));
     QVERIFY2(second.error().message.contains(u"edit"_s), qPrintable(second.error().message));
@@ -382,7 +385,8 @@ void TestEngine::aFolderIsOpenedOnce()
 void TestEngine::closingWhileARemovalEnds()
 {
     std::binary_semaphore told(0);
-    const auto heard = m_engine->removeChannel(importAdt())
+    const auto heard = m_engine->channels()
+                           .removeChannel(importAdt())
                            .then(QtFuture::Launch::Sync, [&told](const Result<void> &removed) {
                                told.release();
                                QThread::msleep(200); // on that thread; the engine goes meanwhile
@@ -392,34 +396,34 @@ void TestEngine::closingWhileARemovalEnds()
     m_engine.reset();
     QVERIFY(heard.result());
     open();
-    QVERIFY(m_engine->channels().empty());
+    QVERIFY(m_engine->channels().snapshots().empty());
 }
 
 void TestEngine::removingAChannelDropsItsMessages()
 {
     const ChannelId id = importAdt();
-    QVERIFY(m_engine->deploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
-    QVERIFY(m_engine->removeChannel(id).result());
-    QVERIFY(m_engine->channels().empty());
-    QVERIFY(!m_engine->loadMessage(id, 1).result());
+    QVERIFY(m_engine->channels().removeChannel(id).result());
+    QVERIFY(m_engine->channels().snapshots().empty());
+    QVERIFY(!m_engine->messages().loadMessage(id, 1).result());
     importAdt();
-    QVERIFY(!m_engine->loadMessage(id, 1).result()); // and they do not come back with it
+    QVERIFY(!m_engine->messages().loadMessage(id, 1).result()); // and they do not come back with it
 }
 
 void TestEngine::readOnlyBesideARunningEngine()
 {
     const ChannelId id = importAdt();
-    QVERIFY(m_engine->deploy(id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
     EngineOptions options;
     options.dataDir = m_engine->dataDir();
     options.access = EngineOptions::Access::ReadOnly;
     auto viewer = Engine::open(options);
     QVERIFY(viewer);
-    QVERIFY((*viewer)->loadMessage(id, 1).result());
+    QVERIFY((*viewer)->messages().loadMessage(id, 1).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
-    QVERIFY((*viewer)->loadMessage(id, 2).result());
+    QVERIFY((*viewer)->messages().loadMessage(id, 2).result());
 }
 
 MILLRACE_TEST(TestEngine)

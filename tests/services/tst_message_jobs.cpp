@@ -74,7 +74,7 @@ private Q_SLOTS:
 
 private:
     MessageId send(const QByteArray &content);
-    Message load(MessageId id) { return *m_engine->loadMessage(m_id, id).result(); }
+    Message load(MessageId id) { return *m_engine->messages().loadMessage(m_id, id).result(); }
     MessageSelection named(std::vector<MessageId> ids)
     {
         MessageSelection selection;
@@ -91,7 +91,7 @@ private:
     }
     ChannelSnapshot snapshot()
     {
-        for (const ChannelSnapshot &channel : m_engine->channels()) {
+        for (const ChannelSnapshot &channel : m_engine->channels().snapshots()) {
             if (channel.id == m_id)
                 return channel;
         }
@@ -101,7 +101,10 @@ private:
     // comes.
     void useQueue();
     void bringTarget();
-    std::vector<MessageId> ids() { return *m_engine->messageIds(m_id, 0, 1000).result(); }
+    std::vector<MessageId> ids()
+    {
+        return *m_engine->messages().messageIds(m_id, 0, 1000).result();
+    }
 
     TestDatabases m_databases;
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -119,8 +122,8 @@ void TestMessageJobs::init()
     auto engine = Engine::open(options);
     QVERIFY(engine);
     m_engine = std::move(*engine);
-    m_id = m_engine->importXml(channelXml()).result()->channels.front();
-    const auto deployed = m_engine->deploy(m_id).result();
+    m_id = m_engine->channels().importXml(channelXml()).result()->channels.front();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -129,7 +132,7 @@ MessageId TestMessageJobs::send(const QByteArray &content)
     RawMessage raw;
     raw.content = content;
     raw.sourceMap.insert(u"whence"_s, u"here"_s);
-    const auto sent = m_engine->send(m_id, raw).result();
+    const auto sent = m_engine->messages().send(m_id, raw).result();
     return sent ? sent->messageId : 0;
 }
 
@@ -137,7 +140,7 @@ void TestMessageJobs::reprocessesAsNewMessages()
 {
     const MessageId first = send("one");
     const MessageId second = send("two");
-    const auto outcome = m_engine->reprocess({named({second, first, second})}).result();
+    const auto outcome = m_engine->messages().reprocess({named({second, first, second})}).result();
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 2);
     QCOMPARE(outcome->failed, 0);
@@ -162,7 +165,7 @@ void TestMessageJobs::reprocessesInPlace()
     send("mend");
     ReprocessRequest request{named({id})};
     request.target = ReprocessRequest::Target::Overwrite;
-    QCOMPARE(m_engine->reprocess(request).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     QCOMPARE(ids(), (std::vector<MessageId>{1, 2}));
     const Message again = load(id);
     QCOMPARE(again.connectorMessages[0].status, MessageStatus::Transformed);
@@ -182,14 +185,14 @@ void TestMessageJobs::reprocessingKeepsAttachments()
 {
     QByteArray xml = channelXml();
     xml.replace("<type>None</type>", "<type>Entire Message</type>");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(m_id).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     const MessageId id = send("the whole of it");
     for (const auto target :
          {ReprocessRequest::Target::Overwrite, ReprocessRequest::Target::NewMessages}) {
         ReprocessRequest request{named({id})};
         request.target = target;
-        const auto outcome = m_engine->reprocess(request).result();
+        const auto outcome = m_engine->messages().reprocess(request).result();
         QVERIFY(outcome);
         QVERIFY2(outcome->done == 1,
                  outcome->failures.empty() ? "" : qPrintable(outcome->failures.front().reason));
@@ -197,8 +200,9 @@ void TestMessageJobs::reprocessingKeepsAttachments()
         QCOMPARE(again.attachments.size(), 1u);
         QCOMPARE(again.connectorMessages[0].raw->data,
                  "${ATTACH:" + again.attachments[0].id.toUtf8() + '}');
-        const auto attachment =
-            m_engine->attachment(m_id, again.messageId, again.attachments[0].id).result();
+        const auto attachment = m_engine->messages()
+                                    .attachment(m_id, again.messageId, again.attachments[0].id)
+                                    .result();
         QVERIFY(attachment);
         QCOMPARE(attachment->content, QByteArray("the whole of it"));
     }
@@ -210,20 +214,20 @@ void TestMessageJobs::attachmentsThatNothingNamesAreNotLost()
     QByteArray xml = channelXml();
     xml.replace("channelMap.put('keys'",
                 "addAttachment('beside it', 'text/plain'); channelMap.put('keys'");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(m_id).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     const MessageId id = send("text");
     QCOMPARE(load(id).attachments.size(), 1u);
     ReprocessRequest request{named({id})};
     request.target = ReprocessRequest::Target::Overwrite;
-    const auto outcome = m_engine->reprocess(request).result();
+    const auto outcome = m_engine->messages().reprocess(request).result();
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 1);
     // The one from before stays beside the message, and the script has made its own again.
     const Message again = load(id);
     QCOMPARE(again.attachments.size(), 2u);
     for (const AttachmentInfo &info : again.attachments)
-        QCOMPARE(m_engine->attachment(m_id, id, info.id).result()->content,
+        QCOMPARE(m_engine->messages().attachment(m_id, id, info.id).result()->content,
                  QByteArray("beside it"));
 }
 
@@ -232,7 +236,7 @@ void TestMessageJobs::reprocessesChosenDestinations()
     const MessageId id = send("one");
     ReprocessRequest request{named({id})};
     request.destinations = std::vector<MetaDataId>{2};
-    QCOMPARE(m_engine->reprocess(request).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     const Message fresh = load(2);
     QCOMPARE(fresh.connectorMessages.size(), 2u);
     QCOMPARE(fresh.connectorMessages[1].metaDataId, 2);
@@ -240,7 +244,7 @@ void TestMessageJobs::reprocessesChosenDestinations()
     const Timestamp first = load(id).connectorMessages[1].receivedDate;
     QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > first);
     request.target = ReprocessRequest::Target::Overwrite;
-    QCOMPARE(m_engine->reprocess(request).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     const Message again = load(id);
     QCOMPARE(again.connectorMessages.size(), 3u);
     QCOMPARE(again.connectorMessages[1].receivedDate, first); // not chosen: as it was
@@ -255,17 +259,17 @@ void TestMessageJobs::reprocessesWhatAQueryFinds()
     send("mend");
     ReprocessRequest request{matching({MessageStatus::Error})};
     request.target = ReprocessRequest::Target::Overwrite;
-    QCOMPARE(m_engine->reprocess(request).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     QCOMPARE(load(failed).connectorMessages[0].status, MessageStatus::Transformed);
     QCOMPARE(ids().size(), 3u);
-    QCOMPARE(m_engine->reprocess({matching({})}).result()->done, 3); // all
+    QCOMPARE(m_engine->messages().reprocess({matching({})}).result()->done, 3); // all
     QCOMPARE(ids().size(), 6u);
 }
 
 void TestMessageJobs::reprocessNotesWhatCanNotBeRun()
 {
     const MessageId id = send("one");
-    const auto outcome = m_engine->reprocess({named({77, id})}).result();
+    const auto outcome = m_engine->messages().reprocess({named({77, id})}).result();
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 1);
     QCOMPARE(outcome->failed, 1);
@@ -277,14 +281,15 @@ void TestMessageJobs::reprocessNotesWhatCanNotBeRun()
 void TestMessageJobs::reprocessEndsWithTheChannel()
 {
     const MessageId id = send("one");
-    QVERIFY(m_engine->pause(m_id).result());
-    QCOMPARE(m_engine->reprocess({named({id})}).result()->done, 1); // forced
-    QVERIFY(m_engine->stop(m_id).result());
-    const auto stopped = m_engine->reprocess({named({id})}).result();
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Pause, m_id).result());
+    QCOMPARE(m_engine->messages().reprocess({named({id})}).result()->done, 1); // forced
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, m_id).result());
+    const auto stopped = m_engine->messages().reprocess({named({id})}).result();
     QVERIFY(!stopped);
     QCOMPARE(stopped.error().code, ErrorCode::Stopped);
-    QVERIFY(m_engine->undeploy(m_id).result());
-    QCOMPARE(m_engine->reprocess({named({id})}).result().error().code, ErrorCode::Stopped);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
+    QCOMPARE(m_engine->messages().reprocess({named({id})}).result().error().code,
+             ErrorCode::Stopped);
 }
 
 void TestMessageJobs::aJobTellsItsProgressAndCanBeCancelled()
@@ -292,24 +297,24 @@ void TestMessageJobs::aJobTellsItsProgressAndCanBeCancelled()
     constexpr int count = 30;
     QByteArray xml = channelXml();
     xml.replace("<preprocessingScript>", "<preprocessingScript>java.lang.Thread.sleep(20);");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(m_id).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     for (int i = 0; i < count; ++i)
         QVERIFY(send("one") > 0);
-    auto job = m_engine->reprocess({matching({})});
+    auto job = m_engine->messages().reprocess({matching({})});
     QTRY_VERIFY_WITH_TIMEOUT(job.progressValue() > 0, 30000);
     QCOMPARE(job.progressMaximum(), 1000);
     job.cancel();
     QTRY_VERIFY_WITH_TIMEOUT(job.isFinished(), 30000);
     const size_t done = ids().size();
     QVERIFY2(done > count && done < 2 * count, qPrintable(QString::number(done)));
-    QCOMPARE(m_engine->reprocess({named({1})}).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess({named({1})}).result()->done, 1);
     QCOMPARE(ids().size(), done + 1); // the cancelled one does not go on
 
     ExportRequest request;
     request.messages = matching({});
     request.path = m_folder->filePath(u"all.messages"_s);
-    auto whole = m_engine->exportMessages(request);
+    auto whole = m_engine->messages().exportMessages(request);
     QVERIFY(whole.result());
     QCOMPARE(whole.progressMaximum(), 1000);
 }
@@ -324,8 +329,8 @@ void TestMessageJobs::useQueue()
         .replace("<retryIntervalMillis>10000", "<retryIntervalMillis>20");
     connector.replace("<channelId>none", "<channelId>target");
     xml.replace(first, length, connector);
-    QVERIFY(m_engine->importXml(xml).result());
-    const auto deployed = m_engine->deploy(m_id).result();
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -333,8 +338,8 @@ void TestMessageJobs::bringTarget()
 {
     QByteArray xml = channelXml();
     xml.replace(m_id.toUtf8(), "target").replace("<name>raw_raw</name>", "<name>the target</name>");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(u"target"_s).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"target"_s).result());
 }
 
 void TestMessageJobs::reprocessesWhatIsQueued()
@@ -347,13 +352,13 @@ void TestMessageJobs::reprocessesWhatIsQueued()
     QTRY_VERIFY(load(id).connectorMessages[1].sendAttempts > 0); // a queue thread has it in hand
     ReprocessRequest request{named({id})};
     request.target = ReprocessRequest::Target::Overwrite;
-    QCOMPARE(m_engine->reprocess(request).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 2, 0, 2}));
     bringTarget();
     QTRY_COMPARE(load(id).connectorMessages[1].status, MessageStatus::Sent);
     QTRY_COMPARE(load(other).connectorMessages[1].status, MessageStatus::Sent);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 4, 0, 0}));
-    QCOMPARE(m_engine->messageIds(u"target"_s, 0, 100).result()->size(),
+    QCOMPARE(m_engine->messages().messageIds(u"target"_s, 0, 100).result()->size(),
              2u); // each once
 }
 
@@ -363,14 +368,14 @@ void TestMessageJobs::deletesWhatIsQueued()
     for (const char *content : {"one", "two", "three"})
         send(content);
     QTRY_VERIFY(load(1).connectorMessages[1].sendAttempts > 0);
-    QCOMPARE(*m_engine->deleteMessages({named({1, 3})}).result(), 2);
+    QCOMPARE(*m_engine->messages().deleteMessages({named({1, 3})}).result(), 2);
     QCOMPARE(snapshot().statistics.current.queued, 1);
     QCOMPARE(snapshot().statistics.current.received, 3);
     bringTarget();
     QTRY_COMPARE(load(2).connectorMessages[1].status, MessageStatus::Sent);
     QCOMPARE(send("four"), 4);
     QTRY_COMPARE(load(4).connectorMessages[1].status, MessageStatus::Sent);
-    QCOMPARE(m_engine->messageIds(u"target"_s, 0, 100).result()->size(), 2u);
+    QCOMPARE(m_engine->messages().messageIds(u"target"_s, 0, 100).result()->size(), 2u);
     QCOMPARE(snapshot().statistics.current.queued, 0);
 }
 
@@ -378,13 +383,13 @@ void TestMessageJobs::deletesProcessedMessages()
 {
     for (int i = 0; i < 4; ++i)
         send("one");
-    QCOMPARE(*m_engine->deleteMessages({named({2, 4, 9})}).result(), 2);
+    QCOMPARE(*m_engine->messages().deleteMessages({named({2, 4, 9})}).result(), 2);
     QCOMPARE(ids(), (std::vector<MessageId>{1, 3}));
     QCOMPARE(snapshot().statistics.current.received, 4);
     QCOMPARE(send("five"), 5); // no id twice
     DeleteRequest rest{matching({MessageStatus::Sent})};
     rest.messages.query.since = 2;
-    QCOMPARE(*m_engine->deleteMessages(rest).result(), 2);
+    QCOMPARE(*m_engine->messages().deleteMessages(rest).result(), 2);
     QCOMPARE(ids(), (std::vector<MessageId>{1}));
 }
 
@@ -393,11 +398,11 @@ void TestMessageJobs::deletesConnectorMessages()
     const MessageId id = send("one");
     DeleteRequest request{named({id})};
     request.connectors = std::vector<MetaDataId>{1};
-    QCOMPARE(*m_engine->deleteMessages(request).result(), 1);
+    QCOMPARE(*m_engine->messages().deleteMessages(request).result(), 1);
     QCOMPARE(load(id).connectorMessages.size(), 2u);
     QCOMPARE(load(id).connectorMessages[1].metaDataId, 2);
     request.connectors = std::vector<MetaDataId>{0, 1};
-    QCOMPARE(*m_engine->deleteMessages(request).result(), 1);
+    QCOMPARE(*m_engine->messages().deleteMessages(request).result(), 1);
     QVERIFY(ids().empty());
 }
 
@@ -405,32 +410,33 @@ void TestMessageJobs::deletesOfAnUndeployedChannel()
 {
     send("one");
     send("two");
-    QVERIFY(m_engine->undeploy(m_id).result());
-    QCOMPARE(*m_engine->deleteMessages({named({1})}).result(), 1);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
+    QCOMPARE(*m_engine->messages().deleteMessages({named({1})}).result(), 1);
     QCOMPARE(ids(), (std::vector<MessageId>{2}));
-    QVERIFY(
-        m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::Refuse, true}).result());
+    QVERIFY(m_engine->messages()
+                .deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::Refuse, true})
+                .result());
     QVERIFY(ids().empty());
     QCOMPARE(snapshot().statistics.current, Counters());
     QCOMPARE(snapshot().connectors[0].statistics.current, Counters()); // decision O18
     QCOMPARE(snapshot().statistics.lifetime.received, 2);
-    QVERIFY(m_engine->deploy(m_id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     QCOMPARE(send("three"), 3);
 }
 
 void TestMessageJobs::deletesAllOfAStoppedChannelOnly()
 {
     send("one");
-    const auto refused = m_engine->deleteAllMessages({m_id}).result();
+    const auto refused = m_engine->messages().deleteAllMessages({m_id}).result();
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Invalid);
     QCOMPARE(ids().size(), 1u);
-    QVERIFY(m_engine->stop(m_id).result());
-    QVERIFY(m_engine->deleteAllMessages({m_id}).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, m_id).result());
+    QVERIFY(m_engine->messages().deleteAllMessages({m_id}).result());
     QVERIFY(ids().empty());
     QCOMPARE(snapshot().state, ChannelState::Stopped);
     QCOMPARE(snapshot().statistics.current.received, 1);
-    QVERIFY(m_engine->start(m_id).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Start, m_id).result());
     QCOMPARE(send("two"), 2);
     QCOMPARE(load(2).connectorMessages.size(), 3u);
 }
@@ -440,10 +446,10 @@ void TestMessageJobs::deletesAllAndRestarts()
     for (const bool paused : {false, true}) {
         QVERIFY(send("one") > 0);
         if (paused)
-            QVERIFY(m_engine->pause(m_id).result());
-        QVERIFY(
-            m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::StopAndRestart, true})
-                .result());
+            QVERIFY(m_engine->deployment().apply(ChannelAction::Pause, m_id).result());
+        QVERIFY(m_engine->messages()
+                    .deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::StopAndRestart, true})
+                    .result());
         QVERIFY(ids().empty());
         QCOMPARE(snapshot().statistics.current, Counters());
         QCOMPARE(snapshot().state, paused ? ChannelState::Paused : ChannelState::Started);
@@ -456,9 +462,9 @@ void TestMessageJobs::exportedMessagesComeBack()
     send("fail");
     send("three");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->exportMessages({named({1, 2}), path}).result(), 2);
+    QCOMPARE(*m_engine->messages().exportMessages({named({1, 2}), path}).result(), 2);
     const Counters before = snapshot().statistics.lifetime;
-    const auto outcome = m_engine->importMessages(m_id, {path}).result();
+    const auto outcome = m_engine->messages().importMessages(m_id, {path}).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
     QCOMPARE(outcome->done, 2);
     QCOMPARE(ids(), (std::vector<MessageId>{1, 2, 3, 4, 5}));
@@ -472,19 +478,20 @@ void TestMessageJobs::exportedMessagesComeBack()
         QCOMPARE(messageToDocument(imported), messageToDocument(original));
     }
     // Of an import, the id it had first is kept.
-    QCOMPARE(*m_engine->exportMessages({named({5}), path}).result(), 1);
-    QCOMPARE(m_engine->importMessages(m_id, {path}).result()->done, 1);
+    QCOMPARE(*m_engine->messages().exportMessages({named({5}), path}).result(), 1);
+    QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->done, 1);
     QCOMPARE(load(6).importId, std::optional<MessageId>(2));
 
-    QVERIFY(m_engine->undeploy(m_id).result());
-    QCOMPARE(m_engine->importMessages(m_id, {path}).result().error().code, ErrorCode::Stopped);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
+    QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result().error().code,
+             ErrorCode::Stopped);
 }
 
 void TestMessageJobs::importNamesWhatIsWrong()
 {
     send("one");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->exportMessages({matching({}), path}).result(), 1);
+    QCOMPARE(*m_engine->messages().exportMessages({matching({}), path}).result(), 1);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray good = file.readAll();
@@ -492,14 +499,14 @@ void TestMessageJobs::importNamesWhatIsWrong()
     QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
     file.write("nonsense\n" + good + "\n{\"millraceMessage\":99}\n" + good.trimmed());
     file.close();
-    const auto outcome = m_engine->importMessages(m_id, {path}).result();
+    const auto outcome = m_engine->messages().importMessages(m_id, {path}).result();
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 2);
     QCOMPARE(outcome->failed, 2);
     QVERIFY(outcome->failures[0].reason.contains(u"line 1"_s));
     QVERIFY(outcome->failures[1].reason.contains(u"line 4"_s));
     QVERIFY(outcome->failures[1].reason.contains(u"newer"_s));
-    QCOMPARE(m_engine->importMessages(m_id, {u"/no/such/file"_s}).result().error().code,
+    QCOMPARE(m_engine->messages().importMessages(m_id, {u"/no/such/file"_s}).result().error().code,
              ErrorCode::Io);
 }
 
@@ -511,8 +518,8 @@ void TestMessageJobs::importedMetaDataIsWhatTheColumnsHold()
         "<metaDataColumns></metaDataColumns>",
         "<metaDataColumns><metaDataColumn><name>N</name><type>NUMBER</type></metaDataColumn>"
         "<metaDataColumn><name>S</name><type>STRING</type></metaDataColumn></metaDataColumns>");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(m_id).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     Message message = load(send("one"));
     message.connectorMessages[0].metaData = {{u"N"_s, u"12.5"_s}, {u"S"_s, QString(300, u'x')}};
     message.connectorMessages[1].metaData = {{u"N"_s, u"twelve"_s}, {u"S"_s, u"s"_s}};
@@ -521,7 +528,7 @@ void TestMessageJobs::importedMetaDataIsWhatTheColumnsHold()
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(messageToDocument({message, {}}));
     file.close();
-    QCOMPARE(m_engine->importMessages(m_id, {path}).result()->done, 1);
+    QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->done, 1);
     const Message imported = load(2);
     const ValueMap first = imported.connectorMessages[0].metaData,
                    second = imported.connectorMessages[1].metaData;
@@ -540,7 +547,8 @@ void TestMessageJobs::exportsOneContent()
     ExportRequest request{matching({}), folder};
     request.content = ExportRequest::SingleContent{
         ContentType::Encoded, 1, u"${channelName}/${messageId}-${connector}.txt"_s};
-    QCOMPARE(*m_engine->exportMessages(request).result(), 1); // the other one has no destination
+    QCOMPARE(*m_engine->messages().exportMessages(request).result(),
+             1); // the other one has no destination
     QCOMPARE(QDir(folder).entryList(QDir::Files), QStringList{u"raw_raw_1-1.txt"_s});
     QFile file(QDir(folder).filePath(u"raw_raw_1-1.txt"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
@@ -550,7 +558,7 @@ void TestMessageJobs::exportsOneContent()
 void TestMessageJobs::clearsStatistics()
 {
     send("one");
-    QVERIFY(m_engine->clearStatistics({.channelId = m_id}).result());
+    QVERIFY(m_engine->messages().clearStatistics({.channelId = m_id}).result());
     QCOMPARE(snapshot().statistics.current, Counters());
     QCOMPARE(snapshot().statistics.lifetime.received, 1);
     send("two");

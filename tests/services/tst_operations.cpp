@@ -20,7 +20,7 @@ namespace {
 struct Make
 {
     QString name;
-    QStringList needs;
+    QStringList needs = {};
     QByteArray step = "1;";
     QByteArray deploy = "logger.info('up ' + channelName);";
     QByteArray undeploy = "logger.info('down ' + channelName);";
@@ -118,6 +118,10 @@ private Q_SLOTS:
     void whatAnAlertCannotDoIsSaid();
     void alertsAndSettingsSurviveReopening();
     void whatHappensIsListed();
+    void flushEmitsPendingSignalsOnce();
+    void announcesAlertAndGlobalScriptChanges();
+    void sharedMapsHoldNoLiveScriptObjects();
+    void removedChannelLeavesNoState();
 
 private:
     void open(EngineOptions::Access access = EngineOptions::Access::Run)
@@ -134,7 +138,7 @@ private:
     }
     ImportOutcome import(const QByteArray &xml)
     {
-        const auto outcome = m_engine->importXml(xml).result();
+        const auto outcome = m_engine->channels().importXml(xml).result();
         if (!outcome)
             qFatal("%s", qPrintable(outcome.error().message));
         return *outcome;
@@ -158,7 +162,7 @@ private:
     }
     ChannelSnapshot snapshot(const ChannelId &id)
     {
-        for (const ChannelSnapshot &channel : m_engine->channels()) {
+        for (const ChannelSnapshot &channel : m_engine->channels().snapshots()) {
             if (channel.id == id)
                 return channel;
         }
@@ -168,11 +172,11 @@ private:
     {
         RawMessage raw;
         raw.content = content;
-        return m_engine->send(id, std::move(raw)).result();
+        return m_engine->messages().send(id, std::move(raw)).result();
     }
     std::vector<ServerEvent> events(const QString &name)
     {
-        const auto all = m_engine->serverEvents({}).result();
+        const auto all = m_engine->monitor().serverEvents({}).result();
         std::vector<ServerEvent> found;
         if (all)
             std::copy_if(all->begin(), all->end(), std::back_inserter(found),
@@ -200,16 +204,16 @@ void tst_Operations::dependenciesComeUpFirstAndGoDownLast()
     make({.name = u"c"_s, .needs = {}});
     make({.name = u"off"_s, .needs = {}, .enabled = "false"});
     import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QCOMPARE(said(), u"global up, up c, up b, up a"_s);
     QCOMPARE(snapshot(u"off"_s).state, ChannelState::Undeployed);
-    QVERIFY(m_engine->redeployAll().result().empty());
+    QVERIFY(m_engine->deployment().redeployAll().result().empty());
     QCOMPARE(said(), u"down a, down b, down c, global down, global up, up c, up b, up a"_s);
-    QVERIFY(m_engine->undeployAll().result());
+    QVERIFY(m_engine->deployment().undeployAll().result());
     QCOMPARE(said(), u"down a, down b, down c, global down"_s);
-    QVERIFY(m_engine->undeployAll().result());
+    QVERIFY(m_engine->deployment().undeployAll().result());
     QCOMPARE(said(), QString()); // nothing was undeployed
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     said();
     m_engine.reset(); // the engine's end is an orderly one too
     QCOMPARE(said(), u"down a, down b, down c, global down"_s);
@@ -225,14 +229,18 @@ void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data()
 void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo()
 {
     QFETCH(bool, clears);
-    QVERIFY(m_engine->workspaceSettings().clearGlobalMapAtRedeploy); // unless said otherwise
-    QVERIFY(m_engine->saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears}).result());
+    QVERIFY(m_engine->configuration()
+                .workspaceSettings()
+                .clearGlobalMapAtRedeploy); // unless said otherwise
+    QVERIFY(m_engine->configuration()
+                .saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears})
+                .result());
     make({.name = u"a"_s,
           .needs = {},
           .deploy = "logger.info('had ' + globalMap.get('k')); globalMap.put('k', 1);"});
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     said();
-    QVERIFY(m_engine->redeployAll().result().empty());
+    QVERIFY(m_engine->deployment().redeployAll().result().empty());
     QCOMPARE(said(), clears ? u"down a, had null"_s : u"down a, had 1"_s);
 }
 
@@ -243,7 +251,7 @@ void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
     make({.name = u"bottom"_s, .needs = {}, .deploy = "throw 'no';"});
     make({.name = u"beside"_s, .needs = {u"other"_s}});
     make({.name = u"other"_s, .needs = {}});
-    const auto failures = m_engine->deployAll().result();
+    const auto failures = m_engine->deployment().deployAll().result();
     QCOMPARE(idsOf(failures), QStringList({u"bottom"_s, u"middle"_s, u"top"_s}));
     QCOMPARE(said(), u"up other, up beside"_s);
     QCOMPARE(snapshot(u"top"_s).state, ChannelState::Undeployed);
@@ -251,7 +259,8 @@ void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
     QVERIFY2(problem.contains(u"\"bottom\""_s), qPrintable(problem));
 
     make({.name = u"bottom"_s, .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {u"top"_s, u"middle"_s, u"bottom"_s})
+    QVERIFY(m_engine->deployment()
+                .applyToSet(ChannelAction::Deploy, {u"top"_s, u"middle"_s, u"bottom"_s})
                 .result()
                 .empty());
     QCOMPARE(said(), u"up bottom, up middle, up top"_s);
@@ -263,16 +272,22 @@ void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
     make({.name = u"above"_s, .needs = {u"below"_s}});
     make({.name = u"below"_s, .needs = {}});
     make({.name = u"other"_s, .needs = {}});
-    QVERIFY(
-        m_engine->forChannels(ChannelAction::Deploy, {u"below"_s, u"other"_s}).result().empty());
+    QVERIFY(m_engine->deployment()
+                .applyToSet(ChannelAction::Deploy, {u"below"_s, u"other"_s})
+                .result()
+                .empty());
     // "above" is not deployed: it can't be stopped.
-    const auto failures =
-        m_engine->forChannels(ChannelAction::Stop, {u"above"_s, u"below"_s, u"other"_s}).result();
+    const auto failures = m_engine->deployment()
+                              .applyToSet(ChannelAction::Stop, {u"above"_s, u"below"_s, u"other"_s})
+                              .result();
     QCOMPARE(idsOf(failures), QStringList({u"above"_s, u"below"_s}));
     QCOMPARE(snapshot(u"below"_s).state, ChannelState::Started);
     QCOMPARE(snapshot(u"other"_s).state, ChannelState::Stopped);
-    QVERIFY(m_engine->forChannels(ChannelAction::Pause, {u"below"_s}).result().empty());
-    QVERIFY(m_engine->forChannels(ChannelAction::Start, {u"below"_s, u"other"_s}).result().empty());
+    QVERIFY(m_engine->deployment().applyToSet(ChannelAction::Pause, {u"below"_s}).result().empty());
+    QVERIFY(m_engine->deployment()
+                .applyToSet(ChannelAction::Start, {u"below"_s, u"other"_s})
+                .result()
+                .empty());
     QCOMPARE(snapshot(u"below"_s).state, ChannelState::Started);
     QCOMPARE(snapshot(u"other"_s).state, ChannelState::Started);
 }
@@ -282,9 +297,12 @@ void tst_Operations::onlyTheChannelsAskedForAreTouched()
     make({.name = u"a"_s, .needs = {u"b"_s}});
     make({.name = u"b"_s, .needs = {u"c"_s}});
     make({.name = u"c"_s, .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {u"a"_s, u"c"_s}).result().empty());
+    QVERIFY(m_engine->deployment()
+                .applyToSet(ChannelAction::Deploy, {u"a"_s, u"c"_s})
+                .result()
+                .empty());
     QCOMPARE(said(), u"up c, up a"_s);
-    QVERIFY(m_engine->forChannels(ChannelAction::Undeploy, {u"c"_s}).result().empty());
+    QVERIFY(m_engine->deployment().applyToSet(ChannelAction::Undeploy, {u"c"_s}).result().empty());
     QCOMPARE(snapshot(u"a"_s).state, ChannelState::Started);
 }
 
@@ -292,18 +310,18 @@ void tst_Operations::oneChannelAloneRunsTheGlobalScriptsToo()
 {
     make({.name = u"a"_s, .needs = {}});
     import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
-    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
     QCOMPARE(said(), u"global up, up a"_s);
-    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
     QCOMPARE(said(), u"down a, global down, global up, up a"_s);
-    QVERIFY(m_engine->stop(u"a"_s).result());
-    QVERIFY(m_engine->start(u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Start, u"a"_s).result());
     QCOMPARE(said(), QString());
-    QVERIFY(m_engine->undeploy(u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, u"a"_s).result());
     QCOMPARE(said(), u"down a, global down"_s);
     // Shipped texts are no scripts.
     import(globalScriptsXml("// nothing\nreturn;", "/* nothing */ return;"));
-    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
     QCOMPARE(said(), u"up a"_s);
 }
 
@@ -311,7 +329,7 @@ void tst_Operations::aGlobalScriptThatFailsStopsNothing()
 {
     make({.name = u"a"_s, .needs = {}});
     QVERIFY(import(globalScriptsXml("throw 'global no';", {})).warnings.isEmpty());
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QTRY_COMPARE(events(u"Error executing deploy script"_s).size(), size_t(1));
     QVERIFY(events(u"Error executing deploy script"_s)[0].attributes[u"error"_s].contains(
         u"global no"_s));
@@ -321,7 +339,7 @@ void tst_Operations::aGlobalScriptThatFailsStopsNothing()
     const QStringList warnings = import(globalScriptsXml("return (;", {}, "var x = ;")).warnings;
     QCOMPARE(warnings.size(), 2);
     QVERIFY2(warnings[0].contains(u"Global deploy script, line 1"_s), qPrintable(warnings[0]));
-    const auto failures = m_engine->deployAll().result();
+    const auto failures = m_engine->deployment().deployAll().result();
     QCOMPARE(failures.size(), size_t(1));
     QVERIFY2(failures[0].error.message.contains(u"Global preprocessor, line 1"_s),
              qPrintable(failures[0].error.message));
@@ -332,14 +350,15 @@ void tst_Operations::channelsThatWouldDependOnEachOtherAreRefused()
     make({.name = u"a"_s, .needs = {u"b"_s}});
     make({.name = u"b"_s, .needs = {u"c"_s}});
     const auto refused =
-        m_engine->importXml(channelXml({.name = u"c"_s, .needs = {u"a"_s}})).result();
+        m_engine->channels().importXml(channelXml({.name = u"c"_s, .needs = {u"a"_s}})).result();
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Invalid);
     QVERIFY2(refused.error().message.contains(u"a \u2192 b \u2192 c \u2192 a"_s),
              qPrintable(refused.error().message));
-    QCOMPARE(m_engine->channels().size(), size_t(2));
+    QCOMPARE(m_engine->channels().snapshots().size(), size_t(2));
     make({.name = u"c"_s, .needs = {}});
-    QVERIFY(!m_engine->importXml(channelXml({.name = u"c"_s, .needs = {u"c"_s}})).result());
+    QVERIFY(
+        !m_engine->channels().importXml(channelXml({.name = u"c"_s, .needs = {u"c"_s}})).result());
 }
 
 void tst_Operations::undeployingAllCutsADeploymentShort()
@@ -350,17 +369,17 @@ void tst_Operations::undeployingAllCutsADeploymentShort()
           .deploy = "logger.info('slow begins'); while (globalMap.get('open') != 'yes') "
                     "java.lang.Thread.sleep(5);"});
     make({.name = u"late"_s, .needs = {u"slow"_s}});
-    const auto deploying = m_engine->deployAll();
+    const auto deploying = m_engine->deployment().deployAll();
     QString heard;
     QTRY_VERIFY((heard += said()).contains(u"slow begins"_s));
     QTRY_COMPARE(snapshot(u"gate"_s).state, ChannelState::Started);
-    const auto undeploying = m_engine->undeployAll();
+    const auto undeploying = m_engine->deployment().undeployAll();
     QVERIFY(send(u"gate"_s)); // opens it
     QVERIFY(undeploying.result());
     QVERIFY(deploying.result().empty());
     heard += said();
     QVERIFY2(!heard.contains(u"up late"_s), qPrintable(heard));
-    for (const ChannelSnapshot &channel : m_engine->channels())
+    for (const ChannelSnapshot &channel : m_engine->channels().snapshots())
         QCOMPARE(channel.state, ChannelState::Undeployed);
 }
 
@@ -369,7 +388,7 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
     const QString broken = u"broken"_s, other = u"other"_s;
     make({.name = broken, .needs = {}, .step = "globalMap.put('was', 'first');"});
     make({.name = other, .needs = {}});
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     make({.name = broken, .needs = {}, .step = "globalMap.put('was',"});
     said();
 
@@ -378,28 +397,30 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
         return now.state == ChannelState::Started && now.deployedRevision != now.revision
             && now.problem.contains(u"keeps running"_s) && send(broken).ok();
     };
-    const Result<void> deployed = m_engine->deploy(broken).result();
+    const Result<void> deployed =
+        m_engine->deployment().apply(ChannelAction::Deploy, broken).result();
     QVERIFY(!deployed);
     QVERIFY2(deployed.error().message.contains(u"the previous version keeps running"_s),
              qPrintable(deployed.error().message));
     QVERIFY(goesOn());
     QCOMPARE(said(), QString());
 
-    QCOMPARE(idsOf(m_engine->forChannels(ChannelAction::Deploy, {broken, other}).result()),
-             QStringList{broken});
+    QCOMPARE(
+        idsOf(m_engine->deployment().applyToSet(ChannelAction::Deploy, {broken, other}).result()),
+        QStringList{broken});
     QVERIFY(goesOn());
     QCOMPARE(said(), u"down other, up other"_s);
 
-    QCOMPARE(idsOf(m_engine->redeployAll().result()), QStringList{broken});
+    QCOMPARE(idsOf(m_engine->deployment().redeployAll().result()), QStringList{broken});
     QVERIFY(goesOn());
-    QVERIFY(m_engine->sharedMaps().front().values.contains(
+    QVERIFY(m_engine->monitor().sharedMaps().result().value().front().values.contains(
         u"was"_s)); // it is also that of what goes on
     QCOMPARE(said(), u"down other, up other"_s);
     QTRY_COMPARE(events(u"Deploy channel"_s).size(),
                  size_t(7)); // two, and refused three times beside "other"
 
     make({.name = broken, .needs = {}});
-    QVERIFY(m_engine->redeployAll().result().empty());
+    QVERIFY(m_engine->deployment().redeployAll().result().empty());
     QVERIFY(snapshot(broken).problem.isEmpty());
 }
 
@@ -407,10 +428,10 @@ void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
 {
     make({.name = u"a"_s, .needs = {}, .step = "msg = msg + '!';"});
     import(globalScriptsXml({}, {}, "return channelName + ':' + message;"));
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     const auto sent = send(u"a"_s, "x");
     QVERIFY(sent);
-    const auto message = m_engine->loadMessage(u"a"_s, sent->messageId).result();
+    const auto message = m_engine->messages().loadMessage(u"a"_s, sent->messageId).result();
     QVERIFY(message);
     QCOMPARE(message->connectorMessages[0].processedRaw->data, QByteArray("a:x"));
     QCOMPARE(message->connectorMessages[0].encoded->data, QByteArray("a:x!"));
@@ -426,10 +447,10 @@ void tst_Operations::anAlertIsSentToAChannel()
         "errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date}|${error}"));
     QCOMPARE(imported.alerts, QStringList{u"down"_s});
     QVERIFY(imported.warnings.isEmpty());
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QCOMPARE(send(u"a"_s)->status, MessageStatus::Error);
     QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
-    const auto message = m_engine->loadMessage(u"Alarms"_s, 1).result();
+    const auto message = m_engine->messages().loadMessage(u"Alarms"_s, 1).result();
     QVERIFY(message);
     const QStringList parts =
         QString::fromUtf8(message->connectorMessages[0].raw->data).split(QLatin1Char('|'));
@@ -441,14 +462,15 @@ void tst_Operations::anAlertIsSentToAChannel()
     QCOMPARE(parts[9], dispatched.serverId);
     QVERIFY(parts[10].toLongLong() > 1600000000000);
     QVERIFY(parts[11].startsWith(u"20"_s));
-    QCOMPARE(parts[12],
-             m_engine->loadMessage(u"a"_s, 1).result()->connectorMessages[0].processingError);
+    QCOMPARE(
+        parts[12],
+        m_engine->messages().loadMessage(u"a"_s, 1).result()->connectorMessages[0].processingError);
     QCOMPARE(dispatched.outcome, EventOutcome::Success);
     QCOMPARE(dispatched.attributes[u"subject"_s],
              u"Millrace Alert"_s); // decision O23
 
     // Disabled, it is silent; a message that fails later comes after it in the list.
-    QVERIFY(m_engine->setAlertEnabled(u"id-down"_s, false).result());
+    QVERIFY(m_engine->configuration().setAlertEnabled(u"id-down"_s, false).result());
     QVERIFY(send(u"a"_s));
     m_engine.reset(); // what has come is answered first
     open(EngineOptions::Access::ReadOnly);
@@ -460,13 +482,13 @@ void tst_Operations::anAlertDoesNotAnswerItself()
     make({.name = u"a"_s, .needs = {}, .step = "throw 'first';"});
     make({.name = u"Alarms"_s, .needs = {}, .step = "throw 'again';"});
     import(alertXml("loop", "Channel", "Alarms", "${errorMessage}"));
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(send(u"a"_s));
     QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
     QVERIFY(send(u"a"_s)); // had the first one been answered again, that would come before this
     QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
-    QVERIFY(m_engine->loadMessage(u"Alarms"_s, 2).result());
-    QVERIFY(!m_engine->loadMessage(u"Alarms"_s, 3).result());
+    QVERIFY(m_engine->messages().loadMessage(u"Alarms"_s, 2).result());
+    QVERIFY(!m_engine->messages().loadMessage(u"Alarms"_s, 3).result());
 }
 
 void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
@@ -479,7 +501,7 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
                .replace("@OUT@", m_folder->path().toUtf8()));
     import(alertXml("cut", "Channel", "Alarms", "${errorMessage}"));
     make({.name = u"Alarms"_s, .needs = {}});
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QTcpSocket socket;
     socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
     QVERIFY(socket.waitForConnected());
@@ -488,7 +510,8 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
     socket.close();
     QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
     QCOMPARE(events(u"Alert Dispatched"_s)[0].attributes[u"errorType"_s], u"SOURCE_CONNECTOR"_s);
-    QVERIFY(m_engine->loadMessage(u"Alarms"_s, 1)
+    QVERIFY(m_engine->messages()
+                .loadMessage(u"Alarms"_s, 1)
                 .result()
                 ->connectorMessages[0]
                 .raw->data.contains("in the middle of a frame"));
@@ -501,7 +524,7 @@ void tst_Operations::whatAnAlertCannotDoIsSaid()
     QCOMPARE(warnings.size(), 1);
     QVERIFY2(warnings[0].contains(u"email alerts are not supported"_s), qPrintable(warnings[0]));
     import(alertXml("nowhere", "Channel", "gone", "t"));
-    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(send(u"a"_s));
     QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
     for (const ServerEvent &event : events(u"Alert Dispatched"_s)) {
@@ -516,42 +539,42 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
     import(alertXml("b", "Channel", "x", "t"));
     import(alertXml("a", "Channel", "x", "t"));
     const auto taken =
-        m_engine
-            ->importXml(
+        m_engine->channels()
+            .importXml(
                 QByteArray(alertXml("a", "Channel", "x", "t")).replace("<id>id-a", "<id>another"))
             .result();
     QVERIFY(!taken);
     QVERIFY2(taken.error().message.contains(u"already an alert named \"a\""_s),
              qPrintable(taken.error().message));
-    QVERIFY(m_engine->setAlertEnabled(u"id-b"_s, false).result());
-    QVERIFY(!m_engine->removeAlert(u"none"_s).result());
-    QVERIFY(
-        m_engine->saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false})
-            .result());
+    QVERIFY(m_engine->configuration().setAlertEnabled(u"id-b"_s, false).result());
+    QVERIFY(!m_engine->configuration().removeAlert(u"none"_s).result());
+    QVERIFY(m_engine->configuration()
+                .saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false})
+                .result());
     import(globalScriptsXml("logger.info('x');", {}));
-    const QByteArray file = *m_engine->exportAlert(u"id-b"_s);
+    const QByteArray file = *m_engine->configuration().exportAlert(u"id-b"_s).result();
     open();
-    QCOMPARE(m_engine->alerts().size(), size_t(2));
-    QCOMPARE(m_engine->alerts()[0].name, u"a"_s);
-    QVERIFY(m_engine->alerts()[0].enabled);
-    QVERIFY(!m_engine->alerts()[1].enabled);
-    QCOMPARE(*m_engine->exportAlert(u"id-b"_s), file);
-    QVERIFY(!m_engine->workspaceSettings().deployAtStart);
-    QVERIFY(!m_engine->workspaceSettings().clearGlobalMapAtRedeploy);
-    QCOMPARE(m_engine->globalScripts().deploy, u"logger.info('x');"_s);
-    QVERIFY(m_engine->removeAlert(u"id-b"_s).result());
+    QCOMPARE(m_engine->configuration().alerts().size(), size_t(2));
+    QCOMPARE(m_engine->configuration().alerts()[0].name, u"a"_s);
+    QVERIFY(m_engine->configuration().alerts()[0].enabled);
+    QVERIFY(!m_engine->configuration().alerts()[1].enabled);
+    QCOMPARE(*m_engine->configuration().exportAlert(u"id-b"_s).result(), file);
+    QVERIFY(!m_engine->configuration().workspaceSettings().deployAtStart);
+    QVERIFY(!m_engine->configuration().workspaceSettings().clearGlobalMapAtRedeploy);
+    QCOMPARE(m_engine->configuration().globalScripts().deploy, u"logger.info('x');"_s);
+    QVERIFY(m_engine->configuration().removeAlert(u"id-b"_s).result());
     open();
-    QCOMPARE(m_engine->alerts().size(), size_t(1));
+    QCOMPARE(m_engine->configuration().alerts().size(), size_t(1));
 }
 
 void tst_Operations::whatHappensIsListed()
 {
     make({.name = u"a"_s, .needs = {}, .undeploy = "throw 'stays';"});
     make({.name = u"bad"_s, .needs = {}, .deploy = "throw 'no';"});
-    QCOMPARE(m_engine->deployAll().result().size(), size_t(1));
+    QCOMPARE(m_engine->deployment().deployAll().result().size(), size_t(1));
     open(EngineOptions::Access::ReadOnly);
     QStringList all;
-    const auto listed = m_engine->serverEvents({}).result();
+    const auto listed = m_engine->monitor().serverEvents({}).result();
     QVERIFY(listed);
     for (const ServerEvent &event : *listed)
         all << event.name + QLatin1Char(' ') + event.attributes[u"channel"_s] + QLatin1Char(' ')
@@ -566,7 +589,75 @@ void tst_Operations::whatHappensIsListed()
     QVERIFY(all.contains(u"Undeploy channel a SUCCESS"_s));
     EventQuery errors;
     errors.level = EventLevel::Error;
-    QCOMPARE(m_engine->serverEvents(errors).result()->size(), size_t(3));
+    QCOMPARE(m_engine->monitor().serverEvents(errors).result()->size(), size_t(3));
+}
+
+void tst_Operations::flushEmitsPendingSignalsOnce()
+{
+    QSignalSpy list(&m_engine->channels(), &ChannelService::channelListChanged);
+    QSignalSpy changed(&m_engine->channels(), &ChannelService::channelsChanged);
+    QSignalSpy messages(&m_engine->messages(), &MessageService::messagesChanged);
+    import(channelXml({u"a"_s}));
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+    RawMessage message;
+    message.content = "x";
+    QVERIFY(m_engine->messages().send(u"a"_s, message).result());
+
+    m_engine->flushNotifications();
+    QCOMPARE(list.size(), 1);
+    QVERIFY(!messages.isEmpty());
+    QVERIFY(!changed.isEmpty());
+    const auto last = changed.last().first().value<std::vector<ChannelSnapshot>>();
+    QCOMPARE(last.front().state, ChannelState::Started);
+    QCOMPARE(last.front().statistics.current.received, 1);
+
+    QCoreApplication::sendPostedEvents();
+    m_engine->flushNotifications();
+    QCOMPARE(list.size(), 1);
+}
+
+void tst_Operations::announcesAlertAndGlobalScriptChanges()
+{
+    QSignalSpy changed(&m_engine->configuration(), &ConfigurationService::workspaceChanged);
+    import(globalScriptsXml("1;", {}));
+    m_engine->flushNotifications();
+    QCOMPARE(changed.size(), 1);
+    import(alertXml("a", "Channel", "x", "t"));
+    m_engine->flushNotifications();
+    QCOMPARE(changed.size(), 2);
+    QVERIFY(m_engine->configuration().removeAlert(u"id-a"_s).result());
+    m_engine->flushNotifications();
+    QCOMPARE(changed.size(), 3);
+}
+
+void tst_Operations::sharedMapsHoldNoLiveScriptObjects()
+{
+    import(channelXml({.name = u"a"_s, .deploy = "globalMap.put('x', [1, 2]);"}));
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+    const Value value = m_engine->monitor().sharedMaps().result().value().front().values.value(
+        u"x"_s);
+    const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
+    QVERIFY(object && dynamic_cast<const ScriptObjectSnapshot *>(object->get()));
+    QCOMPARE(value.toText(), u"[1,2]"_s);
+}
+
+void tst_Operations::removedChannelLeavesNoState()
+{
+    import(channelXml({.name = u"a"_s, .deploy = "globalChannelMap.put('x', 1);"}));
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+    QCOMPARE(m_engine->monitor().sharedMaps().result().value().size(), size_t(2));
+    const auto removed = m_engine->channels().removeChannel(u"a"_s);
+    const auto late = m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result();
+    QVERIFY(removed.result());
+    QVERIFY(!late);
+    QCOMPARE(late.error().code, ErrorCode::NotFound);
+
+    QByteArray xml = channelXml({u"a"_s});
+    QVERIFY(xml.contains("<clearGlobalChannelMap>true"));
+    import(xml.replace("<clearGlobalChannelMap>true", "<clearGlobalChannelMap>false"));
+    QCOMPARE(m_engine->channels().snapshots().front().problem, QString());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+    QCOMPARE(m_engine->monitor().sharedMaps().result().value().size(), size_t(1));
 }
 
 MILLRACE_TEST(tst_Operations)

@@ -68,11 +68,13 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
     auto engine = Engine::open(options);
     QVERIFY(engine);
     const quint16 port = freePort();
-    const auto imported =
-        (*engine)->importXml(channelFile(mode.constData(), port, folder.path())).result();
+    const auto imported = (*engine)
+                              ->channels()
+                              .importXml(channelFile(mode.constData(), port, folder.path()))
+                              .result();
     QVERIFY(imported);
     const ChannelId id = imported->channels.front();
-    const auto deployed = (*engine)->deploy(id).result();
+    const auto deployed = (*engine)->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 
     std::mutex mutex;
@@ -113,10 +115,10 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
         auto found = Engine::open(reopened);
         QVERIFY2(found, found ? "" : qPrintable(found.error().message));
         QSet<QByteArray> stored;
-        const auto ids = (*found)->messageIds(id, 1, 1000000).result();
+        const auto ids = (*found)->messages().messageIds(id, 1, 1000000).result();
         QVERIFY(ids);
         for (const MessageId messageId : *ids) {
-            const auto message = (*found)->loadMessage(id, messageId).result();
+            const auto message = (*found)->messages().loadMessage(id, messageId).result();
             QVERIFY(message);
             const auto &raw = message->connectorMessages.at(0).raw;
             QVERIFY(raw);

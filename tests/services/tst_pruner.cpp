@@ -44,7 +44,7 @@ private:
     void send(const ChannelId &id, const QByteArray &content);
     std::vector<MessageId> ids(const ChannelId &id)
     {
-        return *m_engine->messageIds(id, 0, 1000).result();
+        return *m_engine->messages().messageIds(id, 0, 1000).result();
     }
 
     TestDatabases m_databases;
@@ -83,11 +83,12 @@ ChannelId TestPruner::import(const QByteArray &pruning, const QByteArray &mode)
     xml.replace("</channel>",
                 "<exportData><metadata><enabled>true</enabled><pruningSettings>" + pruning
                     + "</pruningSettings></metadata></exportData></channel>");
-    const auto imported = m_engine->importXml(xml).result();
+    const auto imported = m_engine->channels().importXml(xml).result();
     if (!imported)
         qFatal("%s", qPrintable(imported.error().message));
     const ChannelId id = imported->channels.front();
-    if (const auto deployed = m_engine->deploy(id).result(); !deployed)
+    if (const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, id).result();
+        !deployed)
         qFatal("%s", qPrintable(deployed.error().message));
     return id;
 }
@@ -96,14 +97,14 @@ void TestPruner::send(const ChannelId &id, const QByteArray &content)
 {
     RawMessage raw;
     raw.content = content;
-    QVERIFY(m_engine->send(id, raw).result());
+    QVERIFY(m_engine->messages().send(id, raw).result());
     const qint64 sent = QDateTime::currentMSecsSinceEpoch();
     QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > sent); // so that it is in the past
 }
 
 void TestPruner::settingsAreKept()
 {
-    QCOMPARE(*m_engine->prunerSettings().result(), PrunerSettings());
+    QCOMPARE(*m_engine->messages().prunerSettings().result(), PrunerSettings());
     PrunerSettings settings;
     settings.enabled = true;
     settings.schedule = u"0 30 2 * * ?"_s;
@@ -111,9 +112,9 @@ void TestPruner::settingsAreKept()
     settings.archives = true;
     settings.archiveFolder = u"/archive"_s;
     settings.eventDays = 90;
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
     open();
-    QCOMPARE(*m_engine->prunerSettings().result(), settings);
+    QCOMPARE(*m_engine->messages().prunerSettings().result(), settings);
 }
 
 void TestPruner::badSettingsAreNamed_data()
@@ -138,11 +139,11 @@ void TestPruner::badSettingsAreNamed()
     settings.schedule = schedule;
     settings.blockSize = blockSize;
     settings.archives = archives;
-    const auto saved = m_engine->setPrunerSettings(settings).result();
+    const auto saved = m_engine->messages().setPrunerSettings(settings).result();
     QVERIFY(!saved);
     QCOMPARE(saved.error().code, ErrorCode::Invalid);
     QVERIFY2(saved.error().message.contains(named), qPrintable(saved.error().message));
-    QCOMPARE(*m_engine->prunerSettings().result(), PrunerSettings());
+    QCOMPARE(*m_engine->messages().prunerSettings().result(), PrunerSettings());
 }
 
 void TestPruner::prunesAndTellsTheFigures()
@@ -151,7 +152,7 @@ void TestPruner::prunesAndTellsTheFigures()
         "<pruneMetaDataDays>7</pruneMetaDataDays><pruneContentDays>0</pruneContentDays>");
     send(id, "one");
     send(id, "two");
-    auto reports = m_engine->prune().result();
+    auto reports = m_engine->messages().prune().result();
     QVERIFY(reports);
     QCOMPARE(reports->size(), 1u);
     const PruneReport &report = reports->front();
@@ -162,14 +163,16 @@ void TestPruner::prunesAndTellsTheFigures()
     QCOMPARE(report.contents, 2);
     QCOMPARE(*report.contentsBefore - *report.messagesBefore, 7 * 86'400'000LL);
     QVERIFY(report.archives.isEmpty());
-    QVERIFY(!m_engine->loadMessage(id, 1).result()->connectorMessages[0].raw);
+    QVERIFY(!m_engine->messages().loadMessage(id, 1).result()->connectorMessages[0].raw);
 
     import("<pruneMetaDataDays>0</pruneMetaDataDays>");
-    QVERIFY(m_engine->undeploy(id).result()); // undeployed channels too
-    reports = m_engine->prune().result();
+    QVERIFY(m_engine->deployment()
+                .apply(ChannelAction::Undeploy, id)
+                .result()); // undeployed channels too
+    reports = m_engine->messages().prune().result();
     QCOMPARE(reports->front().messages, 2);
     QVERIFY(ids(id).empty());
-    QCOMPARE(m_engine->channels().front().statistics.current.received, 2);
+    QCOMPARE(m_engine->channels().snapshots().front().statistics.current.received, 2);
 }
 
 void TestPruner::channelsAreLeftAlone_data()
@@ -192,7 +195,7 @@ void TestPruner::channelsAreLeftAlone()
     QFETCH(int, reports);
     const ChannelId id = import(pruning, mode);
     send(id, "one");
-    const auto told = m_engine->prune().result();
+    const auto told = m_engine->messages().prune().result();
     QVERIFY(told);
     QCOMPARE(int(told->size()), reports);
     if (reports > 0) {
@@ -207,19 +210,20 @@ void TestPruner::bug20_archiveCanBeImported()
     PrunerSettings settings;
     settings.archives = true;
     settings.archiveFolder = m_folder->filePath(u"archive"_s);
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
     send(id, "one");
     send(id, "two");
-    const QByteArray before = messageToDocument({*m_engine->loadMessage(id, 2).result(), {}});
-    const auto reports = m_engine->prune().result();
+    const QByteArray before = messageToDocument(
+        {*m_engine->messages().loadMessage(id, 2).result(), {}});
+    const auto reports = m_engine->messages().prune().result();
     QCOMPARE(reports->front().messages, 2);
     QCOMPARE(reports->front().archives.size(), 1);
     const QString path = reports->front().archives.front();
     QVERIFY2(path.startsWith(settings.archiveFolder) && path.contains(id), qPrintable(path));
     QVERIFY(ids(id).empty());
-    QCOMPARE(m_engine->importMessages(id, {path}).result()->done, 2);
+    QCOMPARE(m_engine->messages().importMessages(id, {path}).result()->done, 2);
     QCOMPARE(ids(id), (std::vector<MessageId>{3, 4}));
-    MessageDocument back{*m_engine->loadMessage(id, 4).result(), {}};
+    MessageDocument back{*m_engine->messages().loadMessage(id, 4).result(), {}};
     back.message.messageId = 2;
     back.message.importId.reset();
     QCOMPARE(messageToDocument(back), before);
@@ -227,7 +231,7 @@ void TestPruner::bug20_archiveCanBeImported()
     const ChannelId unwilling = import(
         "<pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>false</archiveEnabled>");
     send(unwilling, "three");
-    const auto again = m_engine->prune().result();
+    const auto again = m_engine->messages().prune().result();
     QCOMPARE(again->front().messages, 3);
     QVERIFY(again->front().archives.isEmpty());
 }
@@ -240,9 +244,9 @@ void TestPruner::failedArchivePrunesNothing()
     PrunerSettings settings;
     settings.archives = true;
     settings.archiveFolder = file.fileName();
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
     send(id, "one");
-    const auto reports = m_engine->prune().result();
+    const auto reports = m_engine->messages().prune().result();
     QVERIFY(reports->front().problem.contains(u"archive"_s));
     QCOMPARE(reports->front().messages, 0);
     QCOMPARE(ids(id).size(), 1u);
@@ -255,10 +259,10 @@ void TestPruner::runsOnSchedule()
     PrunerSettings settings;
     settings.schedule = u"* * * * * ?"_s; // each second
     settings.enabled = true;
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
     QTRY_VERIFY_WITH_TIMEOUT(ids(id).empty(), 30'000);
     settings.enabled = false;
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
 }
 
 void TestPruner::bug20_eventHasTheFigures()
@@ -266,10 +270,10 @@ void TestPruner::bug20_eventHasTheFigures()
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
     send(id, "one");
     send(id, "two");
-    QVERIFY(m_engine->prune().result());
+    QVERIFY(m_engine->messages().prune().result());
     const auto told = [this] {
         std::vector<ServerEvent> found;
-        const auto events = m_engine->serverEvents({}).result();
+        const auto events = m_engine->monitor().serverEvents({}).result();
         for (const ServerEvent &event : *events) {
             if (event.name == u"Data Pruner"_s)
                 found.push_back(event);
@@ -287,20 +291,21 @@ void TestPruner::bug20_eventHasTheFigures()
 
 void TestPruner::prunesOldEvents()
 {
-    const auto count = [this] { return m_engine->serverEvents({}).result()->size(); };
+    const auto count = [this] { return m_engine->monitor().serverEvents({}).result()->size(); };
     QTRY_VERIFY(count() > 0);
     import("<pruneMetaDataDays>1</pruneMetaDataDays>");
     QTRY_VERIFY(count() > 1);
-    QVERIFY(m_engine->prune().result());
+    QVERIFY(m_engine->messages().prune().result());
     QTRY_VERIFY(count() > 3); // nothing says that events go
     PrunerSettings settings;
     settings.eventDays = 0;
-    QVERIFY(m_engine->setPrunerSettings(settings).result());
-    QVERIFY(m_engine->prune().result());
-    const auto first = [this] { return m_engine->serverEvents({}).result()->front().id; };
+    QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
+    QVERIFY(m_engine->messages().prune().result());
+    const auto first = [this] { return m_engine->monitor().serverEvents({}).result()->front().id; };
     QTRY_VERIFY(first() > 3);
     settings.eventDays = -1;
-    QCOMPARE(m_engine->setPrunerSettings(settings).result().error().code, ErrorCode::Invalid);
+    QCOMPARE(m_engine->messages().setPrunerSettings(settings).result().error().code,
+             ErrorCode::Invalid);
 }
 
 MILLRACE_TEST(TestPruner)

@@ -140,10 +140,10 @@ void TestRandomWalk::init()
     m_steps.clear();
     m_folder = std::make_unique<QTemporaryDir>();
     open();
-    const auto imported = m_engine->importXml(channelFile()).result();
+    const auto imported = m_engine->channels().importXml(channelFile()).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     m_id = imported->channels.front();
-    const auto deployed = m_engine->deploy(m_id).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -211,7 +211,7 @@ void TestRandomWalk::send(const QByteArray &word)
     m_last = u"send "_s + QLatin1String(word);
     RawMessage raw;
     raw.content = "MSH|^~\\&|" + word + "|B|C|D|20260102||ADT^A01|1|P|2.5\rPID|1||77\r";
-    const auto sent = m_engine->send(m_id, raw).result();
+    const auto sent = m_engine->messages().send(m_id, raw).result();
     QVERIFY2(sent, sent ? "" : qPrintable(sent.error().message));
     if (word == "block" || word == "unblock")
         m_isBlocked = word == "block";
@@ -232,10 +232,10 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
     // without ever having counted.
     if (m_random() % 3 == 0 && !m_imported.contains(*id))
         request.destinations = std::vector<MetaDataId>{1, 3};
-    const auto outcome = m_engine->reprocess(request).result();
+    const auto outcome = m_engine->messages().reprocess(request).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
     // What is reprocessed may be one that blocks or lets go.
-    const auto message = m_engine->loadMessage(m_id, *id).result();
+    const auto message = m_engine->messages().loadMessage(m_id, *id).result();
     const QByteArray raw = message && message->connectorMessages.front().raw
         ? message->connectorMessages.front().raw->data
         : QByteArray();
@@ -258,7 +258,7 @@ void TestRandomWalk::remove()
         if (row.second == sourceMetaDataId && m_random() % 4 == 0)
             request.messages.ids->push_back(row.first);
     }
-    const auto deleted = m_engine->deleteMessages(request).result();
+    const auto deleted = m_engine->messages().deleteMessages(request).result();
     QVERIFY2(deleted, deleted ? "" : qPrintable(deleted.error().message));
 }
 
@@ -272,7 +272,7 @@ void TestRandomWalk::removeConnectors()
     request.messages.query.channelId = m_id;
     request.messages.ids = std::vector<MessageId>{*id};
     request.connectors = std::vector<MetaDataId>{1 + MetaDataId(m_random() % 4)};
-    const auto deleted = m_engine->deleteMessages(request).result();
+    const auto deleted = m_engine->messages().deleteMessages(request).result();
     QVERIFY2(deleted, deleted ? "" : qPrintable(deleted.error().message));
 }
 
@@ -287,10 +287,10 @@ void TestRandomWalk::exportAndImport()
     request.messages.ids = std::vector<MessageId>{*id};
     request.path = m_folder->filePath(u"message"_s);
     QFile::remove(request.path);
-    const auto exported = m_engine->exportMessages(request).result();
+    const auto exported = m_engine->messages().exportMessages(request).result();
     QVERIFY2(exported, exported ? "" : qPrintable(exported.error().message));
     QCOMPARE(*exported, 1);
-    const auto imported = m_engine->importMessages(m_id, {request.path}).result();
+    const auto imported = m_engine->messages().importMessages(m_id, {request.path}).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     QCOMPARE(imported->done, 1);
     const Rows now = rows();
@@ -303,7 +303,7 @@ void TestRandomWalk::restart()
     m_engine.reset(); // undeploys in order
     open();
     m_isBlocked = false; // the global map is memory
-    const auto deployed = m_engine->deploy(m_id).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -313,7 +313,7 @@ Rows TestRandomWalk::rows()
     MessageQuery query;
     query.channelId = m_id;
     for (;;) {
-        const auto page = m_engine->findMessages(query).result();
+        const auto page = m_engine->messages().findMessages(query).result();
         if (!page)
             qFatal("%s", qPrintable(page.error().message));
         for (const MessageSummary &message : page->messages) {
@@ -337,7 +337,7 @@ bool TestRandomWalk::isQuiet(const Rows &now)
             return false;
         if (status != MessageStatus::Queued || isHeldUp[row.second])
             continue;
-        const auto message = m_engine->loadMessage(m_id, row.first).result();
+        const auto message = m_engine->messages().loadMessage(m_id, row.first).result();
         isHeldUp[row.second] = message && message->connectorMessages.front().encoded
             && message->connectorMessages.front().encoded->data.contains("|queued|");
     }
@@ -447,7 +447,7 @@ std::optional<MessageId> TestRandomWalk::anyMessage()
 
 ChannelSnapshot TestRandomWalk::snapshot()
 {
-    for (const ChannelSnapshot &channel : m_engine->channels()) {
+    for (const ChannelSnapshot &channel : m_engine->channels().snapshots()) {
         if (channel.id == m_id)
             return channel;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a workspace holds besides channels, over a real one: groups, tags, code template libraries,
 // configuration map, settings.
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/services/engine.h"
@@ -138,14 +139,15 @@ private:
     }
     ImportOutcome import(const QByteArray &xml)
     {
-        const auto outcome = m_engine->importXml(xml).result();
+        const auto outcome = m_engine->channels().importXml(xml).result();
         if (!outcome)
             qFatal("%s", qPrintable(outcome.error().message));
         return *outcome;
     }
     void deploy(const ChannelId &id)
     {
-        const Result<void> deployed = m_engine->deploy(id).result();
+        const Result<void> deployed =
+            m_engine->deployment().apply(ChannelAction::Deploy, id).result();
         QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
     }
     // What the channel's step makes of a message; the error's text where it fails.
@@ -153,10 +155,10 @@ private:
     {
         RawMessage raw;
         raw.content = "m";
-        const auto sent = m_engine->send(id, std::move(raw)).result();
+        const auto sent = m_engine->messages().send(id, std::move(raw)).result();
         if (!sent)
             return sent.error().message;
-        const auto message = m_engine->loadMessage(id, sent->messageId).result();
+        const auto message = m_engine->messages().loadMessage(id, sent->messageId).result();
         if (!message)
             return message.error().message;
         const ConnectorMessage &source = message->connectorMessages.front();
@@ -175,7 +177,7 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
     import(channelXml("two", "typeof f"));
     CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
     dates.setEnabledFor(u"one"_s, true);
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     deploy(u"one"_s);
     deploy(u"two"_s);
     QCOMPARE(made(u"one"_s), u"first"_s);
@@ -183,16 +185,17 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
 
     // A change is there from the next deployment on, and counts as a revision.
     dates.templates[0].code = "function f() { return 'second'; }";
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(made(u"one"_s), u"first"_s);
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"second"_s);
-    QCOMPARE(m_engine->codeTemplateLibraries()[0].templates[0].revision, 2);
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries()[0].templates[0].revision, 2);
     open(u"data"_s);
-    QCOMPARE(m_engine->codeTemplateLibraries()[0].templates[0].code, dates.templates[0].code);
-    const auto file = m_engine->exportCodeTemplateLibrary(u"dates"_s);
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries()[0].templates[0].code,
+             dates.templates[0].code);
+    const auto file = m_engine->configuration().exportCodeTemplateLibrary(u"dates"_s).result();
     QVERIFY(file && file->contains("return &apos;second&apos;"));
-    QVERIFY(!m_engine->exportCodeTemplateLibrary(u"other"_s));
+    QVERIFY(!m_engine->configuration().exportCodeTemplateLibrary(u"other"_s).result());
 }
 
 // Side by side, the earlier of two could win.
@@ -203,21 +206,21 @@ void tst_WorkspaceParts::theLastSavingStands()
     std::vector<QFuture<Result<QStringList>>> savedScripts;
     for (int number = 1; number <= last; ++number) {
         const QString name = QString::number(number);
-        saved.push_back(m_engine->saveChannelGroups({{u"g"_s, name, {}, 1, {}}}));
-        saved.push_back(m_engine->saveChannelTags({{u"t"_s, name, {}, {}}}));
-        saved.push_back(m_engine->saveConfigurationMap({{u"key"_s, name, {}}}));
+        saved.push_back(m_engine->configuration().saveChannelGroups({{u"g"_s, name, {}, 1, {}}}));
+        saved.push_back(m_engine->configuration().saveChannelTags({{u"t"_s, name, {}, {}}}));
+        saved.push_back(m_engine->configuration().saveConfigurationMap({{u"key"_s, name, {}}}));
         ChannelScripts scripts;
         scripts.deploy = name;
-        savedScripts.push_back(m_engine->saveGlobalScripts(scripts));
+        savedScripts.push_back(m_engine->configuration().saveGlobalScripts(scripts));
     }
     for (QFuture<Result<void>> &each : saved)
         QVERIFY(each.result());
     for (QFuture<Result<QStringList>> &each : savedScripts)
         QVERIFY(each.result());
-    QCOMPARE(m_engine->channelGroups()[0].name, QString::number(last));
-    QCOMPARE(m_engine->channelTags()[0].name, QString::number(last));
-    QCOMPARE(m_engine->configurationMap()[0].value, QString::number(last));
-    QCOMPARE(m_engine->globalScripts().deploy, QString::number(last));
+    QCOMPARE(m_engine->configuration().channelGroups()[0].name, QString::number(last));
+    QCOMPARE(m_engine->configuration().channelTags()[0].name, QString::number(last));
+    QCOMPARE(m_engine->configuration().configurationMap()[0].value, QString::number(last));
+    QCOMPARE(m_engine->configuration().globalScripts().deploy, QString::number(last));
 }
 
 // Issue 5: as the reference marks it in its column Rev Δ.
@@ -226,22 +229,22 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     import(channelXml("one", "f()"));
     import(channelXml("two", "typeof f"));
     const auto snapshot = [this](const char *id) {
-        const std::vector<ChannelSnapshot> all = m_engine->channels();
+        const std::vector<ChannelSnapshot> all = m_engine->channels().snapshots();
         return *std::find_if(all.begin(), all.end(), [id](const ChannelSnapshot &shot) {
             return shot.id == QLatin1String(id);
         });
     };
     CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
     dates.setEnabledFor(u"one"_s, true);
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     deploy(u"one"_s);
     deploy(u"two"_s);
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
 
-    QSignalSpy told(m_engine.get(), &Engine::channelsChanged);
+    QSignalSpy told(&m_engine->channels(), &ChannelService::channelsChanged);
     const QString name = u"%1 / %2"_s.arg(dates.name, dates.templates[0].name);
     dates.templates[0].code = "function f() { return 'second'; }";
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList(name));
     QVERIFY(snapshot("one").isChangedSinceDeployed());
     QCOMPARE(snapshot("one").deployedRevision, snapshot("one").revision);
@@ -265,11 +268,11 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     CodeTemplate global{u"global"_s, "var y;", {CodeContext::GlobalDeploy}, u"g"_s};
     dates.templates.push_back(snippet);
     dates.templates.push_back(global);
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
-    const auto on = m_engine->exportCodeTemplateLibrary(dates.id);
+    const auto on = m_engine->configuration().exportCodeTemplateLibrary(dates.id).result();
     dates.setEnabledFor(u"one"_s, false);
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode.size(), 1);
     deploy(u"one"_s);
     QCOMPARE(snapshot("one").changedCode, QStringList());
@@ -277,26 +280,26 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     import(*on);
     QCOMPARE(snapshot("one").changedCode.size(), 1);
     dates.setEnabledFor(u"one"_s, false);
-    QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
 
     // Global pre- and postprocessor are in all channels; the deploy script is in none.
     ChannelScripts scripts;
     scripts.deploy = u"var z;"_s;
-    QVERIFY(m_engine->saveGlobalScripts(scripts).result());
+    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts).result());
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
     scripts.preprocessing = u"return message;"_s;
-    QVERIFY(m_engine->saveGlobalScripts(scripts).result());
+    QVERIFY(m_engine->configuration().saveGlobalScripts(scripts).result());
     QCOMPARE(snapshot("two").changedCode, QStringList(u"Global preprocessor"_s));
     deploy(u"two"_s);
     QVERIFY(!snapshot("two").isChangedSinceDeployed());
-    QVERIFY(m_engine->undeploy(u"one"_s).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, u"one"_s).result());
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
 }
 
 void tst_WorkspaceParts::columnsOfNewChannelsComeWithABackup()
 {
-    QCOMPARE(m_engine->workspaceSettings().newChannelColumns.size(), size_t(2));
+    QCOMPARE(m_engine->configuration().workspaceSettings().newChannelColumns.size(), size_t(2));
     import("<serverConfiguration "
            "version=\"4.5.2\"><channelTags><channelTag><id>t</id><name>T</name></channelTag></"
            "channelTags><serverSettings version=\"4.5.2\">"
@@ -304,64 +307,67 @@ void tst_WorkspaceParts::columnsOfNewChannelsComeWithABackup()
            "type><mappingName>mrn</mappingName></metaDataColumn></defaultMetaDataColumns>"
            "</serverSettings></serverConfiguration>");
     const std::vector<MetaDataColumn> mrn{{u"MRN"_s, MetaDataColumnType::Number, u"mrn"_s}};
-    QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
+    QCOMPARE(m_engine->configuration().workspaceSettings().newChannelColumns, mrn);
     open(u"data"_s);
-    QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
-    const auto backup = m_engine->exportWorkspace().result();
+    QCOMPARE(m_engine->configuration().workspaceSettings().newChannelColumns, mrn);
+    const auto backup = m_engine->configuration().exportWorkspace().result();
     QVERIFY(backup);
     open(u"other"_s);
     import(*backup);
-    QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
+    QCOMPARE(m_engine->configuration().workspaceSettings().newChannelColumns, mrn);
 }
 
 void tst_WorkspaceParts::templatesWithoutALibraryAreRead()
 {
-    const auto one = Engine::readCodeTemplates(
+    const auto one = authoring::readCodeTemplates(
         "<codeTemplate "
         "version=\"4.5.2\"><id>t</id><name>pad</name><revision>3</"
         "revision><properties><type>FUNCTION</type><code>1</code></properties></codeTemplate>");
     QVERIFY(one && one->size() == 1);
     QCOMPARE(one->front().revision, 3);
     QCOMPARE(one->front().code, QByteArray("1"));
-    const auto none = Engine::readCodeTemplates(
+    const auto none = authoring::readCodeTemplates(
         "<codeTemplateLibrary><id>l</id><codeTemplates><codeTemplate><id>t</id></codeTemplate></"
         "codeTemplates></codeTemplateLibrary>");
     QVERIFY(none && none->empty());
     QCOMPARE(
-        Engine::readCodeTemplates("<list><codeTemplate><id>a</id></"
-                                  "codeTemplate><codeTemplate><id>b</id></codeTemplate></list>")
+        authoring::readCodeTemplates("<list><codeTemplate><id>a</id></"
+                                     "codeTemplate><codeTemplate><id>b</id></codeTemplate></list>")
             ->size(),
         size_t(2));
-    QCOMPARE(Engine::readCodeTemplates("<codeTemplate><name>x</name></codeTemplate>").error().code,
-             ErrorCode::Invalid);
-    QCOMPARE(Engine::readCodeTemplates("junk").error().code, ErrorCode::Invalid);
+    QCOMPARE(
+        authoring::readCodeTemplates("<codeTemplate><name>x</name></codeTemplate>").error().code,
+        ErrorCode::Invalid);
+    QCOMPARE(authoring::readCodeTemplates("junk").error().code, ErrorCode::Invalid);
 }
 
 void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'bundled'; }")));
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
-    QCOMPARE(m_engine->channelTags().size(), size_t(1));
-    QVERIFY(m_engine->channelTags()[0].channels.contains(u"one"_s));
-    QVERIFY(!m_engine->channelConfig(u"one"_s)->document.find("exportData/codeTemplateLibraries"));
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
+    QVERIFY(m_engine->configuration().codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
+    QCOMPARE(m_engine->configuration().channelTags().size(), size_t(1));
+    QVERIFY(m_engine->configuration().channelTags()[0].channels.contains(u"one"_s));
+    QVERIFY(!m_engine->channels().channelConfig(u"one"_s)->document.find(
+        "exportData/codeTemplateLibraries"));
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"bundled"_s);
 
     // Exporting brings both back; importing that again changes nothing.
-    const QByteArray exported = *m_engine->exportChannel(u"one"_s);
+    const QByteArray exported = *m_engine->channels().exportChannel(u"one"_s).result();
     QVERIFY(exported.contains("return &apos;bundled&apos;"));
     QVERIFY(exported.contains("Urgent"));
     import(exported);
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QCOMPARE(m_engine->channels()[0].revision, m_engine->channels()[0].deployedRevision);
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
+    QCOMPARE(m_engine->channels().snapshots()[0].revision,
+             m_engine->channels().snapshots()[0].deployedRevision);
 
     // Another channel with the same library: one library for both.
     QVERIFY(import(channelXml("two", "f()", bundled("lib", "function f() { return 'bundled'; }")))
                 .warnings.isEmpty());
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"two"_s));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
+    QVERIFY(m_engine->configuration().codeTemplateLibraries()[0].isEnabledFor(u"two"_s));
+    QVERIFY(m_engine->configuration().codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
 }
 
 // Each was changed on a server of its own: no code is lost, and each channel goes on with its own.
@@ -378,7 +384,7 @@ void tst_WorkspaceParts::otherCodeOfTheSameRevisionIsKeptBeside()
         QVERIFY2(outcome.warnings[0].contains(u"\"Library lib (2)\""_s)
                      && outcome.warnings[0].contains(u"\"f\""_s),
                  qPrintable(outcome.warnings[0]));
-        QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
+        QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(2));
         deploy(u"one"_s);
         deploy(u"two"_s);
         QCOMPARE(made(u"one"_s), u"ours"_s);
@@ -402,7 +408,7 @@ void tst_WorkspaceParts::otherCodeOfTheSameRevisionIsKeptBeside()
         bundled("lib", "function f() { return 'ours'; }").replace("<revision>1<", "<revision>3<")));
     deploy(u"two"_s);
     QCOMPARE(made(u"two"_s), u"ours"_s);
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(2));
     // A newer revision is everybody's.
     import(channelXml("two", "f()",
                       bundled("lib", "function f() { return 'newer'; }")
@@ -423,7 +429,7 @@ void tst_WorkspaceParts::librariesOfOneNameAreBothKept()
     QCOMPARE(outcome.warnings.size(), 1);
     QVERIFY2(outcome.warnings[0].contains(u"\"LIBRARY LIB (2)\""_s),
              qPrintable(outcome.warnings[0]));
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(2));
     deploy(u"one"_s);
     deploy(u"two"_s);
     QCOMPARE(made(u"one"_s), u"first"_s);
@@ -433,9 +439,9 @@ void tst_WorkspaceParts::librariesOfOneNameAreBothKept()
 void tst_WorkspaceParts::anOlderLibraryReplacesNothing()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'first'; }")));
-    std::vector<CodeTemplateLibrary> libraries = m_engine->codeTemplateLibraries();
+    std::vector<CodeTemplateLibrary> libraries = m_engine->configuration().codeTemplateLibraries();
     libraries[0].templates[0].code = "function f() { return 'edited'; }";
-    QVERIFY(m_engine->saveCodeTemplateLibraries(libraries).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries(libraries).result());
     const ImportOutcome outcome = import(
         channelXml("two", "f()", bundled("lib", "function f() { return 'first'; }")));
     QCOMPARE(outcome.warnings.size(), 1);
@@ -453,8 +459,8 @@ void tst_WorkspaceParts::aLibraryThatCannotBeReadIsNamedAndStays()
     const ImportOutcome outcome = import(channelXml("one", "f()", libraries));
     QCOMPARE(outcome.warnings.size(), 1);
     QVERIFY2(outcome.warnings[0].contains(u"Channel \"one\""_s), qPrintable(outcome.warnings[0]));
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->exportChannel(u"one"_s)->contains("nameless"));
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
+    QVERIFY(m_engine->channels().exportChannel(u"one"_s).result()->contains("nameless"));
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"kept"_s);
 }
@@ -479,15 +485,17 @@ void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
     }
     // An engine that may only read leaves all where it is, and exports it.
     open(u"data"_s, EngineOptions::Access::ReadOnly);
-    QCOMPARE(m_engine->channels().size(), size_t(3));
-    QVERIFY(m_engine->exportChannel(u"one"_s)->contains("return &apos;first&apos;"));
-    QVERIFY(m_engine->exportChannel(u"two"_s)->contains("return &apos;second&apos;"));
+    QCOMPARE(m_engine->channels().snapshots().size(), size_t(3));
+    QVERIFY(m_engine->channels().exportChannel(u"one"_s).result()->contains(
+        "return &apos;first&apos;"));
+    QVERIFY(m_engine->channels().exportChannel(u"two"_s).result()->contains(
+        "return &apos;second&apos;"));
 
     for (int i = 0; i < 2; ++i) {
         open(u"data"_s);
-        QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(3));
-        QVERIFY(
-            !m_engine->channelConfig(u"two"_s)->document.find("exportData/codeTemplateLibraries"));
+        QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(3));
+        QVERIFY(!m_engine->channels().channelConfig(u"two"_s)->document.find(
+            "exportData/codeTemplateLibraries"));
         deploy(u"one"_s);
         deploy(u"two"_s);
         deploy(u"three"_s);
@@ -500,11 +508,12 @@ void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
 void tst_WorkspaceParts::globalScriptsSeeLibraries()
 {
     import(channelXml("one", "globalMap.get('deployed')"));
-    QVERIFY(
-        m_engine->saveCodeTemplateLibraries({library(u"l"_s, "function f() { return 'by f'; }")})
-            .result());
-    QVERIFY(
-        m_engine->saveGlobalScripts({{}, {}, u"globalMap.put('deployed', f());"_s, {}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveCodeTemplateLibraries({library(u"l"_s, "function f() { return 'by f'; }")})
+                .result());
+    QVERIFY(m_engine->configuration()
+                .saveGlobalScripts({{}, {}, u"globalMap.put('deployed', f());"_s, {}})
+                .result());
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"by f"_s);
 }
@@ -512,13 +521,17 @@ void tst_WorkspaceParts::globalScriptsSeeLibraries()
 void tst_WorkspaceParts::scriptsSeeTheConfigurationMapAtOnce()
 {
     import(channelXml("one", "$cfg('host') + '/' + configurationMap.get('none')"));
-    QVERIFY(m_engine->saveConfigurationMap({{u"host"_s, u"lab.test"_s, u"the lab"_s}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveConfigurationMap({{u"host"_s, u"lab.test"_s, u"the lab"_s}})
+                .result());
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"lab.test/null"_s);
-    QVERIFY(m_engine->saveConfigurationMap({{u"host"_s, u"ward.test"_s, {}}}).result());
+    QVERIFY(
+        m_engine->configuration().saveConfigurationMap({{u"host"_s, u"ward.test"_s, {}}}).result());
     QCOMPARE(made(u"one"_s), u"ward.test/null"_s);
     open(u"data"_s);
-    QCOMPARE(m_engine->configurationMap(), (ConfigurationMap{{u"host"_s, u"ward.test"_s, {}}}));
+    QCOMPARE(m_engine->configuration().configurationMap(),
+             (ConfigurationMap{{u"host"_s, u"ward.test"_s, {}}}));
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"ward.test/null"_s);
 
@@ -537,20 +550,21 @@ void tst_WorkspaceParts::scriptsAreKeptFromWhatTheSettingsForbid()
     import(channelXml("one", exists));
     deploy(u"one"_s);
     QCOMPARE(made(u"one"_s), u"true"_s);
-    QVERIFY(m_engine->saveWorkspaceSettings({.scriptsMayUseFiles = false}).result());
+    QVERIFY(
+        m_engine->configuration().saveWorkspaceSettings({.scriptsMayUseFiles = false}).result());
     QCOMPARE(made(u"one"_s), u"true"_s); // until it is deployed again
     deploy(u"one"_s);
     const QString refused = made(u"one"_s);
     QVERIFY2(refused.contains(u"SecurityException"_s), qPrintable(refused));
     open(u"data"_s);
-    QVERIFY(!m_engine->workspaceSettings().scriptsMayUseFiles);
-    QVERIFY(m_engine->workspaceSettings().scriptsMayUseNetwork);
+    QVERIFY(!m_engine->configuration().workspaceSettings().scriptsMayUseFiles);
+    QVERIFY(m_engine->configuration().workspaceSettings().scriptsMayUseNetwork);
 }
 
 void tst_WorkspaceParts::scriptsThatTakeTooLongAreEnded()
 {
     import(channelXml("one", "(function () { for (;;) {} })()"));
-    QVERIFY(m_engine->saveWorkspaceSettings({.scriptSeconds = 1}).result());
+    QVERIFY(m_engine->configuration().saveWorkspaceSettings({.scriptSeconds = 1}).result());
     deploy(u"one"_s);
     const QString error = made(u"one"_s);
     QVERIFY2(error.contains(u"time limit"_s), qPrintable(error));
@@ -562,86 +576,97 @@ void tst_WorkspaceParts::groupsAndTagsAreKept()
     import(channelXml("two", "1"));
     std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}},
                                      {u"g2"_s, u"Ward"_s, {}, 1, {}}};
-    QVERIFY(m_engine->saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
     moveToGroup(groups, {u"one"_s, u"two"_s}, u"g2"_s);
     groups[0].name = u"Laboratory"_s;
-    QVERIFY(m_engine->saveChannelGroups(groups).result());
-    QVERIFY(m_engine->saveChannelTags({{u"t"_s, u"Test"_s, {9, 8, 7, 255}, {u"two"_s}}}).result());
+    QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
+    QVERIFY(m_engine->configuration()
+                .saveChannelTags({{u"t"_s, u"Test"_s, {9, 8, 7, 255}, {u"two"_s}}})
+                .result());
     open(u"data"_s);
-    const auto kept = m_engine->channelGroups();
+    const auto kept = m_engine->configuration().channelGroups();
     QCOMPARE(kept.size(), size_t(2));
     QCOMPARE(kept[0].name, u"Laboratory"_s);
     QCOMPARE(kept[0].revision, 2);
     QCOMPARE(kept[1].channels, (std::vector<ChannelId>{u"one"_s, u"two"_s}));
-    QCOMPARE(m_engine->channelTags()[0].colour, (TagColor{9, 8, 7, 255}));
+    QCOMPARE(m_engine->configuration().channelTags()[0].colour, (TagColor{9, 8, 7, 255}));
 }
 
 void tst_WorkspaceParts::groupsAreExportedWithTheirChannels()
 {
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
     import(channelXml("two", "1"));
-    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, u"text"_s, 1, {u"one"_s}}}).result());
-    const auto file = m_engine->exportChannelGroup(u"g1"_s);
+    QVERIFY(m_engine->configuration()
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, u"text"_s, 1, {u"one"_s}}})
+                .result());
+    const auto file = m_engine->channels().exportChannelGroup(u"g1"_s).result();
     QVERIFY(file);
-    QVERIFY(!m_engine->exportChannelGroup(u"g2"_s));
+    QVERIFY(!m_engine->channels().exportChannelGroup(u"g2"_s).result());
     open(u"other"_s);
     const ImportOutcome outcome = import(*file);
     QCOMPARE(outcome.groups, QStringList(u"Lab"_s));
     QCOMPARE(outcome.channels, std::vector<ChannelId>{u"one"_s});
-    QCOMPARE(m_engine->channelGroups()[0].channels, std::vector<ChannelId>{u"one"_s});
-    QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QCOMPARE(*m_engine->exportChannelGroup(u"g1"_s), *file);
+    QCOMPARE(m_engine->configuration().channelGroups()[0].channels,
+             std::vector<ChannelId>{u"one"_s});
+    QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
+    QCOMPARE(*m_engine->channels().exportChannelGroup(u"g1"_s).result(), *file);
 }
 
 void tst_WorkspaceParts::aRemovedChannelIsForgotten()
 {
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
-    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}}}).result());
-    QVERIFY(m_engine->removeChannel(u"one"_s).result());
-    QVERIFY(m_engine->channelGroups()[0].channels.empty());
-    QVERIFY(m_engine->channelTags()[0].channels.empty());
-    QVERIFY(m_engine->codeTemplateLibraries()[0].enabledChannels.empty());
+    QVERIFY(m_engine->configuration()
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}}})
+                .result());
+    QVERIFY(m_engine->channels().removeChannel(u"one"_s).result());
+    QVERIFY(m_engine->configuration().channelGroups()[0].channels.empty());
+    QVERIFY(m_engine->configuration().channelTags()[0].channels.empty());
+    QVERIFY(m_engine->configuration().codeTemplateLibraries()[0].enabledChannels.empty());
 }
 
 void tst_WorkspaceParts::disablingAChannelIsNoNewRevision()
 {
     import(channelXml("one", "1"));
-    const int revision = m_engine->channels()[0].revision;
-    QVERIFY(m_engine->setChannelEnabled(u"one"_s, false).result());
-    QVERIFY(!m_engine->channels()[0].enabled);
-    QCOMPARE(m_engine->channels()[0].revision, revision);
-    QVERIFY(m_engine->deployAll().result().empty());
-    QCOMPARE(m_engine->channels()[0].state, ChannelState::Undeployed);
+    const int revision = m_engine->channels().snapshots()[0].revision;
+    QVERIFY(m_engine->channels().setChannelEnabled(u"one"_s, false).result());
+    QVERIFY(!m_engine->channels().snapshots()[0].enabled);
+    QCOMPARE(m_engine->channels().snapshots()[0].revision, revision);
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QCOMPARE(m_engine->channels().snapshots()[0].state, ChannelState::Undeployed);
     open(u"data"_s);
-    QVERIFY(!m_engine->channels()[0].enabled);
-    QVERIFY(!m_engine->setChannelEnabled(u"none"_s, true).result());
+    QVERIFY(!m_engine->channels().snapshots()[0].enabled);
+    QVERIFY(!m_engine->channels().setChannelEnabled(u"none"_s, true).result());
 }
 
 void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'kept'; }")));
     import(channelXml("two", "1", "<dependencyIds><string>one</string></dependencyIds>"));
-    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"two"_s}}}).result());
-    QVERIFY(m_engine->saveConfigurationMap({{u"k"_s, u"v"_s, u"c"_s}}).result());
-    QVERIFY(m_engine->saveGlobalScripts({{}, {}, u"logger.info('up');"_s, {}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"two"_s}}})
+                .result());
+    QVERIFY(m_engine->configuration().saveConfigurationMap({{u"k"_s, u"v"_s, u"c"_s}}).result());
+    QVERIFY(m_engine->configuration()
+                .saveGlobalScripts({{}, {}, u"logger.info('up');"_s, {}})
+                .result());
     const WorkspaceSettings settings{.deployAtStart = false,
                                      .scriptsMayRunPrograms = false,
                                      .scriptSeconds = 20,
                                      .scriptMegabytes = 64};
-    QVERIFY(m_engine->saveWorkspaceSettings(settings).result());
+    QVERIFY(m_engine->configuration().saveWorkspaceSettings(settings).result());
     PrunerSettings pruner;
     pruner.blockSize = 500;
-    QVERIFY(m_engine->setPrunerSettings(pruner).result());
-    const auto backup = m_engine->exportWorkspace().result();
+    QVERIFY(m_engine->messages().setPrunerSettings(pruner).result());
+    const auto backup = m_engine->configuration().exportWorkspace().result();
     QVERIFY(backup);
 
     open(u"other"_s);
     const ImportOutcome outcome = import(*backup);
     QCOMPARE(outcome.channels.size(), size_t(2));
     QVERIFY(outcome.globalScripts);
-    QCOMPARE(m_engine->workspaceSettings(), settings);
-    QCOMPARE(*m_engine->prunerSettings().result(), pruner);
-    const auto again = m_engine->exportWorkspace().result();
+    QCOMPARE(m_engine->configuration().workspaceSettings(), settings);
+    QCOMPARE(*m_engine->messages().prunerSettings().result(), pruner);
+    const auto again = m_engine->configuration().exportWorkspace().result();
     QVERIFY(again);
     const auto withoutDate = [](const QByteArray &xml) { return xml.mid(xml.indexOf("</date>")); };
     QCOMPARE(withoutDate(*again), withoutDate(*backup));
@@ -651,8 +676,8 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
 
 void tst_WorkspaceParts::changesAreTold()
 {
-    QSignalSpy changed(m_engine.get(), &Engine::workspaceChanged);
-    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
+    QSignalSpy changed(&m_engine->configuration(), &ConfigurationService::workspaceChanged);
+    QVERIFY(m_engine->configuration().saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
     QTRY_COMPARE(changed.count(), 1);
     import("<channelTag><id>t</id><name>Tag</name></channelTag>");
     QTRY_COMPARE(changed.count(), 2);
@@ -660,22 +685,23 @@ void tst_WorkspaceParts::changesAreTold()
 
 void tst_WorkspaceParts::whatIsWrongIsRefused()
 {
-    QVERIFY(!m_engine->saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}).result());
-    QVERIFY(
-        !m_engine->saveCodeTemplateLibraries({library(u"a"_s, {}), library(u"a"_s, {})}).result());
-    QVERIFY(!m_engine->saveConfigurationMap({{u" "_s, {}, {}}}).result());
-    QVERIFY(!m_engine->saveWorkspaceSettings({.scriptMegabytes = 1}).result());
-    QVERIFY(m_engine->channelGroups().empty());
+    QVERIFY(!m_engine->configuration().saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}).result());
+    QVERIFY(!m_engine->configuration()
+                 .saveCodeTemplateLibraries({library(u"a"_s, {}), library(u"a"_s, {})})
+                 .result());
+    QVERIFY(!m_engine->configuration().saveConfigurationMap({{u" "_s, {}, {}}}).result());
+    QVERIFY(!m_engine->configuration().saveWorkspaceSettings({.scriptMegabytes = 1}).result());
+    QVERIFY(m_engine->configuration().channelGroups().empty());
     // Of a file with one bad and one good part, the good one is taken.
     CodeTemplateLibrary other = library(u"b"_s, {});
     other.name = u"Library lib"_s;
-    QVERIFY(m_engine->saveCodeTemplateLibraries({other}).result());
+    QVERIFY(m_engine->configuration().saveCodeTemplateLibraries({other}).result());
     const auto outcome =
-        m_engine
-            ->importXml("<serverConfiguration version=\"4.5.2\"><channelGroups><channelGroup "
-                        "version=\"4.5.2\"><id>g</id><name>G</name>"
-                        "</channelGroup></channelGroups>"
-                        + bundled("lib", "1;") + "</serverConfiguration>")
+        m_engine->channels()
+            .importXml("<serverConfiguration version=\"4.5.2\"><channelGroups><channelGroup "
+                       "version=\"4.5.2\"><id>g</id><name>G</name>"
+                       "</channelGroup></channelGroups>"
+                       + bundled("lib", "1;") + "</serverConfiguration>")
             .result();
     QVERIFY(outcome);
     QCOMPARE(outcome->groups, QStringList(u"G"_s));
@@ -732,25 +758,26 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
         QVERIFY(isTold);
         const size_t expected = (isRead ? 1 : 0) + size_t(i);
         if (name == QLatin1String("channelGroups")) {
-            std::vector<ChannelGroup> groups = m_engine->channelGroups();
+            std::vector<ChannelGroup> groups = m_engine->configuration().channelGroups();
             QCOMPARE(groups.size(), expected);
             groups.push_back({QString::number(i), QString::number(i), {}, 1, {}});
-            QVERIFY(m_engine->saveChannelGroups(groups).result());
+            QVERIFY(m_engine->configuration().saveChannelGroups(groups).result());
         } else if (name == QLatin1String("channelTags")) {
-            std::vector<ChannelTag> tags = m_engine->channelTags();
+            std::vector<ChannelTag> tags = m_engine->configuration().channelTags();
             QCOMPARE(tags.size(), expected);
             tags.push_back({QString::number(i), QString::number(i), {}, {}});
-            QVERIFY(m_engine->saveChannelTags(tags).result());
+            QVERIFY(m_engine->configuration().saveChannelTags(tags).result());
         } else if (name == QLatin1String("codeTemplateLibraries")) {
-            std::vector<CodeTemplateLibrary> libraries = m_engine->codeTemplateLibraries();
+            std::vector<CodeTemplateLibrary> libraries =
+                m_engine->configuration().codeTemplateLibraries();
             QCOMPARE(libraries.size(), expected);
             libraries.push_back(library(QString::number(i), {}));
-            QVERIFY(m_engine->saveCodeTemplateLibraries(libraries).result());
+            QVERIFY(m_engine->configuration().saveCodeTemplateLibraries(libraries).result());
         } else {
-            ConfigurationMap map = m_engine->configurationMap();
+            ConfigurationMap map = m_engine->configuration().configurationMap();
             QCOMPARE(map.size(), expected);
             map.push_back({QString::number(i), {}, {}});
-            QVERIFY(m_engine->saveConfigurationMap(map).result());
+            QVERIFY(m_engine->configuration().saveConfigurationMap(map).result());
         }
         const auto now = openStore()->configuration().setting(category, name);
         QVERIFY(now && *now);

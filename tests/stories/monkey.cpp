@@ -88,7 +88,7 @@ void Monkey::openWindow()
 {
     m_wantsNewWindow = false;
     m_window.reset();
-    m_window = std::make_unique<MainWindow>(m_workspace.engine());
+    m_window = std::make_unique<MainWindow>(m_workspace.engine().services());
     connect(m_window.get(), &MainWindow::rebuildRequested, this,
             [this] { m_wantsNewWindow = true; });
     m_window->resize(windowSize);
@@ -261,7 +261,7 @@ void Monkey::goSomewhere()
         {u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}},
         {u"steps"_s, {}, {u"0"_s, u"filter"_s}},
         {u"steps"_s, {}, {u"1"_s, u"response"_s}}};
-    const auto channels = m_workspace.engine().channels();
+    const auto channels = m_workspace.engine().channels().snapshots();
     NavigationTarget place{anyOf(ofAll), {}, {}};
     if (!channels.empty() && chance(80)) {
         place = anyOf(ofChannels);
@@ -303,13 +303,13 @@ void Monkey::continueDrag()
 
 void Monkey::sendMessage()
 {
-    const auto channels = m_workspace.engine().channels();
+    const auto channels = m_workspace.engine().channels().snapshots();
     if (channels.empty())
         return;
     const ChannelSnapshot &channel = channels[size_t(random(int(channels.size())))];
     note(u"send to %1"_s.arg(channel.name));
     for (int left = 1 + random(5); left > 0; --left)
-        m_workspace.engine().send(channel.id, someMessage());
+        m_workspace.engine().messages().send(channel.id, someMessage());
 }
 
 // --- what waits for an answer

@@ -61,7 +61,7 @@ SimulatedUser::SimulatedUser(Engine &engine)
 {
     if (keepsScreens())
         QSettings().setValue(u"theme"_s, qEnvironmentVariable("MILLRACE_THEME", u"light"_s));
-    m_window = std::make_unique<MainWindow>(engine);
+    m_window = std::make_unique<MainWindow>(engine.services());
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/services/engine.h"
 #include "tests/ui/screens.h"
 #include "ui/core/page.h"
 #include "ui/shell/main_window.h"

@@ -2,6 +2,8 @@
 // Every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error}. Always: no
 // text is cut and no page makes the window grow. Where MILLRACE_SCREENSHOTS names a folder, each
 // screen is kept there, and a sheet of all its variants.
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
@@ -135,7 +137,7 @@ void tst_ContactSheet::open(const QString &theme, int scale)
     m_scale = scale;
     QSettings().setValue(u"theme"_s, theme);
     QSettings().setValue(u"scale"_s, scale);
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(QSize(1440, 900) * scale / 100);
     m_window->show();
     m_window->activateWindow();
@@ -147,7 +149,7 @@ void tst_ContactSheet::open(const QString &theme, int scale)
 
 ChannelId tst_ContactSheet::import(const QByteArray &xml)
 {
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(xml));
     if (!outcome)
         qFatal("%s", qPrintable(outcome.error().message));
     return outcome->channels.front();
@@ -166,13 +168,13 @@ ChannelId tst_ContactSheet::fill(const QString &state)
 
 void tst_ContactSheet::change(const ChannelId &id, const std::function<void(PropertyTree &)> &edit)
 {
-    auto config = m_workspace->engine().channelConfig(id);
+    auto config = m_workspace->engine().channels().channelConfig(id);
     QVERIFY(config.ok());
     PropertyTree document = config->document;
     edit(document);
-    auto edited = Engine::readChannel(std::move(document));
+    auto edited = authoring::readChannel(std::move(document));
     QVERIFY2(edited.ok(), edited ? "" : qPrintable(edited.error().message));
-    QVERIFY(await(m_workspace->engine().saveChannel(*edited)).ok());
+    QVERIFY(await(m_workspace->engine().channels().saveChannel(*edited)).ok());
 }
 
 void tst_ContactSheet::send(const ChannelId &id, int count)
@@ -180,7 +182,7 @@ void tst_ContactSheet::send(const ChannelId &id, int count)
     for (int number = 1; number <= count; ++number) {
         RawMessage message;
         message.content = uniqueMessage(number);
-        QVERIFY(await(m_workspace->engine().send(id, std::move(message))).ok());
+        QVERIFY(await(m_workspace->engine().messages().send(id, std::move(message))).ok());
     }
 }
 
@@ -191,12 +193,14 @@ ChannelId tst_ContactSheet::makeTypical()
     const ChannelId waiting = import(
         fillTemplate(channelTemplates()[2], {u"Night export"_s, 0, u"/proc/nowhere"_s}));
     [&] {
-        QVERIFY(await(engine.deploy(id)).ok());
-        QVERIFY(
-            await(engine.saveChannelGroups({{u"g1"_s, u"Wards"_s, u"All wards"_s, 1, {id}}})).ok());
-        QVERIFY(await(engine.saveChannelTags({{u"t1"_s, u"adt"_s, {30, 120, 200}, {id, waiting}}}))
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
+        QVERIFY(await(engine.configuration().saveChannelGroups(
+                          {{u"g1"_s, u"Wards"_s, u"All wards"_s, 1, {id}}}))
                     .ok());
-        QVERIFY(await(engine.saveConfigurationMap(
+        QVERIFY(await(engine.configuration().saveChannelTags(
+                          {{u"t1"_s, u"adt"_s, {30, 120, 200}, {id, waiting}}}))
+                    .ok());
+        QVERIFY(await(engine.configuration().saveConfigurationMap(
                           {{u"host"_s, u"lab.test"_s, u"The laboratory's server"_s},
                            {u"port"_s, u"6661"_s, {}}}))
                     .ok());
@@ -205,16 +209,16 @@ ChannelId tst_ContactSheet::makeTypical()
         date.name = u"toIso"_s;
         date.code = "/**\n * An HL7 date as ISO has it.\n */\nfunction toIso(date) {\n    return "
                     "date.substr(0, 4) + '-' + date.substr(4, 2);\n}\n";
-        QVERIFY(await(engine.saveCodeTemplateLibraries(
+        QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
                           {{u"l1"_s, u"Dates"_s, u"Dates of HL7"_s, 1, true, {}, {}, {date}}}))
                     .ok());
-        ChannelScripts scripts = engine.globalScripts();
+        ChannelScripts scripts = engine.configuration().globalScripts();
         scripts.deploy = u"globalMap.put('started', new Date().getTime());\nreturn;"_s;
-        QVERIFY(await(engine.saveGlobalScripts(scripts)).ok());
+        QVERIFY(await(engine.configuration().saveGlobalScripts(scripts)).ok());
         for (const SampleMessage &sample : sampleMessages()) {
             RawMessage message;
             message.content = sample.content;
-            QVERIFY(await(engine.send(id, std::move(message))).ok());
+            QVERIFY(await(engine.messages().send(id, std::move(message))).ok());
         }
     }();
     return id;
@@ -225,7 +229,7 @@ ChannelId tst_ContactSheet::makeOverfull()
     Engine &engine = m_workspace->engine();
     const ChannelId id = import(exampleChannel(freePort()));
     [&] {
-        QVERIFY(await(engine.deploy(id)).ok());
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
         send(id, 300);
     }();
     std::vector<ChannelId> all{id};
@@ -240,7 +244,7 @@ ChannelId tst_ContactSheet::makeOverfull()
                         {all.begin(), all.end()}});
     change(id, [&](PropertyTree &document) {
         document.set("name", longName.toUtf8());
-        const std::vector<ConnectorTypeInfo> types = engine.connectorTypes();
+        const std::vector<ConnectorTypeInfo> types = authoring::connectorTypes();
         for (int number = 1; number <= 40; ++number) {
             const ConnectorTypeInfo &type = types[size_t(number) % types.size()];
             if (type.mode == ConnectorMode::Destination)
@@ -265,7 +269,7 @@ ChannelId tst_ContactSheet::makeOverfull()
         setDependencies(document, {all.begin() + 1, all.begin() + 12});
     });
     [&] {
-        QVERIFY(await(engine.saveChannelTags(tags)).ok());
+        QVERIFY(await(engine.configuration().saveChannelTags(tags)).ok());
         std::vector<ChannelGroup> groups;
         for (size_t number = 0; number < 10; ++number)
             groups.push_back({u"g%1"_s.arg(number),
@@ -273,11 +277,11 @@ ChannelId tst_ContactSheet::makeOverfull()
                               longName,
                               1,
                               {all[number * 4], all[number * 4 + 1]}});
-        QVERIFY(await(engine.saveChannelGroups(groups)).ok());
+        QVERIFY(await(engine.configuration().saveChannelGroups(groups)).ok());
         ConfigurationMap map;
         for (int number = 0; number < 200; ++number)
             map.push_back({u"a.key.with.many.parts.%1"_s.arg(number), longName, longName});
-        QVERIFY(await(engine.saveConfigurationMap(map)).ok());
+        QVERIFY(await(engine.configuration().saveConfigurationMap(map)).ok());
         std::vector<CodeTemplateLibrary> libraries;
         for (int number = 0; number < 20; ++number) {
             CodeTemplate code;
@@ -293,7 +297,7 @@ ChannelId tst_ContactSheet::makeOverfull()
                                  {},
                                  {code}});
         }
-        QVERIFY(await(engine.saveCodeTemplateLibraries(libraries)).ok());
+        QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(libraries)).ok());
     }();
     return id;
 }
@@ -311,7 +315,7 @@ ChannelId tst_ContactSheet::makeFaulty()
         insertSteps(document, {}, {0}, {step});
     });
     [&] {
-        QVERIFY(await(engine.deploy(id)).ok());
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
         send(id, 12);
         change(id, [](PropertyTree &document) {
             document.set("deployScript", "var a = ;\n");
@@ -320,7 +324,7 @@ ChannelId tst_ContactSheet::makeFaulty()
             PropertyTree *step = stepElement(document, {}, {0});
             step->set("script", "var ward = msg['PV1'['PV1.3'];\n");
         });
-        QVERIFY(!await(engine.deploy(id)).ok());
+        QVERIFY(!await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
     }();
     return id;
 }

@@ -56,7 +56,7 @@ int edit(QApplication &application, const QString &folder)
 {
     Workspace::useSettings(QFileInfo(folder).path());
     const auto engine = Engine::open({.dataDir = folder});
-    if (!engine || !(*engine)->deployAll().result().empty())
+    if (!engine || !(*engine)->deployment().deployAll().result().empty())
         return 1;
     SimulatedUser user(**engine);
     if (!openTheSummary(user) || !user.write(descriptionField, sentence))
@@ -153,8 +153,9 @@ void tst_CrashRecovery::recoverTheEdit()
     QVERIFY(m_person->page()->isModified());
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY_WITH_TIMEOUT(!m_person->page()->isModified(), SimulatedUser::patienceMs);
-    QCOMPARE(m_workspace->engine().channelConfig(m_channel)->document.string("description"),
-             sentence);
+    QCOMPARE(
+        m_workspace->engine().channels().channelConfig(m_channel)->document.string("description"),
+        sentence);
     QVERIFY(!QFileInfo::exists(recoveryFile()));
     m_person->keepScreen("crash-3-saved");
 }
@@ -165,17 +166,18 @@ void tst_CrashRecovery::findAllMessages()
     query.channelId = m_channel;
     query.limit = 100'000;
     const auto isComplete = [&] {
-        const auto page = m_workspace->engine().findMessages(query).result();
+        const auto page = m_workspace->engine().messages().findMessages(query).result();
         return page
             && std::all_of(page->messages.begin(), page->messages.end(),
                            [](const MessageSummary &summary) { return summary.processed; });
     };
     QVERIFY(SimulatedUser::waitFor(u"what was under way to be brought to its end"_s, isComplete));
-    const auto page = m_workspace->engine().findMessages(query).result();
+    const auto page = m_workspace->engine().messages().findMessages(query).result();
     QVERIFY(page);
     std::set<int> stored;
     for (const MessageSummary &summary : page->messages) {
-        const auto one = m_workspace->engine().loadMessage(m_channel, summary.messageId).result();
+        const auto one =
+            m_workspace->engine().messages().loadMessage(m_channel, summary.messageId).result();
         QVERIFY(one && one->connectorMessages.front().raw);
         stored.insert(one->connectorMessages.front().raw->data.split('|').value(9).toInt());
     }
@@ -192,7 +194,7 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
     m_workspace = std::make_unique<Workspace>();
     m_folder = m_workspace->engine().dataDir();
     m_port = freePort();
-    const auto imported = await(m_workspace->engine().importXml(
+    const auto imported = await(m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {channelName, m_port, {}})));
     QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
@@ -202,7 +204,7 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
         return;
 
     m_workspace->reopen();
-    const auto deployed = m_workspace->engine().deployAll();
+    const auto deployed = m_workspace->engine().deployment().deployAll();
     QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), SimulatedUser::patienceMs);
     QVERIFY(deployed.result().empty());
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());

@@ -122,7 +122,7 @@ void tst_FindAFailure::fill(qint64 count)
 void tst_FindAFailure::send(const std::vector<QByteArray> &messages)
 {
     m_workspace->reopen();
-    QVERIFY(await(m_workspace->engine().deploy(m_channel)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
     MllpClient sender(m_port);
     QVERIFY(sender.isConnected());
     for (const QByteArray &content : messages)
@@ -133,7 +133,7 @@ void tst_FindAFailure::initTestCase()
 {
     m_workspace = std::make_unique<Workspace>();
     m_port = freePort();
-    const auto imported = await(m_workspace->engine().importXml(channelFile(m_port)));
+    const auto imported = await(m_workspace->engine().channels().importXml(channelFile(m_port)));
     QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
     // The one is neither among the first nor among the last.
@@ -142,8 +142,8 @@ void tst_FindAFailure::initTestCase()
     m_failed = 30'002;
     fill(allMessages - 30'003);
     m_workspace->reopen();
-    QVERIFY(await(m_workspace->engine().deploy(m_channel)).ok());
-    QCOMPARE(m_workspace->engine().channels().front().statistics.lifetime.error, 1);
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+    QCOMPARE(m_workspace->engine().channels().snapshots().front().statistics.lifetime.error, 1);
 }
 
 // The number on the dashboard leads to the one message, and its Errors to what was wrong.
@@ -196,10 +196,10 @@ void tst_FindAFailure::mendTheScript()
              qPrintable(editor->text()));
     QVERIFY(m_person->page()->isModified());
     m_person->keepScreen("failure-4-mended");
-    const int revision = m_workspace->engine().channels().front().deployedRevision;
+    const int revision = m_workspace->engine().channels().snapshots().front().deployedRevision;
     QVERIFY(m_person->click("stepsDeploy"));
     QVERIFY(SimulatedUser::waitFor(u"the new revision to run"_s, [&] {
-        const ChannelSnapshot channel = m_workspace->engine().channels().front();
+        const ChannelSnapshot channel = m_workspace->engine().channels().snapshots().front();
         return channel.deployedRevision > revision && channel.state == ChannelState::Started;
     }));
     QVERIFY(!m_person->page()->isModified());

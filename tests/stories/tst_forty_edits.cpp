@@ -231,7 +231,8 @@ void tst_FortyEdits::redoAll()
 void tst_FortyEdits::areTakenBackAndMadeAgain()
 {
     m_workspace = std::make_unique<Workspace>();
-    const auto imported = await(m_workspace->engine().importXml(exampleChannel(freePort())));
+    const auto imported = await(
+        m_workspace->engine().channels().importXml(exampleChannel(freePort())));
     QVERIFY(imported.ok());
     const ChannelId id = imported->channels.front();
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
@@ -274,7 +275,7 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     m_person->keepScreen("forty-6-again");
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY_WITH_TIMEOUT(!canSave(), SimulatedUser::patienceMs);
-    QCOMPARE(m_workspace->engine().channelConfig(id)->name, u"Forty edits"_s);
+    QCOMPARE(m_workspace->engine().channels().channelConfig(id)->name, u"Forty edits"_s);
     // The mark stands where it was saved.
     m_person->press(Qt::Key_Z, Qt::ControlModifier);
     QVERIFY(canSave());

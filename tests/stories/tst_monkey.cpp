@@ -3,6 +3,7 @@
 // messages and mistakes; then all is closed and the workspace opened again. MILLRACE_MONKEY_STEPS
 // says how many (300), MILLRACE_MONKEY_SEED which walk, MILLRACE_MONKEY_LOG where its steps are
 // written.
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
 #include "tests/support/test_main.h"
@@ -64,14 +65,14 @@ void tst_Monkey::fill(Workspace &workspace)
     broken.replace("File Writer", "Telepathy Writer");
     files.push_back(broken);
     for (const QByteArray &file : files) {
-        const Result<ImportOutcome> outcome = await(workspace.engine().importXml(file));
+        const Result<ImportOutcome> outcome = await(workspace.engine().channels().importXml(file));
         QVERIFY2(outcome.ok(), outcome ? "" : qPrintable(outcome.error().message));
     }
-    auto deployed = workspace.engine().deployAll();
+    auto deployed = workspace.engine().deployment().deployAll();
     QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), 60000);
-    for (const ChannelSnapshot &channel : workspace.engine().channels()) {
+    for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots()) {
         for (int message = 0; message < 30 && channel.state == ChannelState::Started; ++message) {
-            const auto sent = await(workspace.engine().send(channel.id, someMessage()));
+            const auto sent = await(workspace.engine().messages().send(channel.id, someMessage()));
             QVERIFY2(sent.ok(), sent ? "" : qPrintable(sent.error().message));
         }
     }
@@ -102,13 +103,14 @@ void tst_Monkey::walks()
                  qPrintable(monkey.findings().join(QLatin1Char('\n'))));
     }
 
-    auto stopped = workspace.engine().undeployAll();
+    auto stopped = workspace.engine().deployment().undeployAll();
     QTRY_VERIFY_WITH_TIMEOUT(stopped.isFinished(), 60000);
     workspace.reopen();
-    for (const ChannelSnapshot &channel : workspace.engine().channels()) {
-        const Result<QByteArray> file = workspace.engine().exportChannel(channel.id);
+    for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots()) {
+        const Result<QByteArray> file =
+            workspace.engine().channels().exportChannel(channel.id).result();
         QVERIFY2(file.ok(), qPrintable(channel.name));
-        const Result<ChannelConfig> read = Engine::readChannelFile(*file);
+        const Result<ChannelConfig> read = authoring::readChannelFile(*file);
         QVERIFY2(read.ok(), qPrintable(channel.name));
         QCOMPARE(read->id, channel.id);
     }

@@ -2,6 +2,7 @@
 // The document that all editors of a channel share: edits, undo, saving, recovery copies.
 // spec/gui.md section 5.4.
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/commands/channel_template.h"
@@ -30,7 +31,7 @@ private:
     std::shared_ptr<ChannelDocument> open() { return m_documents->open(m_id); }
     const ConnectorTypeInfo type(const char *transportName)
     {
-        for (const ConnectorTypeInfo &type : m_workspace->engine().connectorTypes()) {
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             if (type.transportName == QLatin1String(transportName))
                 return type;
         }
@@ -46,10 +47,11 @@ private Q_SLOTS:
     {
         m_workspace = std::make_unique<ui::test::Workspace>();
         const auto imported = ui::test::await(
-            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
+            m_workspace->engine().channels().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
     }
     void cleanup() { m_documents.reset(); }
 
@@ -120,13 +122,13 @@ private Q_SLOTS:
     void savingStoresTheNextRevision()
     {
         const auto document = open();
-        const int revision = m_workspace->engine().channelConfig(m_id)->revision;
+        const int revision = m_workspace->engine().channels().channelConfig(m_id)->revision;
         QVERIFY(document->edit(u"Rename"_s, rename("Renamed")).ok());
         QSignalSpy saved(document.get(), &ChannelDocument::saved);
         document->save();
         QVERIFY(saved.wait(10000));
         QVERIFY(!document->isModified());
-        const auto stored = m_workspace->engine().channelConfig(m_id);
+        const auto stored = m_workspace->engine().channels().channelConfig(m_id);
         QCOMPARE(stored->name, u"Renamed"_s);
         QCOMPARE(stored->revision, revision + 1);
     }
@@ -135,8 +137,8 @@ private Q_SLOTS:
     {
         QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_id.toUtf8(), "another-id").replace("ADT example", "Taken");
-        QVERIFY(ui::test::await(m_workspace->engine().importXml(other)).ok());
-        QCOMPARE(m_workspace->engine().channelConfig(u"another-id"_s)->name, u"Taken"_s);
+        QVERIFY(ui::test::await(m_workspace->engine().channels().importXml(other)).ok());
+        QCOMPARE(m_workspace->engine().channels().channelConfig(u"another-id"_s)->name, u"Taken"_s);
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Taken")).ok());
         QSignalSpy failed(document.get(), &ChannelDocument::saveFailed);
@@ -161,7 +163,8 @@ private Q_SLOTS:
             m_documents->writeRecoveryCopies();
         }
         // The next start: nothing was said to the document that died.
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         const auto recoveries = m_documents->recoveries();
         QCOMPARE(recoveries.size(), size_t(1));
         QCOMPARE(recoveries.front().channelId, m_id);
@@ -182,7 +185,8 @@ private Q_SLOTS:
             QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         const auto document = open();
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
         QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
@@ -204,13 +208,15 @@ private Q_SLOTS:
             QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
         m_documents->writeRecoveryCopies(); // which waits for the decision
         m_documents->discardRecovery(m_id);
         m_documents->writeRecoveryCopies();
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
         QCOMPARE(m_documents->recoveries().front().name, u"Other"_s);
     }
@@ -218,7 +224,8 @@ private Q_SLOTS:
     void whatWasSavedElsewhereIsTaken()
     {
         const auto document = open();
-        QVERIFY(ui::test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
+        QVERIFY(
+            ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
         QTRY_VERIFY(!document->channel().enabled);
         QVERIFY(!document->isModified());
     }
@@ -228,7 +235,8 @@ private Q_SLOTS:
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
-        QVERIFY(ui::test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
+        QVERIFY(
+            ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
         QTRY_COMPARE(elsewhere.count(), 1);
         QVERIFY(document->channel().enabled);
         QCOMPARE(document->channel().name, u"Edited"_s);
@@ -241,7 +249,7 @@ private Q_SLOTS:
     {
         const auto document = open();
         QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
-        QSignalSpy told(&m_workspace->engine(), &Engine::channelsChanged);
+        QSignalSpy told(&m_workspace->engine().channels(), &ChannelService::channelsChanged);
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         document->save();
         QTRY_VERIFY(!document->isSaving());
@@ -289,7 +297,7 @@ private Q_SLOTS:
         QVERIFY(document->edit(u"Rename"_s, rename("Two")).ok());
         document->save();
         QTRY_COMPARE(saved.count(), 1);
-        QCOMPARE(m_workspace->engine().channelConfig(m_id)->name, u"Two"_s);
+        QCOMPARE(m_workspace->engine().channels().channelConfig(m_id)->name, u"Two"_s);
         QVERIFY(!document->isModified());
     }
 
@@ -301,7 +309,8 @@ private Q_SLOTS:
         QSignalSpy saved(document.get(), &ChannelDocument::saved);
         document->save();
         QVERIFY(saved.wait(10000));
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         QVERIFY(m_documents->recoveries().empty());
     }
 
@@ -374,7 +383,7 @@ private Q_SLOTS:
     // becomes.
     void anotherConnectorTypeTakesItsOwnDefaults()
     {
-        const auto types = m_workspace->engine().connectorTypes();
+        const auto types = authoring::connectorTypes();
         const auto source = [&](const char *name) {
             return *std::find_if(types.begin(), types.end(), [&](const ConnectorTypeInfo &each) {
                 return each.transportName == QLatin1String(name)

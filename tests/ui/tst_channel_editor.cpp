@@ -86,8 +86,9 @@ private:
     }
     void openPage()
     {
-        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels,
-                                               *m_commands, *m_problems);
+        m_page = std::make_unique<ChannelPage>(
+            document(), m_workspace->engine().deployment(), m_workspace->engine().messages(),
+            m_workspace->engine().configuration(), *m_channels, *m_commands, *m_problems);
         m_page->resize(1200, 760);
         m_page->show();
         m_page->activateWindow();
@@ -136,15 +137,20 @@ private Q_SLOTS:
     {
         m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
-        m_channels = std::make_unique<ChannelList>(m_workspace->engine());
+        m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().configuration());
         const auto imported = ui::test::await(
-            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
+            m_workspace->engine().channels().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
         m_channels->reload();
-        m_commands = std::make_unique<ChannelCommands>(m_workspace->engine(), *m_channels);
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
-        m_problems = std::make_unique<ProblemList>(m_workspace->engine(), *m_documents);
+        m_commands = std::make_unique<ChannelCommands>(
+            m_workspace->engine().channels(), m_workspace->engine().deployment(),
+            m_workspace->engine().messages(), *m_channels);
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
+        m_problems = std::make_unique<ProblemList>(
+            m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
         openPage();
     }
     void cleanup()
@@ -223,7 +229,7 @@ private Q_SLOTS:
         QVERIFY(saved.wait(10000));
         QVERIFY(!m_page->isModified());
         QVERIFY(!save->isEnabled());
-        QCOMPARE(m_workspace->engine().channelConfig(m_id)->source.properties.value(
+        QCOMPARE(m_workspace->engine().channels().channelConfig(m_id)->source.properties.value(
                      "listenerConnectorProperties/port"),
                  QByteArray("7001"));
         shoot(u"source"_s);
@@ -260,7 +266,9 @@ private Q_SLOTS:
         const auto inWindow = [this](const QStringList &shown) {
             auto window = std::make_unique<QWidget>();
             auto *layout = new QVBoxLayout(window.get());
-            auto *page = new ChannelPage(document(), m_workspace->engine(), *m_channels,
+            auto *page = new ChannelPage(document(), m_workspace->engine().deployment(),
+                                         m_workspace->engine().messages(),
+                                         m_workspace->engine().configuration(), *m_channels,
                                          *m_commands, *m_problems, shown.front(), window.get());
             layout->addWidget(page);
             auto *behind = new QLineEdit(window.get());
@@ -305,7 +313,9 @@ private Q_SLOTS:
     // Its commands, in the menu and the locator, are there before the table is.
     void destinationsCanBeChangedBeforeTheyAreShown()
     {
-        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels,
+        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().deployment(),
+                                               m_workspace->engine().messages(),
+                                               m_workspace->engine().configuration(), *m_channels,
                                                *m_commands, *m_problems, u"summary"_s);
         QVERIFY(!destinations());
         const auto command = [this](const char *name) {
@@ -356,9 +366,12 @@ private Q_SLOTS:
     {
         QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_id.toUtf8(), "another-id").replace("ADT example", "Another");
-        QVERIFY(ui::test::await(m_workspace->engine().importXml(other)).ok());
-        QVERIFY(ui::test::await(m_workspace->engine().deploy(u"another-id"_s)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().channels().importXml(other)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().deployment().apply(ChannelAction::Deploy,
+                                                                         u"another-id"_s))
+                    .ok());
         const QByteArray port = m_workspace->engine()
+                                    .channels()
                                     .channelConfig(u"another-id"_s)
                                     ->source.properties.value("listenerConnectorProperties/port");
         openTab(u"Source"_s);
@@ -502,7 +515,7 @@ private Q_SLOTS:
     {
         openTab(u"Destinations"_s);
         clickCell(0, DestinationTableModel::Name);
-        const int revision = m_workspace->engine().channelConfig(m_id)->revision;
+        const int revision = m_workspace->engine().channels().channelConfig(m_id)->revision;
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QTest::mouseClick(deploy, Qt::LeftButton);

@@ -58,7 +58,8 @@ private:
         QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
         m_document->save();
         QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); // at once, where nothing changed
-        const auto deployed = ui::test::await(engine().deploy(m_document->id()));
+        const auto deployed = ui::test::await(
+            engine().deployment().apply(ChannelAction::Deploy, m_document->id()));
         QVERIFY2(deployed.ok(), deployed.ok() ? "" : qPrintable(deployed.error().message));
     }
     void shoot(const QString &name)
@@ -88,14 +89,15 @@ private Q_SLOTS:
     {
         m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
-        m_channels = std::make_unique<ChannelList>(engine());
+        m_channels = std::make_unique<ChannelList>(engine().channels(), engine().configuration());
         const auto imported = ui::test::await(
-            engine().importXml(exampleChannel(ui::test::freePort())));
+            engine().channels().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY(imported.ok());
         m_channels->reload();
-        m_documents = std::make_unique<ChannelDocuments>(engine());
+        m_documents = std::make_unique<ChannelDocuments>(engine().channels(), engine().dataDir());
         m_document = m_documents->open(imported->channels.front());
-        m_view = std::make_unique<SummaryView>(*m_document, engine(), *m_channels);
+        m_view = std::make_unique<SummaryView>(*m_document, engine().messages(),
+                                               engine().configuration(), *m_channels);
         m_view->resize(1200, 700);
         m_view->show();
         m_view->activateWindow();
@@ -133,10 +135,10 @@ private Q_SLOTS:
                   {u"regex.mimetype0"_s, u"text/plain"_s}}});
         });
         saveAndDeploy();
-        const auto sent = ui::test::await(engine().send(m_document->id(), message()));
+        const auto sent = ui::test::await(engine().messages().send(m_document->id(), message()));
         QVERIFY(sent.ok());
         const auto loaded = ui::test::await(
-            engine().loadMessage(m_document->id(), sent->messageId));
+            engine().messages().loadMessage(m_document->id(), sent->messageId));
         const Message stored = loaded ? *loaded : Message();
         const auto bytes = messageBytes(stored);
         for (int at = 0; at < int(StorageRow::Metadata); ++at) {
@@ -179,7 +181,9 @@ private Q_SLOTS:
             QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
             m_document->save();
             [&] { QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); }();
-            return ui::test::await(engine().deploy(m_document->id())).ok();
+            return ui::test::await(
+                       engine().deployment().apply(ChannelAction::Deploy, m_document->id()))
+                .ok();
         };
         QCOMPARE(deploys(true, false),
                  StorageTableModel::keeps(StorageRow::SourceQueue, storageMode));
@@ -253,12 +257,12 @@ private Q_SLOTS:
 
     void costIsMeasuredOnTheChannelsMessages()
     {
-        StorageMeter meter(engine(), m_document->id());
+        StorageMeter meter(engine().messages(), m_document->id());
         QCOMPARE(meter.cost().measuredMessages, 0);
         QVERIFY(meter.cost().isEstimated[size_t(StorageRow::Raw)]);
         saveAndDeploy();
         for (int count = 0; count < 3; ++count)
-            QVERIFY(ui::test::await(engine().send(m_document->id(), message())).ok());
+            QVERIFY(ui::test::await(engine().messages().send(m_document->id(), message())).ok());
         QSignalSpy measured(&meter, &StorageMeter::measured);
         meter.measure();
         QVERIFY(measured.wait(10000));
@@ -360,7 +364,7 @@ private Q_SLOTS:
         QVERIFY(!child<QWidget>("needs")->isVisible()); // there is no other channel
         QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_document->id().toUtf8(), "another-id").replace("ADT example", "Another");
-        QVERIFY(ui::test::await(engine().importXml(other)).ok());
+        QVERIFY(ui::test::await(engine().channels().importXml(other)).ok());
         m_channels->reload();
         QTest::mouseClick(child<QAbstractButton>("needs.add"), Qt::LeftButton);
         auto *menu = child<QMenu>("needs.menu");
@@ -376,8 +380,9 @@ private Q_SLOTS:
         QVERIFY(line);
         QTest::keyClicks(line, u"admissions"_s);
         QTest::keyClick(line, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(tagsOf(engine().channelTags(), m_document->id()).size(),
-                                  size_t(1), 10000);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            tagsOf(engine().configuration().channelTags(), m_document->id()).size(), size_t(1),
+            10000);
         shoot(u"typical"_s);
     }
 

@@ -50,8 +50,9 @@ class tst_CodeTemplatesPage : public QObject
     void open()
     {
         m_page.reset();
-        m_channels = std::make_unique<ChannelList>(engine());
-        m_page = std::make_unique<CodeTemplatesPage>(engine(), *m_channels);
+        m_channels = std::make_unique<ChannelList>(engine().channels(), engine().configuration());
+        m_page = std::make_unique<CodeTemplatesPage>(engine().channels(), engine().configuration(),
+                                                     *m_channels);
         m_page->resize(scaled(1100, m_page.get()), scaled(640, m_page.get()));
         m_page->show();
         QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
@@ -80,7 +81,8 @@ class tst_CodeTemplatesPage : public QObject
     }
     void openWithDates()
     {
-        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({dates()})).ok());
+        QVERIFY(
+            ui::test::await(engine().configuration().saveCodeTemplateLibraries({dates()})).ok());
         open();
     }
     void save()
@@ -128,7 +130,7 @@ private Q_SLOTS:
         QTest::keyClicks(area(), u"function toIso(d) { return d; }"_s);
         QVERIFY(m_page->isModified());
         save();
-        const auto saved = engine().codeTemplateLibraries();
+        const auto saved = engine().configuration().codeTemplateLibraries();
         QCOMPARE(saved.size(), size_t(1));
         QCOMPARE(saved.front().name, u"Dates"_s);
         QVERIFY(saved.front().isEnabledFor(u"any"_s));
@@ -165,7 +167,8 @@ private Q_SLOTS:
         find<QCheckBox>("contexts3")->click();
         QCOMPARE(find<QCheckBox>("contexts3")->checkState(), Qt::Checked);
         save();
-        const auto saved = engine().codeTemplateLibraries().front().templates.front().contexts;
+        const auto saved =
+            engine().configuration().codeTemplateLibraries().front().templates.front().contexts;
         QCOMPARE(saved,
                  (std::set<CodeContext>{CodeContext::Deploy, CodeContext::SourceReceiver,
                                         CodeContext::SourceFilterTransformer,
@@ -180,7 +183,7 @@ private Q_SLOTS:
     {
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto imported = ui::test::await(engine().importXml(file.readAll()));
+        const auto imported = ui::test::await(engine().channels().importXml(file.readAll()));
         QVERIFY(imported.ok());
         const ChannelId id = imported->channels.front();
         openWithDates();
@@ -193,13 +196,13 @@ private Q_SLOTS:
         QTest::keyClick(list, Qt::Key_Space);
         QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), u"Enabled for 0 of 1 channels"_s);
         save();
-        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(id));
+        QVERIFY(!engine().configuration().codeTemplateLibraries().front().isEnabledFor(id));
         // New channels off: those that are there stay as they are.
         m_page->undoStack()->undo();
         find<QCheckBox>("libraryNewChannels")->click();
         save();
-        QVERIFY(engine().codeTemplateLibraries().front().isEnabledFor(id));
-        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(u"new"_s));
+        QVERIFY(engine().configuration().codeTemplateLibraries().front().isEnabledFor(id));
+        QVERIFY(!engine().configuration().codeTemplateLibraries().front().isEnabledFor(u"new"_s));
     }
 
     void namesMustDiffer()
@@ -256,6 +259,7 @@ private Q_SLOTS:
         m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
         const QString path = m_workspace->file(u"dates.xml"_s, {});
         m_page->exportTo(path);
+        QTRY_VERIFY(QFile(path).size() > 0);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("<name>toIso</name>"));
@@ -269,7 +273,8 @@ private Q_SLOTS:
         QVERIFY(m_page->isModified());
         QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
         QTRY_COMPARE(tree()->model()->rowCount(), 1);
-        QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(2));
+        QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
+                 size_t(2));
         m_page->importFile(m_workspace->file(u"junk.xml"_s, "junk"));
         QTRY_COMPARE(bar->kind(), MessageBar::Kind::Error);
     }
@@ -294,8 +299,9 @@ private Q_SLOTS:
         QCOMPARE(area()->text(), u"function pad(n) { return n; }"_s);
         QVERIFY(m_page->isModified());
         save();
-        QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(3));
-        QCOMPARE(engine().codeTemplateLibraries().front().templates[2].contexts,
+        QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
+                 size_t(3));
+        QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates[2].contexts,
                  std::set{CodeContext::SourceFilterTransformer});
 
         // Known: it asks.
@@ -315,7 +321,8 @@ private Q_SLOTS:
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(0), Qt::LeftButton);
         QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
         save();
-        const CodeTemplateLibrary library = engine().codeTemplateLibraries().front();
+        const CodeTemplateLibrary library =
+            engine().configuration().codeTemplateLibraries().front();
         QCOMPARE(library.templates.size(), size_t(3));
         QVERIFY(library.templates[2].code.contains("'0' + n"));
         QCOMPARE(library.templates[2].revision, 4);
@@ -344,22 +351,25 @@ private Q_SLOTS:
         QCOMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
         save();
-        QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(1));
+        QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
+                 size_t(1));
     }
 
     void othersChangesAreFollowed()
     {
         openWithDates();
-        CodeTemplateLibrary library = engine().codeTemplateLibraries().front();
+        CodeTemplateLibrary library = engine().configuration().codeTemplateLibraries().front();
         library.name = u"Times"_s;
-        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(
+            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
         QTRY_COMPARE(tree()->model()->index(0, 0).data().toString(), u"Times"_s);
         // Not over what is being edited.
         auto *name = find<QLineEdit>("libraryName");
         name->setFocus();
         QTest::keyClicks(name, u"!"_s);
         library.name = u"Days"_s;
-        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({library})).ok());
+        QVERIFY(
+            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
         auto *bar = m_page->findChild<MessageBar *>();
         QTRY_COMPARE(bar->kind(), MessageBar::Kind::Warning);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times!"_s);
@@ -407,7 +417,7 @@ private Q_SLOTS:
             QSKIP("only for looking: MILLRACE_SHOTS names a folder");
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        QVERIFY(ui::test::await(engine().importXml(file.readAll())).ok());
+        QVERIFY(ui::test::await(engine().channels().importXml(file.readAll())).ok());
         openWithDates();
         QTest::qWait(100);
         shoot("templates-library-light");

@@ -87,9 +87,12 @@ void tst_Dashboard::init()
 {
     m_workspace = std::make_unique<Workspace>();
     m_theme = std::make_unique<Theme>(*qApp);
-    m_channels = std::make_unique<ChannelList>(m_workspace->engine());
+    m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                               m_workspace->engine().configuration());
     m_activity = std::make_unique<Activity>(*m_channels);
-    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine(), *m_channels);
+    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().deployment(),
+                                                   m_workspace->engine().messages(), *m_channels);
     m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
     m_page->resize(1200, 500);
     m_page->show();
@@ -106,7 +109,7 @@ void tst_Dashboard::cleanup()
 
 ChannelId tst_Dashboard::import(const QByteArray &xml)
 {
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(xml));
     if (!outcome.ok())
         qWarning("%s", qPrintable(outcome.error().message));
     return outcome.ok() ? outcome->channels.front() : ChannelId();
@@ -154,9 +157,9 @@ void tst_Dashboard::numbersAndTimes()
 void tst_Dashboard::seriesMoveOn()
 {
     const ChannelId id = import(u"Series"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTRY_COMPARE(m_activity->series(id).last(), 1);
     QCOMPARE(m_activity->series(id, 1).last(), 1);
     QCOMPARE(m_activity->series(u"nobody"_s).size(), Activity::stepCount);
@@ -186,7 +189,7 @@ void tst_Dashboard::rowsFollowTheChannels()
     QCOMPARE(model.index(1, 0, row).data().toString(), u"D1 Lab"_s);
     QCOMPARE(model.index(0, DashboardModel::State).data().toString(), u"Not deployed"_s);
     QCOMPARE(model.index(0, DashboardModel::Received).data().toString(), u"–"_s);
-    QVERIFY(await(m_workspace->engine().removeChannel(example)).ok());
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(example)).ok());
     QTRY_COMPARE(model.rowCount(), 0);
     QCOMPARE(reset.count(), 0);
 }
@@ -198,7 +201,7 @@ void tst_Dashboard::indexOutlivesItsNeighbour()
     const ChannelId second = import(u"Second"_s, freePort());
     QTRY_COMPARE(model.rowCount(), 2);
     const QPersistentModelIndex connector(model.index(1, 0, model.indexOf(second)));
-    QVERIFY(await(m_workspace->engine().removeChannel(first)).ok());
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(first)).ok());
     QTRY_COMPARE(model.rowCount(), 1);
     QVERIFY(connector.isValid());
     QCOMPARE(connector.parent().data(DashboardModel::ChannelIdRole).toString(), second);
@@ -208,9 +211,9 @@ void tst_Dashboard::indexOutlivesItsNeighbour()
 void tst_Dashboard::countersAreLinks()
 {
     const ChannelId id = import(u"Counted"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     for (int message = 0; message < 3; ++message)
-        QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+        QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Received).data().toString(), u"3"_s);
     QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Sent).data().toString(), u"3"_s);
 
@@ -244,10 +247,10 @@ void tst_Dashboard::countersAreLinks()
 void tst_Dashboard::lifetimeOutlivesADeploy()
 {
     const ChannelId id = import(u"Twice"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
-    QVERIFY(await(m_workspace->engine().undeploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, id)).ok());
     waitFor(id, ChannelState::Undeployed);
     QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"–"_s);
     m_page->findChild<SegmentedSwitch *>(u"dashboardPeriod"_s)->setCurrent(1);
@@ -258,12 +261,12 @@ void tst_Dashboard::savedIsNotDeployed()
 {
     const QByteArray xml = fillTemplate(channelTemplates()[1], {u"Changed"_s, freePort(), {}});
     const ChannelId id = import(xml);
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
     QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
     import(QByteArray(xml).replace("<description>", "<description>Another text"));
     QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().contains(QChar(u'≠')));
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
 }
 
@@ -273,16 +276,16 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     const ChannelId id = import(u"Shares"_s, freePort());
     CodeTemplateLibrary dates{
         u"l1"_s, u"Dates"_s, {}, 1, true, {}, {}, {{u"toIso"_s, "1", allCodeContexts(), u"t1"_s}}};
-    QVERIFY(await(m_workspace->engine().saveCodeTemplateLibraries({dates})).ok());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
     QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());
     dates.templates[0].code = "2";
-    QVERIFY(await(m_workspace->engine().saveCodeTemplateLibraries({dates})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
     QTRY_COMPARE_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString(), u"≠ code"_s, 30000);
     QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),
              u"Code changed since deployment: Dates / toIso. Deploy (F9) to use it."_s);
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QTRY_VERIFY_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty(), 30000);
 }
 
@@ -309,11 +312,12 @@ void tst_Dashboard::problemIsTold()
     const int port = freePort();
     const ChannelId first = import(u"First"_s, port);
     const ChannelId second = import(u"Second"_s, port);
-    QVERIFY(await(m_workspace->engine().deploy(first)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
     QTRY_VERIFY(cell(u"Second"_s, 0).isValid());
     m_page->selectChannel(second);
     QVERIFY(!m_page->findChild<MessageBar *>()->isVisible());
-    const Result<void> refused = await(m_workspace->engine().deploy(second));
+    const Result<void> refused = await(
+        m_workspace->engine().deployment().apply(ChannelAction::Deploy, second));
     QVERIFY(!refused.ok());
     QTRY_VERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
     QCOMPARE(cell(u"Second"_s, DashboardModel::State).data(TextColorTokenRole).toInt(),
@@ -369,10 +373,10 @@ void tst_Dashboard::groupsHoldTheirChannels()
     QCOMPARE(model.rowCount(), 1);
     QCOMPARE(model.indexOf(first).parent().data().toString(), u"Lab"_s);
     QCOMPARE(model.rowCount(model.indexOf(first)), 2);
-    QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(1));
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
     m_channels->saveGroups({});
     QCOMPARE(model.rowCount(), 2);
-    QVERIFY(await(m_workspace->engine().removeChannel(first)).ok());
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(first)).ok());
     QTRY_COMPARE(model.rowCount(), 1);
     QCOMPARE(reset.count(), 0);
 }
@@ -385,8 +389,8 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
     QTRY_COMPARE(m_channels->all().size(), size_t(2));
     m_channels->saveGroups({{u"g1"_s, u"Lab"_s, {}, 1, {first, second}}});
     for (const ChannelId &id : {first, second}) {
-        QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-        QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+        QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     }
     QTRY_COMPARE(cell(u"Lab"_s, DashboardModel::Received).data().toString(), u"2"_s);
     QVERIFY(!cell(u"Lab"_s, DashboardModel::Received).data(LinkRole).toBool());
@@ -430,7 +434,7 @@ void tst_Dashboard::tagsFilter()
 void tst_Dashboard::oneConnectorIsStoppedAndStarted()
 {
     const ChannelId id = import(u"Connectors"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
     const auto action = [this](const char *name) {
         return m_page->findChild<QAction *>(QLatin1String(name));
@@ -467,8 +471,8 @@ void tst_Dashboard::disabledIsNotDeployed()
 void tst_Dashboard::countersAreCleared()
 {
     const ChannelId id = import(u"Cleared"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTRY_COMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
     m_commands->setSelection({id});
     QSignalSpy asked(m_commands.get(), &ChannelCommands::clearStatisticsRequested);
@@ -488,10 +492,10 @@ void tst_Dashboard::countersAreCleared()
 void tst_Dashboard::messagesAreRemoved()
 {
     const ChannelId id = import(u"Emptied"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     m_commands->removeMessages({id}, true);
-    const auto left = [&] { return await(m_workspace->engine().messageIds(id, 0, 10)); };
+    const auto left = [&] { return await(m_workspace->engine().messages().messageIds(id, 0, 10)); };
     QTRY_VERIFY(left().ok() && left()->empty());
     waitFor(id, ChannelState::Started); // again
     QTRY_COMPARE(cell(u"Emptied"_s, DashboardModel::Received).data().toString(), u"0"_s);
@@ -532,7 +536,7 @@ void tst_Dashboard::queuedMessagesAreTold()
     m_commands->run(ChannelCommands::Command::Deploy, id);
     waitFor(id, ChannelState::Started);
     QCOMPARE(noticeRaised.count(), 0);
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTRY_VERIFY(m_channels->find(id)->statistics.current.queued > 0);
     m_commands->run(ChannelCommands::Command::Deploy, id);
     QCOMPARE(noticeRaised.count(), 1);
@@ -566,17 +570,17 @@ void tst_Dashboard::sortIsFrozenUnderThePointer()
     const int port = freePort();
     const ChannelId first = import(u"Alpha"_s, port);
     const ChannelId second = import(u"Beta"_s, freePort());
-    QVERIFY(await(m_workspace->engine().deploy(first)).ok());
-    QVERIFY(await(m_workspace->engine().deploy(second)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, second)).ok());
     QTRY_COMPARE(m_page->view()->model()->rowCount(), 2);
     m_page->view()->sortByColumn(DashboardModel::Received, Qt::DescendingOrder);
-    QVERIFY(await(m_workspace->engine().send(first, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(first, someMessage())).ok());
     QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     const QPointF inside(20, 40);
     QEnterEvent enter(inside, inside, inside);
     QCoreApplication::sendEvent(m_page->view()->viewport(), &enter);
     for (int message = 0; message < 2; ++message)
-        QVERIFY(await(m_workspace->engine().send(second, someMessage())).ok());
+        QVERIFY(await(m_workspace->engine().messages().send(second, someMessage())).ok());
     QTRY_COMPARE(cell(u"Beta"_s, DashboardModel::Received).data().toString(), u"2"_s);
     QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     QEvent leave(QEvent::Leave);
@@ -595,7 +599,7 @@ void tst_Dashboard::looks()
     const auto shoot = [&](const QString &name) {
         for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
             m_theme->setChoice(choice);
-            MainWindow window(m_workspace->engine());
+            MainWindow window(m_workspace->engine().services());
             window.resize(1440, 900);
             window.navigateTo({u"dashboard"_s, {}, {}});
             window.show();
@@ -629,17 +633,26 @@ void tst_Dashboard::looks()
         {{u"t"_s, u"Urgent"_s, {190, 60, 50, 255}, {ids[u"ADT in"_s], ids[u"Results in"_s]}},
          {u"u"_s, u"Ward 7"_s, {46, 125, 180, 255}, {ids[u"ADT in"_s], example}}});
     for (const char *name : {"ADT in", "ADT merge", "Results in", "Orders out"}) {
-        QVERIFY(await(m_workspace->engine().deploy(ids[QLatin1String(name)])).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy,
+                                                               ids[QLatin1String(name)]))
+                    .ok());
         for (int message = 0; message < 12; ++message)
-            QVERIFY(
-                await(m_workspace->engine().send(ids[QLatin1String(name)], someMessage())).ok());
+            QVERIFY(await(m_workspace->engine().messages().send(ids[QLatin1String(name)],
+                                                                someMessage()))
+                        .ok());
     }
-    QVERIFY(await(m_workspace->engine().deploy(example)).ok());
-    QVERIFY(await(m_workspace->engine().send(example, someMessage())).ok());
-    QVERIFY(await(m_workspace->engine().pause(ids[u"ADT merge"_s])).ok());
-    QVERIFY(await(m_workspace->engine().stop(ids[u"Orders out"_s])).ok());
-    QVERIFY(await(m_workspace->engine().setChannelEnabled(ids[u"Nightly census"_s], false)).ok());
-    const auto text = m_workspace->engine().exportChannel(ids[u"ADT in"_s]);
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, example)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(example, someMessage())).ok());
+    QVERIFY(
+        await(m_workspace->engine().deployment().apply(ChannelAction::Pause, ids[u"ADT merge"_s]))
+            .ok());
+    QVERIFY(
+        await(m_workspace->engine().deployment().apply(ChannelAction::Stop, ids[u"Orders out"_s]))
+            .ok());
+    QVERIFY(
+        await(m_workspace->engine().channels().setChannelEnabled(ids[u"Nightly census"_s], false))
+            .ok());
+    const auto text = m_workspace->engine().channels().exportChannel(ids[u"ADT in"_s]).result();
     import(QByteArray(*text).replace("<description>", "<description>Changed"));
     QTRY_VERIFY(m_channels->find(ids[u"ADT in"_s])->revision > 1);
     shoot(u"typical"_s);

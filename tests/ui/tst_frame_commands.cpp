@@ -83,7 +83,7 @@ void tst_FrameCommands::cleanup()
 
 void tst_FrameCommands::open()
 {
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
@@ -93,8 +93,8 @@ void tst_FrameCommands::open()
 ChannelId tst_FrameCommands::addChannel(const QString &name)
 {
     // The window has heard of it by then: it listens since before.
-    QSignalSpy heard(&m_workspace->engine(), &Engine::channelListChanged);
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(
+    QSignalSpy heard(&m_workspace->engine().channels(), &ChannelService::channelListChanged);
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
     [&] { QTRY_VERIFY(!heard.isEmpty()); }();
     return outcome.ok() ? outcome->channels.front() : ChannelId();
@@ -203,8 +203,8 @@ void tst_FrameCommands::noTwoCommandsShareAKey()
 void tst_FrameCommands::editorAndExportHaveEachTheirKey()
 {
     const ChannelId id = addChannel(u"Lab"_s);
-    QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     m_window->navigateTo({u"messages"_s, id, {}});
     QTRY_VERIFY(command("messages.export")->isEnabled());
     QSignalSpy exported(command("messages.export"), &QAction::triggered);

@@ -67,7 +67,7 @@ void tst_FrameFocus::init()
     m_workspace = std::make_unique<Workspace>();
     m_first = addChannel(u"First"_s);
     m_second = addChannel(u"Second"_s);
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
@@ -84,16 +84,18 @@ void tst_FrameFocus::cleanup()
 ChannelId tst_FrameFocus::addChannel(const QString &name)
 {
     const int port = freePort();
-    const Result<ImportOutcome> outcome = await(
-        m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
+        fillTemplate(channelTemplates()[1], {name, port, {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
-    [&] { QVERIFY(await(m_workspace->engine().deploy(id)).ok()); }();
+    [&] {
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    }();
     return id;
 }
 
 ChannelState tst_FrameFocus::state(const ChannelId &id) const
 {
-    for (const ChannelSnapshot &snapshot : m_workspace->engine().channels()) {
+    for (const ChannelSnapshot &snapshot : m_workspace->engine().channels().snapshots()) {
         if (snapshot.id == id)
             return snapshot.state;
     }
@@ -294,8 +296,8 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey()
     QCOMPARE(name->selectedText(), u"Second"_s);
     QTest::keyClicks(name, u"Laboratory"_s);
     QTest::keyClick(name, Qt::Key_S, Qt::ControlModifier);
-    QTRY_COMPARE(m_workspace->engine().channelConfig(m_second)->name, u"Laboratory"_s);
-    QCOMPARE(m_workspace->engine().channelConfig(m_first)->name, u"First"_s);
+    QTRY_COMPARE(m_workspace->engine().channels().channelConfig(m_second)->name, u"Laboratory"_s);
+    QCOMPARE(m_workspace->engine().channels().channelConfig(m_first)->name, u"First"_s);
 }
 
 } // namespace tst_frame_focus

@@ -94,7 +94,7 @@ void tst_FrameLook::cleanup()
 
 void tst_FrameLook::open()
 {
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     const int scale = QSettings().value(u"scale"_s, 100).toInt();
     m_window->resize(1440 * qMax(100, scale) / 100, 900 * qMax(100, scale) / 100);
     m_window->show();
@@ -115,14 +115,15 @@ ChannelId tst_FrameLook::addQueue()
     put("<deployScript>return;</deployScript>",
         "<deployScript>globalMap.put('patients', ['Ann', {id: 7}]); globalChannelMap.put('ward', "
         "'&lt;ward&gt;&lt;bed&gt;3&lt;/bed&gt;&lt;/ward&gt;'); return;</deployScript>");
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(xml));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
-        QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab.test"_s, {}}}))
+        QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
+                          {{u"host"_s, u"lab.test"_s, {}}}))
                     .ok());
-        QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
         for (int message = 0; message < 3; ++message)
-            QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+            QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     }();
     return id;
 }
@@ -388,13 +389,15 @@ void tst_FrameLook::queuesMapsAndThreads()
     QVERIFY2(value->toPlainText().contains(u"\n  <bed>3</bed>"_s),
              qPrintable(value->toPlainText()));
     // What is selected follows its value.
-    QVERIFY(
-        await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab2.test"_s, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
+                      {{u"host"_s, u"lab2.test"_s, {}}}))
+                .ok());
     maps->setCurrentIndex(maps->model()->index(2, 0));
     QTRY_COMPARE(value->toPlainText(), u"lab2.test"_s);
     QCOMPARE(cell(maps, 2, 3), u"lab2.test"_s);
-    QVERIFY(
-        await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab.test"_s, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
+                      {{u"host"_s, u"lab.test"_s, {}}}))
+                .ok());
     QTRY_COMPARE(value->toPlainText(), u"lab.test"_s);
     auto *filter = m_window->findChild<QLineEdit *>(u"mapsFilter"_s);
     QTest::keyClicks(filter, u"lab.test"_s);

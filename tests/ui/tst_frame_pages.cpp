@@ -132,13 +132,20 @@ void tst_FramePages::init()
     m_window = std::make_unique<QWidget>();
     auto *window = m_window.get();
     auto *theme = new Theme(*qApp, window);
-    auto *channels = new ChannelList(m_workspace->engine(), window);
+    auto *channels = new ChannelList(m_workspace->engine().channels(),
+                                     m_workspace->engine().configuration(), window);
     auto *activity = new Activity(*channels, window);
-    auto *commands = new ChannelCommands(m_workspace->engine(), *channels, window);
-    auto *documents = new ChannelDocuments(m_workspace->engine(), window);
-    auto *maker = new ChannelMaker(m_workspace->engine(), *channels, window);
+    auto *commands = new ChannelCommands(m_workspace->engine().channels(),
+                                         m_workspace->engine().deployment(),
+                                         m_workspace->engine().messages(), *channels, window);
+    auto *documents = new ChannelDocuments(m_workspace->engine().channels(),
+                                           m_workspace->engine().dataDir(), window);
+    auto *maker = new ChannelMaker(
+        m_workspace->engine().channels(), m_workspace->engine().deployment(),
+        m_workspace->engine().messages(), m_workspace->engine().configuration(), *channels, window);
     auto *registry = new CommandRegistry(window);
-    auto *problems = new ProblemList(m_workspace->engine(), *documents, window);
+    auto *problems = new ProblemList(m_workspace->engine().channels(),
+                                     m_workspace->engine().configuration(), *documents, window);
     const PageType notes{
         u"note"_s,
         [this](const NavigationTarget &place, const PageContext &, QWidget *parent) -> Page * {
@@ -151,8 +158,8 @@ void tst_FramePages::init()
             return new NotePage(place, stack.get(), parent);
         }};
     m_area = new PageArea({notes},
-                          {m_workspace->engine(), *theme, *channels, *activity, *commands,
-                           *documents, *maker, *registry, *problems},
+                          {m_workspace->engine().services(), *theme, *channels, *activity,
+                           *commands, *documents, *maker, *registry, *problems},
                           window);
     window->resize(900, 600);
     m_area->resize(window->size());

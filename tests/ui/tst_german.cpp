@@ -139,7 +139,7 @@ void tst_German::cleanup()
 
 void tst_German::open()
 {
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
@@ -148,16 +148,16 @@ void tst_German::open()
 
 ChannelId tst_German::addChannel()
 {
-    QSignalSpy announced(&m_workspace->engine(), &Engine::channelListChanged);
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(
+    QSignalSpy announced(&m_workspace->engine().channels(), &ChannelService::channelListChanged);
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
         adtChannel(QFileInfo(m_workspace->file(u"out"_s, {})).path())));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
-        QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
         for (int number = 1; number <= 3; ++number) {
             RawMessage message;
             message.content = adt(number);
-            QVERIFY(await(m_workspace->engine().send(id, message)).ok());
+            QVERIFY(await(m_workspace->engine().messages().send(id, message)).ok());
         }
         QTRY_VERIFY(!announced.isEmpty()); // the dashboard selects what it knows
     }();

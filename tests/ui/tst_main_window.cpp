@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -110,7 +111,7 @@ private:
 void tst_MainWindow::init()
 {
     m_workspace = std::make_unique<Workspace>();
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
@@ -145,7 +146,7 @@ QAction *tst_MainWindow::action(const QString &text) const
 
 const ChannelSnapshot *tst_MainWindow::channel(const QString &name)
 {
-    m_snapshots = m_workspace->engine().channels();
+    m_snapshots = m_workspace->engine().channels().snapshots();
     for (const ChannelSnapshot &snapshot : m_snapshots) {
         if (snapshot.name == name)
             return &snapshot;
@@ -157,11 +158,11 @@ const ChannelSnapshot *tst_MainWindow::channel(const QString &name)
 ChannelId tst_MainWindow::deployed(const QString &name)
 {
     const int port = freePort();
-    const Result<ImportOutcome> outcome = await(
-        m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
+        fillTemplate(channelTemplates()[1], {name, port, {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
-        QVERIFY(await(m_workspace->engine().deploy(id)).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
         QTRY_VERIFY(find<QTreeView>("workspaceTree")
                         ->model()
                         ->match(find<QTreeView>("workspaceTree")->model()->index(0, 0),
@@ -211,7 +212,8 @@ void tst_MainWindow::exampleWithOneClick()
     QTRY_COMPARE(browser->table()->model()->rowCount(), 5);
 
     // The first message has something at every stage that the example is there to show.
-    const Result<Message> message = await(m_workspace->engine().loadMessage(example->id, 1));
+    const Result<Message> message = await(
+        m_workspace->engine().messages().loadMessage(example->id, 1));
     QVERIFY(message.ok());
     const ConnectorMessage &source = message->connectorMessages[0];
     QVERIFY(source.raw && source.raw->data.startsWith("MSH|"));
@@ -277,7 +279,7 @@ void tst_MainWindow::badFilesNameThePlace()
     QCOMPARE(notice()->kind(), MessageBar::Kind::Error);
     QVERIFY2(text.contains(u"broken.xml"_s) && text.contains(u"line 3"_s), qPrintable(text));
     QVERIFY(text.contains(u"column"_s));
-    QVERIFY(m_workspace->engine().channels().empty());
+    QVERIFY(m_workspace->engine().channels().snapshots().empty());
 
     m_window->openFiles({u"/nowhere/at/all.xml"_s});
     QVERIFY(notice()->text().contains(u"all.xml"_s));
@@ -326,11 +328,11 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QTRY_VERIFY(notice()->text().contains(u"Imported ADT example"_s));
     const ChannelId id = exampleChannelId();
     const auto description = [&] {
-        return engine.channelConfig(id)->document.value("description");
+        return engine.channels().channelConfig(id)->document.value("description");
     };
-    PropertyTree document = engine.channelConfig(id)->document;
+    PropertyTree document = engine.channels().channelConfig(id)->document;
     document.set("description", "Mine");
-    QVERIFY(await(engine.saveChannel(*Engine::readChannel(document))).ok());
+    QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(document))).ok());
 
     const auto isAsked = [this] {
         return notice()->isVisible()
@@ -342,7 +344,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     clickLink(notice(), u"Cancel"_s);
     QVERIFY(!notice()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
-    QCOMPARE(engine.channels().size(), size_t(1));
+    QCOMPARE(engine.channels().snapshots().size(), size_t(1));
 
     // Its cross means no as well: what comes later asks nothing about it.
     m_window->openFiles({file});
@@ -390,29 +392,30 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
 void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
 {
     Engine &engine = m_workspace->engine();
-    QVERIFY(await(engine.importXml(exampleChannel(freePort()))).ok());
+    QVERIFY(await(engine.channels().importXml(exampleChannel(freePort()))).ok());
     const ChannelId id = exampleChannelId();
     CodeTemplate shared;
     shared.id = u"c1"_s;
     shared.name = u"route"_s;
     shared.code = "function route(message) {\n    router.routeMessageByChannelId('" + id.toUtf8()
         + "', message);\n}\n";
-    QVERIFY(await(engine.saveCodeTemplateLibraries(
+    QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
                       {{u"l1"_s, u"Routes"_s, {}, 1, false, {id}, {}, {shared}}}))
                 .ok());
-    QVERIFY(await(engine.saveConfigurationMap({{u"target"_s, id, {}}})).ok());
-    const auto backup = await(engine.exportWorkspace());
+    QVERIFY(await(engine.configuration().saveConfigurationMap({{u"target"_s, id, {}}})).ok());
+    const auto backup = await(engine.configuration().exportWorkspace());
     QVERIFY(backup.ok());
     m_window->openFiles({m_workspace->file(u"backup.xml"_s, *backup)});
     QTRY_VERIFY(notice()->isVisible()
                 && notice()->text().contains(u"already exists in this workspace"_s));
     clickLink(notice(), u"Import as copy"_s);
     QTRY_VERIFY(channel(u"ADT example copy"_s));
-    const std::vector<CodeTemplateLibrary> libraries = engine.codeTemplateLibraries();
+    const std::vector<CodeTemplateLibrary> libraries =
+        engine.configuration().codeTemplateLibraries();
     QCOMPARE(libraries.size(), size_t(1));
     QCOMPARE(libraries.front().templates.front().code, shared.code);
     QVERIFY(libraries.front().isEnabledFor(channel(u"ADT example copy"_s)->id));
-    QCOMPARE(engine.configurationMap().front().value, id);
+    QCOMPARE(engine.configuration().configurationMap().front().value, id);
 }
 
 // It deployed what was saved, without a word about what was edited.
@@ -470,7 +473,7 @@ void tst_MainWindow::lifecycleFromTheToolBar()
 void tst_MainWindow::removeSaysWhatIsLost()
 {
     const ChannelId id = deployed(u"Doomed"_s);
-    QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTest::keyClick(m_window.get(), Qt::Key_M,
                     Qt::ControlModifier); // its messages are open meanwhile
     QTRY_VERIFY(m_window->findChild<MessageBrowser *>());
@@ -500,7 +503,7 @@ void tst_MainWindow::sendsTheFilesBytes()
     auto *outcome = find<MessageBar>("sendOutcome");
     QTRY_VERIFY_WITH_TIMEOUT(outcome->isVisible(), 30000);
     QVERIFY2(outcome->text().startsWith(u"Message 1:"_s), qPrintable(outcome->text()));
-    const Result<Message> message = await(m_workspace->engine().loadMessage(id, 1));
+    const Result<Message> message = await(m_workspace->engine().messages().loadMessage(id, 1));
     QVERIFY(message.ok());
     QCOMPARE(message->connectorMessages.front().raw->data, bytes);
     clickLink(outcome, u"Show message"_s);
@@ -579,8 +582,8 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
     QFETCH(QByteArray, content);
     QFETCH(QByteArray, edited);
     QFETCH(bool, isCr);
-    ChannelList channels(m_workspace->engine());
-    SendDialog dialog(m_workspace->engine(), channels);
+    ChannelList channels(m_workspace->engine().channels(), m_workspace->engine().configuration());
+    SendDialog dialog(m_workspace->engine().messages(), channels);
     dialog.setContent(content, u"stored"_s);
     QCOMPARE(dialog.content(), content);
     auto *editor = dialog.findChild<QPlainTextEdit *>(u"sendText"_s);
@@ -604,7 +607,7 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
 // was told of it.
 void tst_MainWindow::aChannelMadeThisMomentCanBeOpened()
 {
-    QFuture<Result<ImportOutcome>> imported = m_workspace->engine().importXml(
+    QFuture<Result<ImportOutcome>> imported = m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {u"Fresh"_s, freePort(), {}}));
     imported.waitForFinished(); // without the loop: nothing can be told meanwhile
     QVERIFY(imported.result().ok());
@@ -620,7 +623,7 @@ void tst_MainWindow::resendsWithTheSourceMap()
     RawMessage original;
     original.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\nPID|1\n";
     original.sourceMap.insert(u"originalFilename"_s, u"adt77.hl7"_s);
-    QVERIFY(await(m_workspace->engine().send(id, original)).ok());
+    QVERIFY(await(m_workspace->engine().messages().send(id, original)).ok());
     m_window->navigateTo(messagePlace(id, 1));
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
@@ -634,7 +637,7 @@ void tst_MainWindow::resendsWithTheSourceMap()
     QTest::keyClicks(editor, u"PV1|1"_s);
     click(find<QWidget>("sendButton"));
     QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
-    const Result<Message> sent = await(m_workspace->engine().loadMessage(id, 2));
+    const Result<Message> sent = await(m_workspace->engine().messages().loadMessage(id, 2));
     QVERIFY(sent.ok());
     const ConnectorMessage &source = sent->connectorMessages.front();
     QCOMPARE(source.raw->data, original.content + "PV1|1");
@@ -678,11 +681,13 @@ void tst_MainWindow::errorsLeadToTheirMessages()
             fillTemplate(channelTemplates()[1], {name, freePort(), {}}));
         xml.replace(QRegularExpression(u"<preprocessingScript>[^<]*<"_s),
                     u"<preprocessingScript>throw 'no';<"_s);
-        const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml.toUtf8()));
+        const Result<ImportOutcome> outcome = await(
+            m_workspace->engine().channels().importXml(xml.toUtf8()));
         const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
         [&] {
-            QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-            QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
+            QVERIFY(
+                await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+            QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
         }();
         return id;
     };
@@ -763,7 +768,7 @@ void tst_MainWindow::layoutIsRemembered()
     action(u"Workspace"_s)->trigger();
     QVERIFY(!find<QWidget>("workspaceTree")->isVisible());
     m_window->close();
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->show();
     QVERIFY(!find<QWidget>("workspaceTree")->isVisible());
     QVERIFY(!find<BottomPanel>("bottom")->isFolded());
@@ -848,7 +853,7 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 {
     const ChannelId id = deployed(u"Stays"_s);
     {
-        ChannelDocuments crashed(m_workspace->engine());
+        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir());
         const auto document = crashed.open(id);
         QVERIFY(document
                     ->edit(u"Describe"_s,
@@ -856,13 +861,15 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
                     .ok());
         crashed.writeRecoveryCopies();
     }
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     clickLink(find<MessageBar>("recovery"), u"Recover"_s);
     const auto copies = [this] {
-        return ChannelDocuments(m_workspace->engine()).recoveries().size();
+        return ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir())
+            .recoveries()
+            .size();
     };
     QCOMPARE(m_window->pages()->modifiedPages().size(), 1);
     QSignalSpy asked(
@@ -910,7 +917,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     QFETCH(QString, answer);
     const ChannelId id = deployed(u"Kept"_s);
     {
-        ChannelDocuments crashed(m_workspace->engine());
+        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir());
         const auto document = crashed.open(id);
         QVERIFY(document
                     ->edit(u"Describe"_s,
@@ -918,7 +925,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
                     .ok());
         crashed.writeRecoveryCopies();
     }
-    m_window = std::make_unique<MainWindow>(m_workspace->engine());
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -935,7 +942,9 @@ void tst_MainWindow::unsavedEditsAreOffered()
         QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
         clickLink(m_window->pages()->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
     }
-    QVERIFY(ChannelDocuments(m_workspace->engine()).recoveries().empty());
+    QVERIFY(ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir())
+                .recoveries()
+                .empty());
 }
 
 MILLRACE_GUI_TEST(tst_MainWindow)

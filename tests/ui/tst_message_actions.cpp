@@ -133,10 +133,10 @@ void tst_MessageActions::init()
     auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
-    const auto imported = m_engine->importXml(adtChannel(m_folder->path())).result();
+    const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
-    const auto deployed = m_engine->deploy(m_channel).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -148,7 +148,8 @@ void tst_MessageActions::cleanup()
 
 void tst_MessageActions::open()
 {
-    m_browser = std::make_unique<MessageBrowser>(*m_engine, m_channel);
+    m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
+                                                 m_engine->messages(), m_channel);
     m_browser->resize(1400, 900);
     m_browser->show();
     QApplication::setActiveWindow(m_browser.get());
@@ -160,7 +161,7 @@ void tst_MessageActions::send(int first, int last)
     for (int number = first; number <= last; ++number) {
         RawMessage message;
         message.content = adt(number);
-        const auto sent = m_engine->send(m_channel, message).result();
+        const auto sent = m_engine->messages().send(m_channel, message).result();
         QVERIFY2(sent, sent ? "" : qPrintable(sent.error().message));
     }
 }
@@ -233,7 +234,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
     QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QTRY_COMPARE(model()->rowCount(), 5);
-    const Message again = *m_engine->loadMessage(m_channel, 5).result();
+    const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
     QCOMPARE(again.connectorMessages.size(),
              2u); // the source and the one destination that was left ticked
@@ -250,7 +251,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     ReprocessRequest earlier;
     earlier.messages.query.channelId = m_channel;
     earlier.messages.ids = std::vector<MessageId>{1, 2, 3};
-    QCOMPARE(m_engine->reprocess(earlier).result()->done, 3);
+    QCOMPARE(m_engine->messages().reprocess(earlier).result()->done, 3);
     open();
     QTRY_COMPARE(model()->rowCount(), 6);
     select({3, 5}); // messages 3 and 1
@@ -279,9 +280,10 @@ void tst_MessageActions::reprocessesInPlace()
     QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QTest::qWait(0);
     QCOMPARE(model()->rowCount(), 2);
-    QCOMPARE(m_engine->loadMessage(m_channel, 3).result().error().code, ErrorCode::NotFound);
+    QCOMPARE(m_engine->messages().loadMessage(m_channel, 3).result().error().code,
+             ErrorCode::NotFound);
     // The time it took is that of the second run.
-    const auto again = m_engine->loadMessage(m_channel, 2).result();
+    const auto again = m_engine->messages().loadMessage(m_channel, 2).result();
     QVERIFY(again && again->connectorMessages.front().receivedDate > again->receivedDate);
     Timestamp end = 0;
     for (const ConnectorMessage &message : again->connectorMessages)
@@ -295,7 +297,7 @@ void tst_MessageActions::reprocessesInPlace()
 void tst_MessageActions::reprocessNeedsTheChannel()
 {
     send(1, 1);
-    QVERIFY(m_engine->undeploy(m_channel).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_channel).result());
     open();
     QTRY_COMPARE(model()->rowCount(), 1);
     select({0});
@@ -334,8 +336,8 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
 {
     QByteArray xml = adtChannel(m_folder->path());
     xml.replace("<preprocessingScript>", "<preprocessingScript>java.lang.Thread.sleep(100);");
-    QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(m_channel).result());
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     send(1, 20);
     open();
     QTRY_COMPARE(model()->rowCount(), 20);
@@ -346,7 +348,7 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
                  qPrintable(barText()));
     clickLink(u"Cancel"_s);
     QTRY_VERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
-    const size_t stored = m_engine->messageIds(m_channel, 0, 1000).result()->size();
+    const size_t stored = m_engine->messages().messageIds(m_channel, 0, 1000).result()->size();
     QVERIFY2(stored > 20 && stored < 40, qPrintable(QString::number(stored)));
 }
 

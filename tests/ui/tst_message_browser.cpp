@@ -87,10 +87,10 @@ void tst_MessageBrowser::init()
     auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
-    const auto imported = m_engine->importXml(adtChannel(m_folder->path())).result();
+    const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
-    const auto deployed = m_engine->deploy(m_channel).result();
+    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 }
 
@@ -102,7 +102,8 @@ void tst_MessageBrowser::cleanup()
 
 void tst_MessageBrowser::open()
 {
-    m_browser = std::make_unique<MessageBrowser>(*m_engine, m_channel);
+    m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
+                                                 m_engine->messages(), m_channel);
     m_browser->resize(1400, 800);
     m_browser->show();
     QApplication::setActiveWindow(m_browser.get());
@@ -114,7 +115,7 @@ void tst_MessageBrowser::send(int first, int last)
     for (int number = first; number <= last; ++number) {
         RawMessage message;
         message.content = adt(number);
-        const auto sent = m_engine->send(m_channel, message).result();
+        const auto sent = m_engine->messages().send(m_channel, message).result();
         QVERIFY2(sent, sent ? "" : qPrintable(sent.error().message));
     }
 }
@@ -300,7 +301,7 @@ void tst_MessageBrowser::messageBeyondTheFirstPageStaysShown()
     // without rows asks for at once.
     QVERIFY(m_browser->filterText() == u"id:1"_s || model()->rowCount() == 201);
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(1));
-    QSignalSpy looked(m_engine.get(), &Engine::messagesChanged);
+    QSignalSpy looked(&m_engine->messages(), &MessageService::messagesChanged);
     send(202, 202);
     QTRY_VERIFY(!looked.isEmpty());
     QTRY_VERIFY(!model()->isLoading());
@@ -318,7 +319,7 @@ void tst_MessageBrowser::lateAnswerIsNotShown()
     m_browser->setFilterText(u"status:E"_s); // … and is not among what is found
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
     QTRY_VERIFY(text->isVisible());
-    QVERIFY(await(m_engine->loadMessage(m_channel, 1)).ok()); // behind the browser's own
+    QVERIFY(await(m_engine->messages().loadMessage(m_channel, 1)).ok()); // behind the browser's own
     QCoreApplication::processEvents();
     QCOMPARE(m_browser->shownMessage(), MessageId(0));
     QVERIFY(!m_browser->panes()->message());
@@ -328,7 +329,8 @@ void tst_MessageBrowser::lateAnswerIsNotShown()
 void tst_MessageBrowser::filterRunBeforeTheMessageArrived()
 {
     send(1, 2);
-    m_browser = std::make_unique<MessageBrowser>(*m_engine, m_channel);
+    m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
+                                                 m_engine->messages(), m_channel);
     bool isRun = false;
     connect(model(), &MessageTableModel::pageLoaded, m_browser.get(),
             [this, &isRun] { // after the browser, which has asked for the message
@@ -347,9 +349,9 @@ void tst_MessageBrowser::channelListLeavesWhatIsAskedFor()
     open();
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
     m_browser->showMessage(99);
-    Q_EMIT m_engine->channelListChanged();
+    Q_EMIT m_engine->channels().channelListChanged();
     QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
-    QVERIFY(await(m_engine->loadMessage(m_channel, 2)).ok());
+    QVERIFY(await(m_engine->messages().loadMessage(m_channel, 2)).ok());
     QCoreApplication::processEvents();
     QVERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
 }
@@ -360,14 +362,15 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     const QByteArray first = "<sequenceNumber>0</sequenceNumber>";
     xml.replace(xml.indexOf(first), first.size(), "<sequenceNumber>4</sequenceNumber>");
     xml.replace("return;</postprocessingScript>", "fail();</postprocessingScript>");
-    QVERIFY(await(m_engine->importXml(xml)).ok());
+    QVERIFY(await(m_engine->channels().importXml(xml)).ok());
     CodeTemplateLibrary library;
     library.id = u"l1"_s;
     library.name = u"Dates"_s;
     library.templates = {{u"toIso"_s, "function toIso() {}", {}, u"t1"_s}};
-    QVERIFY(await(m_engine->saveCodeTemplateLibraries({library})).ok());
-    ChannelList channels(*m_engine);
-    MessagesPage page(*m_engine, channels, m_channel);
+    QVERIFY(await(m_engine->configuration().saveCodeTemplateLibraries({library})).ok());
+    ChannelList channels(m_engine->channels(), m_engine->configuration());
+    MessagesPage page(m_engine->channels(), m_engine->deployment(), m_engine->messages(),
+                      m_engine->configuration(), channels, m_channel);
     QSignalSpy opened(&page, &Page::navigationRequested);
     const auto place = [&](const SourceLocation &error) {
         Q_EMIT page.browser()->scriptRequested(m_channel, sourceMetaDataId, error);
@@ -461,7 +464,7 @@ void tst_MessageBrowser::channelThatIsRemoved()
     open();
     send(1, 1);
     QTRY_COMPARE(model()->rowCount(), 1);
-    const auto removed = m_engine->removeChannel(m_channel).result();
+    const auto removed = m_engine->channels().removeChannel(m_channel).result();
     QVERIFY(removed);
     const auto isTold = [&] {
         for (const MessageBar *bar : m_browser->findChildren<MessageBar *>()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of problems follows edits and saved channels; its panel leads to the places. spec/gui.md
 // section 5.4.
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -61,12 +62,13 @@ private:
     ChannelId save(const QString &name, const Edit &edit = {},
                    const QString &id = QUuid::createUuid().toString(QUuid::WithoutBraces))
     {
-        PropertyTree document = Engine::readChannelFile(exampleChannel(m_port++))->document;
+        PropertyTree document = authoring::readChannelFile(exampleChannel(m_port++))->document;
         document.set("id", id.toUtf8());
         document.set("name", name.toUtf8());
         if (edit)
             edit(document);
-        const auto saved = await(m_workspace->engine().saveChannel(*Engine::readChannel(document)));
+        const auto saved = await(
+            m_workspace->engine().channels().saveChannel(*authoring::readChannel(document)));
         Q_ASSERT(saved.ok());
         return id;
     }
@@ -125,10 +127,15 @@ private:
 void tst_Problems::init()
 {
     m_workspace = std::make_unique<Workspace>();
-    m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
-    m_channels = std::make_unique<ChannelList>(m_workspace->engine());
-    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine(), *m_channels);
-    m_list = std::make_unique<ProblemList>(m_workspace->engine(), *m_documents);
+    m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                     m_workspace->engine().dataDir());
+    m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                               m_workspace->engine().configuration());
+    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().deployment(),
+                                                   m_workspace->engine().messages(), *m_channels);
+    m_list = std::make_unique<ProblemList>(m_workspace->engine().channels(),
+                                           m_workspace->engine().configuration(), *m_documents);
     m_port = 26661;
 }
 
@@ -160,7 +167,7 @@ void tst_Problems::savedChannelsAreChecked()
 
     const ChannelId gone = save(u"Gone"_s, deployScript("("));
     QTRY_COMPARE(m_list->count().errors, 1);
-    QVERIFY(await(m_workspace->engine().removeChannel(gone)).ok());
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(gone)).ok());
     QTRY_COMPARE(m_list->count().errors, 0);
     QVERIFY(m_list->problemsOf(gone).empty());
 }
@@ -174,9 +181,9 @@ void tst_Problems::anEditIsCheckedAsItStands()
     QVERIFY(!m_list->isCurrent(id)); // what it says is of the state before
     QTRY_COMPARE(kinds(id), QStringList(error(ProblemKind::Script)));
     QVERIFY(m_list->isCurrent(id));
-    QCOMPARE(
-        m_workspace->engine().channelConfig(id)->scripts.deploy.contains(QLatin1String("var a")),
-        false); // nothing was saved
+    QCOMPARE(m_workspace->engine().channels().channelConfig(id)->scripts.deploy.contains(
+                 QLatin1String("var a")),
+             false); // nothing was saved
 
     document->undoStack()->undo();
     QTRY_VERIFY(m_list->isCurrent(id));
@@ -221,10 +228,10 @@ void tst_Problems::aNeighbourThatRunsIsNoticed()
     const ChannelId second = save(u"Second"_s, port);
     QTRY_COMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
     QTRY_COMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
-    QVERIFY(await(m_workspace->engine().deploy(first)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
     QTRY_COMPARE(kinds(second), QStringList(error(ProblemKind::PortClash)));
     QCOMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
-    QVERIFY(await(m_workspace->engine().undeploy(first)).ok());
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, first)).ok());
     QTRY_COMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
 }
 
@@ -400,7 +407,7 @@ void tst_Problems::theWindowCounts()
 {
     save(u"Alpha"_s, deployScript("("));
     save(u"Beta"_s, deployScript("toIso(1);"));
-    MainWindow window(m_workspace->engine());
+    MainWindow window(m_workspace->engine().services());
     window.show();
     auto *count = window.findChild<QToolButton *>(u"statusProblems"_s);
     QTRY_COMPARE(count->text(), u"2 problems"_s);
@@ -433,7 +440,7 @@ void tst_Problems::look()
             u"problems-%1-%2.png"_s.arg(QLatin1String(name), dark ? u"dark"_s : u"light"_s)));
     };
     save(u"Good"_s);
-    MainWindow window(m_workspace->engine());
+    MainWindow window(m_workspace->engine().services());
     Theme theme(*qApp);
     theme.setChoice(dark ? ThemeChoice::Dark : ThemeChoice::Light);
     window.resize(1440, 900);

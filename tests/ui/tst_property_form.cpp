@@ -2,6 +2,7 @@
 // The form drawn from property specs: a field of every kind is edited by clicks and keys, lands in
 // the document, and is undone. spec/gui.md sections 5.4 and 5.9.
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/code/script_editor.h"
@@ -92,10 +93,12 @@ private Q_SLOTS:
         m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         const auto imported = ui::test::await(
-            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
+            m_workspace->engine().channels().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY(imported.ok());
-        m_channels = std::make_unique<ChannelList>(m_workspace->engine());
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
+        m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().configuration());
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
         m_document = m_documents->open(imported->channels.front());
         m_id = m_document->channel().destinations.front().metaDataId;
         m_area = std::make_unique<QScrollArea>();
@@ -463,7 +466,7 @@ private Q_SLOTS:
 
     void everyFormOfTheBuiltInConnectorsIsNamedAndReachable()
     {
-        for (const ConnectorTypeInfo &type : m_workspace->engine().connectorTypes()) {
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             m_form->show(
                 formGroups(type.properties),
                 [id = m_id](PropertyTree &document) {

@@ -38,7 +38,8 @@ class tst_Scripts : public QObject
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
-        const auto imported = ui::test::await(m_workspace->engine().importXml(file.readAll()));
+        const auto imported = ui::test::await(
+            m_workspace->engine().channels().importXml(file.readAll()));
         return imported ? documents.open(imported->channels.front()) : nullptr;
     }
     static void show(QWidget &widget)
@@ -103,7 +104,8 @@ private Q_SLOTS:
 
     void namesOfTheChannel()
     {
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
         QVERIFY(document);
         QVERIFY(document
@@ -131,10 +133,11 @@ private Q_SLOTS:
 
     void channelScripts()
     {
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
         QVERIFY(document);
-        ChannelScriptsView view(*document, m_workspace->engine());
+        ChannelScriptsView view(*document, m_workspace->engine().configuration());
         new QAbstractItemModelTester(view.findChild<QListView *>(u"scriptList"_s)->model(), &view);
         show(view);
         QCOMPARE(view.scriptCount(), 0);
@@ -163,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(document->undoStack()->count(), 2);
         document->undoStack()->undo();
         QCOMPARE(document->channel().scripts.deploy,
-                 m_workspace->engine().channelConfig(document->id())->scripts.deploy);
+                 m_workspace->engine().channels().channelConfig(document->id())->scripts.deploy);
         document->undoStack()->undo();
         QVERIFY(!document->isModified());
         view.goTo({u"postprocessor"_s});
@@ -173,10 +176,11 @@ private Q_SLOTS:
 
     void typedAndTakenBackIsUnmodified()
     {
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
         QVERIFY(document);
-        ChannelScriptsView view(*document, m_workspace->engine());
+        ChannelScriptsView view(*document, m_workspace->engine().configuration());
         show(view);
         const QString before = area(view)->text();
         area(view)->setFocus();
@@ -192,10 +196,11 @@ private Q_SLOTS:
     // ends a step.
     void undoIsTheChannels()
     {
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
         QVERIFY(document);
-        ChannelScriptsView view(*document, m_workspace->engine());
+        ChannelScriptsView view(*document, m_workspace->engine().configuration());
         QAction *undo = document->undoStack()->createUndoAction(&view);
         undo->setShortcut(QKeySequence::Undo);
         view.addAction(undo);
@@ -218,10 +223,11 @@ private Q_SLOTS:
 
     void wrongScriptIsMarkedInTheList()
     {
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
         QVERIFY(document);
-        ChannelScriptsView view(*document, m_workspace->engine());
+        ChannelScriptsView view(*document, m_workspace->engine().configuration());
         show(view);
         QSignalSpy problems(&view, &ChannelScriptsView::problemsChanged);
         QVERIFY(
@@ -241,7 +247,7 @@ private Q_SLOTS:
 
     void globalScriptsAreSaved()
     {
-        GlobalScriptsPage page(m_workspace->engine());
+        GlobalScriptsPage page(m_workspace->engine().configuration());
         show(page);
         QSignalSpy titles(&page, &Page::titleChanged);
         QVERIFY(!page.isModified());
@@ -252,23 +258,25 @@ private Q_SLOTS:
         QCOMPARE(titles.count(), 1);
         page.save();
         QTRY_VERIFY(!page.isModified());
-        QCOMPARE(m_workspace->engine().globalScripts().deploy, u"globalMap.put('a', 1);"_s);
+        QCOMPARE(m_workspace->engine().configuration().globalScripts().deploy,
+                 u"globalMap.put('a', 1);"_s);
         auto *bar = page.findChild<MessageBar *>();
         QCOMPARE(bar->kind(), MessageBar::Kind::Good);
 
-        GlobalScriptsPage again(m_workspace->engine());
+        GlobalScriptsPage again(m_workspace->engine().configuration());
         again.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
         QCOMPARE(again.findChild<ScriptSet *>()->script(2), u"globalMap.put('a', 1);"_s);
     }
 
     void globalScriptsThatCameElsewhereAreTaken()
     {
-        GlobalScriptsPage page(m_workspace->engine());
+        GlobalScriptsPage page(m_workspace->engine().configuration());
         show(page);
         page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
         ChannelScripts imported;
         imported.deploy = u"var imported;"_s;
-        QVERIFY(ui::test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(imported))
+                    .ok());
         page.hide();
         page.show();
         QCOMPARE(page.findChild<ScriptSet *>()->script(2), u"var imported;"_s);
@@ -277,7 +285,8 @@ private Q_SLOTS:
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"x"_s);
         imported.deploy = u"var later;"_s;
-        QVERIFY(ui::test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(imported))
+                    .ok());
         page.hide();
         page.show();
         QVERIFY(page.isModified());
@@ -288,7 +297,7 @@ private Q_SLOTS:
 
     void wrongGlobalScriptsAreSavedWithAWarning()
     {
-        GlobalScriptsPage page(m_workspace->engine());
+        GlobalScriptsPage page(m_workspace->engine().configuration());
         show(page);
         page.goTo({u"globalScripts"_s, {}, {u"preprocessor"_s}});
         area(page)->setFocus();
@@ -306,10 +315,11 @@ private Q_SLOTS:
     {
         if (qEnvironmentVariable("MILLRACE_SHOTS").isEmpty())
             QSKIP("only for looking: MILLRACE_SHOTS names a folder");
-        ChannelDocuments documents(m_workspace->engine());
+        ChannelDocuments documents(m_workspace->engine().channels(),
+                                   m_workspace->engine().dataDir());
         const auto document = openExample(documents);
-        ChannelScriptsView view(*document, m_workspace->engine());
-        GlobalScriptsPage page(m_workspace->engine());
+        ChannelScriptsView view(*document, m_workspace->engine().configuration());
+        GlobalScriptsPage page(m_workspace->engine().configuration());
         show(view);
         view.findChild<ScriptSet *>()->setFocus();
         shoot(view, "scripts-usual");

@@ -104,7 +104,7 @@ void tst_SettingsPages::modelFollowsTheMap()
 
 void tst_SettingsPages::valuesAreAddedByKey()
 {
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     QVERIFY(!page.isModified());
     QTest::mouseClick(find<LinkButton>(page, "configurationAddFirst"), Qt::LeftButton);
@@ -116,19 +116,19 @@ void tst_SettingsPages::valuesAreAddedByKey()
     editor = table->viewport()->findChildren<QLineEdit *>().last();
     QTest::keyClicks(editor, u"lab.test"_s);
     QVERIFY(page.isModified());
-    QVERIFY(m_workspace->engine().configurationMap().empty());
+    QVERIFY(m_workspace->engine().configuration().configurationMap().empty());
     page.save(); // what is being typed counts
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().configurationMap(),
+    QCOMPARE(m_workspace->engine().configuration().configurationMap(),
              (ConfigurationMap{{u"host"_s, u"lab.test"_s, {}}}));
 }
 
 void tst_SettingsPages::editsAreUndone()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap(
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
                       {{u"a"_s, u"1"_s, {}}, {u"b"_s, u"2"_s, {}}}))
                 .ok());
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->rowCount(), 2);
@@ -146,8 +146,10 @@ void tst_SettingsPages::editsAreUndone()
 
 void tst_SettingsPages::aClickSavesTheMap()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, u"1"_s, {}}})).ok());
-    ConfigurationPage page(m_workspace->engine());
+    QVERIFY(
+        await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, u"1"_s, {}}}))
+            .ok());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *save = find<QToolButton>(page, "configurationSave");
     QVERIFY(!save->isEnabled());
@@ -155,14 +157,15 @@ void tst_SettingsPages::aClickSavesTheMap()
     table->model()->setData(table->model()->index(0, 1), u"9"_s);
     QTest::mouseClick(save, Qt::LeftButton);
     QTRY_VERIFY(!page.isModified() && !save->isEnabled());
-    QCOMPARE(m_workspace->engine().configurationMap().front().value, u"9"_s);
+    QCOMPARE(m_workspace->engine().configuration().configurationMap().front().value, u"9"_s);
 }
 
 void tst_SettingsPages::aKeyTwiceIsNotSaved()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, {}, {}}, {u"b"_s, {}, {}}}))
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
+                      {{u"a"_s, {}, {}}, {u"b"_s, {}, {}}}))
                 .ok());
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
     table->model()->setData(table->model()->index(1, 0), u"a"_s);
@@ -178,7 +181,7 @@ void tst_SettingsPages::aKeyTwiceIsNotSaved()
 
 void tst_SettingsPages::filesGoInAndOut()
 {
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     QVERIFY(page.importFile(m_workspace->file(u"in.properties"_s, "# the lab\nhost = lab.test\n"))
                 .isEmpty());
@@ -197,22 +200,25 @@ void tst_SettingsPages::filesGoInAndOut()
 
 void tst_SettingsPages::whatOthersSaveIsShown()
 {
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, {}, {}}})).ok());
+    QVERIFY(
+        await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, {}, {}}})).ok());
     QTRY_COMPARE(table->model()->rowCount(), 1);
     // But nothing of one's own is lost.
     table->model()->setData(table->model()->index(0, 1), u"mine"_s);
-    QSignalSpy changed(&m_workspace->engine(), &Engine::workspaceChanged);
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"b"_s, {}, {}}})).ok());
+    QSignalSpy changed(&m_workspace->engine().configuration(),
+                       &ConfigurationService::workspaceChanged);
+    QVERIFY(
+        await(m_workspace->engine().configuration().saveConfigurationMap({{u"b"_s, {}, {}}})).ok());
     QTRY_VERIFY(!changed.isEmpty());
     QCOMPARE(table->model()->index(0, 1).data().toString(), u"mine"_s);
 }
 
 void tst_SettingsPages::settingsAreSaved()
 {
-    SettingsPage page(m_workspace->engine());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     QVERIFY(!page.isModified());
@@ -226,16 +232,16 @@ void tst_SettingsPages::settingsAreSaved()
     QVERIFY(page.isModified());
     page.save();
     QTRY_VERIFY(!page.isModified());
-    QVERIFY(!m_workspace->engine().workspaceSettings().scriptsMayUseNetwork);
-    QCOMPARE(m_workspace->engine().workspaceSettings().scriptSeconds, 45);
-    QVERIFY(await(m_workspace->engine().prunerSettings())->enabled);
+    QVERIFY(!m_workspace->engine().configuration().workspaceSettings().scriptsMayUseNetwork);
+    QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
+    QVERIFY(await(m_workspace->engine().messages().prunerSettings())->enabled);
 }
 
 // Issue 5: the reference's server setting.
 void tst_SettingsPages::newChannelsGetTheseColumns()
 {
     Engine &engine = m_workspace->engine();
-    SettingsPage page(engine);
+    SettingsPage page(engine.messages(), engine.configuration());
     show(page);
     auto *columns = page.findChild<MetaDataColumnsTable *>();
     QCOMPARE(columns->columns().size(), size_t(2));
@@ -249,22 +255,24 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     QCOMPARE(columns->columns().back(), mrn);
     page.save();
     QTRY_VERIFY_WITH_TIMEOUT(!page.isModified(), 30000);
-    QCOMPARE(engine.workspaceSettings().newChannelColumns.back(), mrn);
+    QCOMPARE(engine.configuration().workspaceSettings().newChannelColumns.back(), mrn);
 
-    ChannelList channels(engine);
-    ChannelMaker maker(engine, channels);
+    ChannelList channels(engine.channels(), engine.configuration());
+    ChannelMaker maker(engine.channels(), engine.deployment(), engine.messages(),
+                       engine.configuration(), channels);
     QSignalSpy made(&maker, &ChannelMaker::editable);
     const auto templates = channelTemplates();
     const auto blank = std::find_if(templates.begin(), templates.end(),
                                     [](const ChannelTemplate &one) { return one.isBlank; });
     maker.makeFromTemplate(int(blank - templates.begin()), {u"Fresh"_s, 0, {}});
     QTRY_COMPARE_WITH_TIMEOUT(made.count(), 1, 30000);
-    const auto channel = engine.channelConfig(made[0][0].toString());
+    const auto channel = engine.channels().channelConfig(made[0][0].toString());
     QVERIFY(channel.ok());
-    QCOMPARE(channel->metaDataColumns, engine.workspaceSettings().newChannelColumns);
+    QCOMPARE(channel->metaDataColumns,
+             engine.configuration().workspaceSettings().newChannelColumns);
 
     // In a backup it stands where the reference has it.
-    const auto backup = await(engine.exportWorkspace());
+    const auto backup = await(engine.configuration().exportWorkspace());
     QVERIFY(backup.ok() && backup->contains("<defaultMetaDataColumns>")
             && backup->contains("<name>MRN</name>"));
     // None are right, too; a name twice is told.
@@ -273,12 +281,12 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     page.save();
     QTRY_VERIFY_WITH_TIMEOUT(page.findChild<MessageBar *>()->kind() == MessageBar::Kind::Error,
                              30000);
-    QCOMPARE(engine.workspaceSettings().newChannelColumns.back(), mrn);
+    QCOMPARE(engine.configuration().workspaceSettings().newChannelColumns.back(), mrn);
 }
 
 void tst_SettingsPages::settingsAreUndone()
 {
-    SettingsPage page(m_workspace->engine());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     auto *files = find<QCheckBox>(page, "scriptFiles");
@@ -298,7 +306,7 @@ void tst_SettingsPages::settingsAreUndone()
 
 void tst_SettingsPages::aWrongScheduleIsToldUnderItsField()
 {
-    SettingsPage page(m_workspace->engine());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     auto *schedule = find<QLineEdit>(page, "prunerSchedule");
     QTRY_VERIFY(!schedule->text().isEmpty());
@@ -318,7 +326,7 @@ void tst_SettingsPages::aWrongScheduleIsToldUnderItsField()
 
 void tst_SettingsPages::editsWhileSettingsAreSavedStay()
 {
-    SettingsPage page(m_workspace->engine());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     auto *programs = find<QCheckBox>(page, "scriptPrograms");
@@ -326,10 +334,12 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     find<QSpinBox>(page, "scriptSeconds")->setValue(45);
     page.save();
     QTest::mouseClick(programs, Qt::LeftButton, {}, {8, 8});
-    const PrunerSettings pruner = *await(m_workspace->engine().prunerSettings());
-    QVERIFY(await(m_workspace->engine().setPrunerSettings(pruner)).ok()); // behind the page's own
-    QTRY_COMPARE(m_workspace->engine().workspaceSettings().scriptSeconds, 45);
-    QCOMPARE(m_workspace->engine().workspaceSettings().scriptsMayRunPrograms, before);
+    const PrunerSettings pruner = *await(m_workspace->engine().messages().prunerSettings());
+    QVERIFY(await(m_workspace->engine().messages().setPrunerSettings(pruner))
+                .ok()); // behind the page's own
+    QTRY_COMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
+    QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptsMayRunPrograms,
+             before);
     QTRY_COMPARE(page.undoStack()->cleanIndex(), -1); // the page has heard of it
     QVERIFY(page.isModified());
     QCOMPARE(programs->isChecked(), !before);
@@ -340,40 +350,43 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     page.undoStack()->redo();
     page.save();
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().workspaceSettings().scriptsMayRunPrograms, !before);
+    QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptsMayRunPrograms,
+             !before);
     // A save asked for while one is under way comes after it.
     find<QSpinBox>(page, "scriptSeconds")->setValue(46);
     page.save();
     find<QSpinBox>(page, "scriptSeconds")->setValue(47);
     page.save();
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().workspaceSettings().scriptSeconds, 47);
+    QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 47);
 }
 
 // Undone and done otherwise the stack stands where it stood, but holds another map.
 void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 {
-    ConfigurationPage page(m_workspace->engine());
+    ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     QVERIFY(page.importFile(m_workspace->file(u"a"_s, "a=1\n")).isEmpty());
     const ConfigurationMap saved{{u"a"_s, u"1"_s, {}}};
     page.save();
     page.undoStack()->undo();
     QVERIFY(page.importFile(m_workspace->file(u"b"_s, "b=2\n")).isEmpty());
-    QTRY_COMPARE(m_workspace->engine().configurationMap(), saved);
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap(saved)).ok()); // behind the page's own
+    QTRY_COMPARE(m_workspace->engine().configuration().configurationMap(), saved);
+    QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(saved))
+                .ok()); // behind the page's own
     QVERIFY(page.isModified());
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->rowCount(), 1);
     QCOMPARE(table->model()->index(0, 0).data().toString(), u"b"_s);
     page.save();
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().configurationMap(), (ConfigurationMap{{u"b"_s, u"2"_s, {}}}));
+    QCOMPARE(m_workspace->engine().configuration().configurationMap(),
+             (ConfigurationMap{{u"b"_s, u"2"_s, {}}}));
 }
 
 void tst_SettingsPages::thePrunerRunsNow()
 {
-    SettingsPage page(m_workspace->engine());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     auto *button = find<QPushButton>(page, "pruneNow");
     QTest::mouseClick(button, Qt::LeftButton);
@@ -384,8 +397,8 @@ void tst_SettingsPages::thePrunerRunsNow()
 
 void tst_SettingsPages::everythingHasAName()
 {
-    ConfigurationPage map(m_workspace->engine());
-    SettingsPage settings(m_workspace->engine());
+    ConfigurationPage map(m_workspace->engine().configuration());
+    SettingsPage settings(m_workspace->engine().messages(), m_workspace->engine().configuration());
     QStringList nameless;
     for (const Page *page : {static_cast<Page *>(&map), static_cast<Page *>(&settings)}) {
         for (const QWidget *widget : page->findChildren<QWidget *>()) {
@@ -415,10 +428,10 @@ void tst_SettingsPages::looks()
     for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
         m_theme->setChoice(choice);
         const QString suffix = choice == ThemeChoice::Light ? u"-light.png"_s : u"-dark.png"_s;
-        ConfigurationPage empty(m_workspace->engine());
+        ConfigurationPage empty(m_workspace->engine().configuration());
         show(empty);
         empty.grab().save(QDir(folder).filePath(u"map-empty"_s + suffix));
-        ConfigurationPage map(m_workspace->engine());
+        ConfigurationPage map(m_workspace->engine().configuration());
         show(map);
         map.importFile(m_workspace->file(
             u"p"_s,
@@ -427,7 +440,8 @@ void tst_SettingsPages::looks()
             "on/until/it/does/not/fit\n"));
         find<QTableView>(map, "configurationTable")->selectRow(1);
         map.grab().save(QDir(folder).filePath(u"map"_s + suffix));
-        SettingsPage settings(m_workspace->engine());
+        SettingsPage settings(m_workspace->engine().messages(),
+                              m_workspace->engine().configuration());
         settings.resize(900, 860);
         show(settings);
         settings.resize(900, 860);

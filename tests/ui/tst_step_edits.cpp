@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Changes to rules and steps as functions on a channel's tree. spec/channels.md, "Steps and rules".
 
+#include "engine/authoring/documents.h"
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/test_main.h"
@@ -93,7 +95,7 @@ Result<ChannelConfig> fixture(const char *name)
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/%1/channel.xml").arg(QLatin1String(name)));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
-    return Engine::readChannelFile(file.readAll());
+    return authoring::readChannelFile(file.readAll());
 }
 
 } // namespace
@@ -326,7 +328,7 @@ private Q_SLOTS:
     {
         PropertyTree document = nested();
         const QByteArray xml = copySteps(document, transformer, {{1}, {1, 0}, {0}});
-        const auto element = Engine::readElement(xml);
+        const auto element = authoring::readElement(xml);
         QVERIFY(element.ok());
         const auto copies = stepsIn(*element, StepPart::Transformer);
         QVERIFY(copies.ok());
@@ -348,7 +350,7 @@ private Q_SLOTS:
         for (const QByteArray &xml :
              {QByteArray("<filter version=\"4.5.2\"><elements>" + rule + "</elements></filter>"),
               QByteArray("<list>" + rule + "</list>"), rule}) {
-            const auto element = Engine::readElement(xml);
+            const auto element = authoring::readElement(xml);
             QVERIFY2(element.ok(), xml.constData());
             const auto found = stepsIn(*element, StepPart::Filter);
             QVERIFY2(found.ok(), xml.constData());
@@ -357,8 +359,8 @@ private Q_SLOTS:
             QVERIFY(!refused.ok());
             QVERIFY(refused.error().message.contains(u"rules"_s));
         }
-        QVERIFY(!stepsIn(*Engine::readElement("<list/>"), StepPart::Filter).ok());
-        QVERIFY(!stepsIn(*Engine::readElement("<alertModel><name>x</name></alertModel>"),
+        QVERIFY(!stepsIn(*authoring::readElement("<list/>"), StepPart::Filter).ok());
+        QVERIFY(!stepsIn(*authoring::readElement("<alertModel><name>x</name></alertModel>"),
                          StepPart::Filter)
                      .ok());
     }
@@ -392,7 +394,7 @@ private Q_SLOTS:
                            sample);
         setMessageTemplate(channel->document, {id, StepPart::ResponseTransformer},
                            TemplateSide::Outbound, "{}");
-        const auto again = Engine::readChannelFile(writeProperties(channel->document));
+        const auto again = authoring::readChannelFile(writeProperties(channel->document));
         QVERIFY(again.ok());
         QCOMPARE(again->connector(id)->transformer.inboundTemplate, sample);
         QCOMPARE(again->connector(id)->responseTransformer->outboundTemplate, QByteArray("{}"));
@@ -417,11 +419,11 @@ private Q_SLOTS:
         ScriptElement element;
         element.className = mapper.name;
         element.properties = mapper;
-        const auto script = Engine::generatedScript(element);
+        const auto script = authoring::generatedScript(element);
         QVERIFY(script.ok());
         QVERIFY2(script->contains("channelMap.put('mrn'"), script->constData());
         element.className = "com.example.FooStep";
-        QVERIFY(!Engine::generatedScript(element).ok());
+        QVERIFY(!authoring::generatedScript(element).ok());
     }
 };
 

@@ -2,6 +2,7 @@
 // The editor of filters and transformers, by clicks and keys. Pictures of it go to the folder
 // MILLRACE_SCREENSHOTS, if one is set.
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/drop.h"
@@ -199,16 +200,23 @@ private Q_SLOTS:
         m_workspace = std::make_unique<Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         m_theme->setChoice(ThemeChoice::Light);
-        m_channels = std::make_unique<ChannelList>(m_workspace->engine());
-        m_commands = std::make_unique<ChannelCommands>(m_workspace->engine(), *m_channels);
-        const auto imported = await(m_workspace->engine().importXml(exampleChannel(freePort())));
+        m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().configuration());
+        m_commands = std::make_unique<ChannelCommands>(
+            m_workspace->engine().channels(), m_workspace->engine().deployment(),
+            m_workspace->engine().messages(), *m_channels);
+        const auto imported = await(
+            m_workspace->engine().channels().importXml(exampleChannel(freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
         QTRY_VERIFY(m_channels->find(m_id));
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
-        m_problems = std::make_unique<ProblemList>(m_workspace->engine(), *m_documents);
+        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                         m_workspace->engine().dataDir());
+        m_problems = std::make_unique<ProblemList>(
+            m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
         m_document = m_documents->open(m_id);
-        m_page = std::make_unique<StepsPage>(m_document, m_workspace->engine(), *m_channels,
+        m_page = std::make_unique<StepsPage>(m_document, m_workspace->engine().messages(),
+                                             m_workspace->engine().configuration(), *m_channels,
                                              *m_commands, *m_problems);
         m_page->resize(1360, 760);
         m_page->show();
@@ -668,6 +676,7 @@ private Q_SLOTS:
         QVERIFY(!m_page->isModified());
         const auto stored = [this] {
             return m_workspace->engine()
+                .channels()
                 .channelConfig(m_id)
                 ->source.transformer.steps.front()
                 .properties.string("script");
@@ -699,7 +708,7 @@ private Q_SLOTS:
         auto *views = find<SegmentedSwitch>("stepView");
         QTest::mouseClick(views->segment(1), Qt::LeftButton);
         auto *generated = find<ScriptEditor>("stepGenerated");
-        const auto expected = Engine::generatedScript(
+        const auto expected = authoring::generatedScript(
             m_document->channel().source.transformer.steps.front());
         QVERIFY(expected.ok());
         QTRY_COMPARE(generated->text(), QString::fromUtf8(*expected));
@@ -770,10 +779,10 @@ private Q_SLOTS:
 
     void aStoredMessageIsTakenAsTheSample()
     {
-        QVERIFY(await(m_workspace->engine().deploy(m_id)).ok());
+        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, m_id)).ok());
         RawMessage message;
         message.content = sample;
-        QVERIFY(await(m_workspace->engine().send(m_id, message)).ok());
+        QVERIFY(await(m_workspace->engine().messages().send(m_id, message)).ok());
         auto *menu = find<QMenu>("sampleStored");
         menu->popup(m_page->mapToGlobal(QPoint(900, 100)));
         QTRY_VERIFY(!menu->actions().isEmpty() && menu->actions().front()->isEnabled());
@@ -782,13 +791,14 @@ private Q_SLOTS:
         QTRY_COMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
         QTRY_VERIFY(find<QTreeView>("sampleTree")->model()->rowCount() == 4);
         // What a destination gets is what the source encoded.
-        const auto stored = await(m_workspace->engine().loadMessage(m_id, 1));
+        const auto stored = await(m_workspace->engine().messages().loadMessage(m_id, 1));
         QVERIFY(stored.ok());
         QCOMPARE(SamplePane::contentFor(*stored, {1, StepPart::Transformer}, TemplateSide::Inbound),
                  stored->connectorMessages.front().encoded->data);
         QVERIFY(SamplePane::contentFor(*stored, {77, StepPart::Transformer}, TemplateSide::Inbound)
                     .isEmpty());
-        QVERIFY(await(m_workspace->engine().undeploy(m_id)).ok());
+        QVERIFY(
+            await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, m_id)).ok());
     }
 
     void aDestinationThatGoesLeadsToTheSource()
@@ -800,7 +810,7 @@ private Q_SLOTS:
                 .ok());
         QCOMPARE(m_page->place().subpath.first(), u"0"_s);
         QSignalSpy gone(m_page.get(), &Page::subjectRemoved);
-        QVERIFY(await(m_workspace->engine().removeChannel(m_id)).ok());
+        QVERIFY(await(m_workspace->engine().channels().removeChannel(m_id)).ok());
         QTRY_COMPARE(gone.count(), 1);
     }
 

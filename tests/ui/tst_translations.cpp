@@ -2,6 +2,8 @@
 // The files of translations/: whole, and true to the source in all that is not language. That no
 // text of the source is missing in them is checked by packaging/translations.sh --check, what the
 // window looks like in German by tst_german.
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
@@ -66,7 +68,7 @@ QStringList filePatterns(const QString &text)
     return parts(text, u"\\(\\*[^)]*\\)"_s);
 }
 
-QStringList variableSources(const Engine &engine)
+QStringList variableSources()
 {
     QStringList texts;
     const auto collect = [&texts](const std::vector<PropertySpec> &specs) {
@@ -76,9 +78,9 @@ QStringList variableSources(const Engine &engine)
                 texts << choice.label;
         }
     };
-    for (const ConnectorTypeInfo &type : engine.connectorTypes())
+    for (const ConnectorTypeInfo &type : authoring::connectorTypes())
         collect(type.properties);
-    for (const DataTypeDescription &type : engine.dataTypes())
+    for (const DataTypeDescription &type : authoring::dataTypes())
         collect(type.properties);
     texts.removeAll(QString());
     texts.removeDuplicates();
@@ -142,7 +144,7 @@ void tst_Translations::settingsOfTheEngineAreThere()
         "// For lupdate only: the labels and helps of the engine's settings, which are shown by "
         "specText (ui/forms/property_check.h).\n"
         "// Written by `MILLRACE_WRITE_TEXTS=1 tst_translations settingsOfTheEngineAreThere`.\n\n";
-    for (const QString &text : variableSources(workspace.engine()))
+    for (const QString &text : variableSources())
         header += "QT_TRANSLATE_NOOP(\"PropertySpec\", \"" + escaped(text) + "\")\n";
     QFile file(sourceFile(u"translations/property_texts.h"_s));
     if (qEnvironmentVariableIsSet("MILLRACE_WRITE_TEXTS")) {

@@ -72,8 +72,11 @@ void tst_WorkspacePane::init()
 {
     m_workspace = std::make_unique<Workspace>();
     m_theme = std::make_unique<Theme>(*qApp);
-    m_channels = std::make_unique<ChannelList>(m_workspace->engine());
-    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine(), *m_channels);
+    m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
+                                               m_workspace->engine().configuration());
+    m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),
+                                                   m_workspace->engine().deployment(),
+                                                   m_workspace->engine().messages(), *m_channels);
     m_newChannels = std::make_unique<QMenu>();
     m_pane = std::make_unique<WorkspacePane>(*m_channels, *m_commands, m_newChannels.get());
     m_pane->resize(260, 500);
@@ -92,7 +95,7 @@ void tst_WorkspacePane::cleanup()
 
 ChannelId tst_WorkspacePane::import(const QString &name)
 {
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] { QTRY_VERIFY(m_channels->find(id)); }(); // the engine has told of it
@@ -144,7 +147,7 @@ void tst_WorkspacePane::followsRowByRow()
     m_channels->saveGroups({{u"g"_s, u"Laboratory"_s, {}, 1, {lab}}});
     QCOMPARE(model.findChannel(lab)->parent(), model.findGroup(u"g"_s));
     QCOMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 1);
-    QVERIFY(await(m_workspace->engine().removeChannel(lab)).ok());
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(lab)).ok());
     QTRY_VERIFY(!model.findChannel(lab));
     QTRY_COMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 0);
     QCOMPARE(reset.count(), 0);
@@ -158,8 +161,8 @@ void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
     editor->selectAll();
     QTest::keyClicks(editor, u"Admissions"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(1));
-    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, u"Admissions"_s);
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Admissions"_s);
     // And by F2.
     m_pane->view()->setCurrentIndex(row(u"Admissions"_s));
     m_pane->view()->setFocus();
@@ -169,7 +172,7 @@ void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
     editor->selectAll();
     QTest::keyClicks(editor, u"Wards"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, u"Wards"_s);
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Wards"_s);
 }
 
 // The editor stands where the name does, and nothing of the old name is seen through it.
@@ -245,11 +248,12 @@ void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
         m_channels->saveGroups({groupNamed(wanted.back())});
     }
     const auto isStored = [this] {
-        const std::vector<ChannelGroup> stored = m_workspace->engine().channelGroups();
+        const std::vector<ChannelGroup> stored =
+            m_workspace->engine().configuration().channelGroups();
         return !stored.empty() && stored.front().name == QLatin1String("20");
     };
     QTRY_VERIFY_WITH_TIMEOUT(isStored(), 30000);
-    QVERIFY(await(m_workspace->engine().prunerSettings()).ok()); // a while longer
+    QVERIFY(await(m_workspace->engine().messages().prunerSettings()).ok()); // a while longer
     shown.removeDuplicates(); // the engine's answer adds a revision to the last
     QCOMPARE(shown, wanted);
 }
@@ -258,7 +262,7 @@ void tst_WorkspacePane::aNameTwiceIsRefused()
 {
     QSignalSpy failed(m_channels.get(), &ChannelList::failed);
     m_channels->saveGroups({{u"a"_s, u"A"_s, {}, 1, {}}, {u"b"_s, u"B"_s, {}, 1, {}}});
-    QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(2));
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(2));
     m_pane->view()->model()->setData(row(u"B"_s), u"A"_s);
     QTRY_COMPARE(failed.count(), 1);
     QVERIFY(row(u"B"_s).isValid()); // it has its name again
@@ -275,11 +279,12 @@ void tst_WorkspacePane::channelsAreDraggedToGroups()
     drop({two}, m_pane->view()->visualRect(row(u"One"_s)).center()); // onto a channel:
                                                                      // to its group
     QCOMPARE(parentOf(u"Two"_s), u"Group"_s);
-    QTRY_VERIFY(m_workspace->engine().channelGroups().size() == 1
-                && m_workspace->engine().channelGroups()[0].channels.size() == 2);
+    QTRY_VERIFY(m_workspace->engine().configuration().channelGroups().size() == 1
+                && m_workspace->engine().configuration().channelGroups()[0].channels.size() == 2);
     drop({one}, {20, m_pane->view()->viewport()->height() - 5}); // below all: out of its group
     QVERIFY(parentOf(u"One"_s).isEmpty());
-    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].channels, std::vector<ChannelId>{two});
+    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].channels,
+                 std::vector<ChannelId>{two});
 }
 
 void tst_WorkspacePane::menuMovesAndTags()
@@ -299,14 +304,14 @@ void tst_WorkspacePane::menuMovesAndTags()
     auto *dialog = m_pane->findChild<QInputDialog *>(u"newTag"_s);
     dialog->setTextValue(u"Urgent"_s);
     dialog->accept();
-    QTRY_COMPARE(m_workspace->engine().channelTags().size(), size_t(1));
-    QVERIFY(m_workspace->engine().channelTags()[0].channels.contains(one));
+    QTRY_COMPARE(m_workspace->engine().configuration().channelTags().size(), size_t(1));
+    QVERIFY(m_workspace->engine().configuration().channelTags()[0].channels.contains(one));
     QMenu again;
     m_pane->fillMenu(&again, row(u"One"_s));
     QAction *tag = menuAction(&again, u"Urgent"_s);
     QVERIFY(tag->isChecked());
     tag->trigger();
-    QTRY_VERIFY(m_workspace->engine().channelTags()[0].channels.empty());
+    QTRY_VERIFY(m_workspace->engine().configuration().channelTags()[0].channels.empty());
 }
 
 // The dialog had put all back to what they were when it was opened.
@@ -391,8 +396,9 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
             return tag.name == QLatin1String("Production");
         });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(
-        isThere(m_workspace->engine().channelTags()) && isThere(m_channels->tags()), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(isThere(m_workspace->engine().configuration().channelTags())
+                                 && isThere(m_channels->tags()),
+                             30000);
     const std::vector<ChannelTag> tags = m_channels->tags();
     const auto live = std::find_if(tags.begin(), tags.end(), [](const ChannelTag &tag) {
         return tag.id == QLatin1String("t1");
@@ -416,7 +422,7 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
     QVERIFY(row(u"One"_s).data(Qt::ToolTipRole).toString().contains(u"Production"_s));
     ui::test::keepScreen(*m_pane, u"tree-tags"_s);
     // And kept in a backup.
-    const auto backup = await(m_workspace->engine().exportWorkspace());
+    const auto backup = await(m_workspace->engine().configuration().exportWorkspace());
     QVERIFY(backup.ok() && backup->contains("<red>190</red>"));
 }
 
@@ -432,7 +438,7 @@ void tst_WorkspacePane::aGroupIsDeletedWithoutItsChannels()
     menuAction(&menu, u"Delete group, keep its channels"_s)->trigger();
     QVERIFY(!row(u"Group"_s).isValid());
     QVERIFY(row(u"One"_s).isValid());
-    QTRY_VERIFY(m_workspace->engine().channelGroups().empty());
+    QTRY_VERIFY(m_workspace->engine().configuration().channelGroups().empty());
 }
 
 void tst_WorkspacePane::filterFindsNamesTagsAndGroups()

@@ -67,13 +67,17 @@ void insertIntoTabOrder(QWidget *before, QWidget *made)
 
 } // namespace
 
-ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
-                         ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
-                         const QString &tab, QWidget *parent)
-    : Page(parent), m_document(std::move(document)), m_engine(engine), m_channels(channels),
-      m_problems(problems), m_types(engine.connectorTypes()), m_header(new ChannelHeader(this)),
-      m_bar(new MessageBar(this)), m_strip(new FlowStrip(channels, this)),
-      m_tabs(new QTabBar(this)), m_views(new QStackedWidget(this))
+ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document,
+                         DeploymentService &deploymentService, MessageService &messageService,
+                         ConfigurationService &configurationService, ChannelList &channels,
+                         ChannelCommands &commands, ProblemList &problems, const QString &tab,
+                         QWidget *parent)
+    : Page(parent), m_document(std::move(document)), m_deploymentService(deploymentService),
+      m_messageService(messageService), m_configurationService(configurationService),
+      m_channels(channels), m_problems(problems), m_types(authoring::connectorTypes()),
+      m_header(new ChannelHeader(this)), m_bar(new MessageBar(this)),
+      m_strip(new FlowStrip(channels, this)), m_tabs(new QTabBar(this)),
+      m_views(new QStackedWidget(this))
 {
     setObjectName(u"channelPage"_s);
     m_bar->setObjectName(u"editorBar"_s);
@@ -183,7 +187,7 @@ QWidget *ChannelPage::makeView(const QString &tab)
 
 QWidget *ChannelPage::makeSummary()
 {
-    m_summary = new SummaryView(*m_document, m_engine, m_channels);
+    m_summary = new SummaryView(*m_document, m_messageService, m_configurationService, m_channels);
     connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
     connect(
         m_summary->storage(), &StorageView::spotRequested, this,
@@ -193,7 +197,7 @@ QWidget *ChannelPage::makeSummary()
 
 QWidget *ChannelPage::makeSource()
 {
-    m_source = new ConnectorPane(*m_document, m_engine, m_channels);
+    m_source = new ConnectorPane(*m_document, m_channels);
     m_source->setConnector(sourceMetaDataId);
     m_source->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_source, &ConnectorPane::stepsRequested, this,
@@ -204,7 +208,7 @@ QWidget *ChannelPage::makeSource()
 
 QWidget *ChannelPage::makeDestinations()
 {
-    m_destinations = new DestinationsView(*m_document, m_engine, m_channels);
+    m_destinations = new DestinationsView(*m_document, m_channels);
     m_destinations->setProblems(m_problemCounts);
     m_destinations->pane()->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_destinations, &DestinationsView::currentChanged, this, [this] {
@@ -220,7 +224,7 @@ QWidget *ChannelPage::makeDestinations()
 
 QWidget *ChannelPage::makeScripts()
 {
-    m_scripts = new ChannelScriptsView(*m_document, m_engine);
+    m_scripts = new ChannelScriptsView(*m_document, m_configurationService);
     connect(m_scripts, &ChannelScriptsView::moved, this, [this] {
         updateStrip();
         Q_EMIT moved();
@@ -530,17 +534,18 @@ void ChannelPage::saveAndDeploy()
 void ChannelPage::deploy()
 {
     m_header->setBusy(tr("Deploying…"));
-    whenReady(this, m_engine.deploy(m_document->id()), [this](const Result<void> &done) {
-        m_header->setBusy({});
-        m_channels.reload();
-        syncWithEngine();
-        if (done)
-            m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
-        else
-            m_bar->show(MessageBar::Kind::Error,
-                        tr("The channel was saved but could not be deployed."),
-                        done.error().message);
-    });
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_document->id()),
+              [this](const Result<void> &done) {
+                  m_header->setBusy({});
+                  m_channels.reload();
+                  syncWithEngine();
+                  if (done)
+                      m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
+                  else
+                      m_bar->show(MessageBar::Kind::Error,
+                                  tr("The channel was saved but could not be deployed."),
+                                  done.error().message);
+              });
 }
 
 } // namespace millrace::ui

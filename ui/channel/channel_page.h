@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
+#include "engine/authoring/connector_types.h"
 #include "ui/core/page.h"
 
 #include <map>
@@ -41,9 +44,10 @@ class ChannelPage : public Page
 
 public:
     /// Opens on `tab`, or on Destinations if it is empty.
-    ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels,
-                ChannelCommands &commands, ProblemList &problems, const QString &tab = {},
-                QWidget *parent = nullptr);
+    ChannelPage(std::shared_ptr<ChannelDocument> document, DeploymentService &deploymentService,
+                MessageService &messageService, ConfigurationService &configurationService,
+                ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
+                const QString &tab = {}, QWidget *parent = nullptr);
     ~ChannelPage() override;
 
     /// Creates the page for a navigation target. Returns null if the channel cannot be opened.
@@ -84,7 +88,9 @@ private:
     int tabOf(const QString &name) const; ///< Returns -1 for an unknown name.
 
     std::shared_ptr<ChannelDocument> m_document;
-    Engine &m_engine;
+    DeploymentService &m_deploymentService;
+    MessageService &m_messageService;
+    ConfigurationService &m_configurationService;
     ChannelList &m_channels;
     ProblemList &m_problems;
     const std::vector<ConnectorTypeInfo> m_types;

@@ -58,13 +58,13 @@ QString stepsPartName(StepsPart part)
     return {};
 }
 
-ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine,
-                             const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_channels(channels), m_types(engine.connectorTypes()),
-      m_dataTypes(engine.dataTypes()), m_title(new QLabel(this)), m_type(new QComboBox(this)),
-      m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
-      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel),
-      m_help(new FieldHelp(this))
+ConnectorPane::ConnectorPane(ChannelDocument &document, const ChannelList &channels,
+                             QWidget *parent)
+    : QWidget(parent), m_document(document), m_channels(channels),
+      m_types(authoring::connectorTypes()), m_dataTypes(authoring::dataTypes()),
+      m_title(new QLabel(this)), m_type(new QComboBox(this)), m_problems(new ErrorLine(this)),
+      m_scroll(new QScrollArea(this)), m_form(new PropertyForm(document, channels)),
+      m_unknown(new QLabel), m_help(new FieldHelp(this))
 {
     m_title->setFont(semibold(font()));
     m_title->setTextFormat(Qt::PlainText);

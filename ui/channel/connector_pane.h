@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/data_types.h"
+#include "engine/model/channel_problem.h"
 #include "ui/forms/template_variables.h"
 
 #include <QWidget>
@@ -37,7 +39,7 @@ class ConnectorPane : public QWidget
     Q_OBJECT
 
 public:
-    ConnectorPane(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+    ConnectorPane(ChannelDocument &document, const ChannelList &channels,
                   QWidget *parent = nullptr);
 
     /// Shows connector `id`, or nothing for -1.

@@ -35,9 +35,9 @@ QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDe
                             typeLabel(types, transformer.outbound.name));
 }
 
-DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine,
-                                 const ChannelList &channels, QWidget *parent)
-    : QDialog(parent), m_document(document), m_types(engine.dataTypes()),
+DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &channels,
+                                 QWidget *parent)
+    : QDialog(parent), m_document(document), m_types(authoring::dataTypes()),
       m_list(new QListWidget(this)), m_form(new PropertyForm(document, channels))
 {
     setObjectName(u"dataTypesDialog"_s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/authoring/data_types.h"
 
 #include <QDialog>
 
@@ -25,7 +25,7 @@ class DataTypesDialog : public QDialog
     Q_OBJECT
 
 public:
-    DataTypesDialog(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+    DataTypesDialog(ChannelDocument &document, const ChannelList &channels,
                     QWidget *parent = nullptr);
 
 private:

@@ -29,12 +29,11 @@ constexpr int fewestTableRows = 4;
 constexpr int mostTableRows = 8;
 } // namespace
 
-DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engine,
-                                   const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_types(engine.connectorTypes()),
+DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList &channels,
+                                   QWidget *parent)
+    : QWidget(parent), m_document(document), m_types(authoring::connectorTypes()),
       m_model(new DestinationTableModel(document, channels, this)),
-      m_table(new DestinationTable(*m_model)),
-      m_pane(new ConnectorPane(document, engine, channels)),
+      m_table(new DestinationTable(*m_model)), m_pane(new ConnectorPane(document, channels)),
       m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
       m_addMenu(new QMenu(tr("Add destination"), this))
 {

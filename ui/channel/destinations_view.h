@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/authoring/connector_types.h"
 #include "ui/channel/connector_pane.h"
 
 #include <QKeySequence>
@@ -37,7 +37,7 @@ class DestinationsView : public QWidget
     Q_OBJECT
 
 public:
-    DestinationsView(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+    DestinationsView(ChannelDocument &document, const ChannelList &channels,
                      QWidget *parent = nullptr);
 
     /// Returns the current destination, or -1.

@@ -84,8 +84,8 @@ std::array<double, storageRowCount> messageBytes(const Message &message)
     return bytes;
 }
 
-StorageMeter::StorageMeter(Engine &engine, ChannelId id, QObject *parent)
-    : QObject(parent), m_engine(engine), m_id(std::move(id))
+StorageMeter::StorageMeter(MessageService &messageService, ChannelId id, QObject *parent)
+    : QObject(parent), m_messageService(messageService), m_id(std::move(id))
 {
     finish(); // an estimate until more is known
 }
@@ -99,7 +99,7 @@ void StorageMeter::measure()
     query.channelId = m_id;
     query.limit = 200;
     whenReady(
-        this, m_engine.findMessages(query),
+        this, m_messageService.findMessages(query),
         [this](const Result<MessagePage> &page) {
             m_waiting.clear();
             m_sums = {};
@@ -131,7 +131,7 @@ void StorageMeter::load()
     const MessageId next = m_waiting.back();
     m_waiting.pop_back();
     whenReady(
-        this, m_engine.loadMessage(m_id, next),
+        this, m_messageService.loadMessage(m_id, next),
         [this](const Result<Message> &message) {
             if (message) // it may be gone by now
                 take(*message);

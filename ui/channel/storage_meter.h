@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/message_service.h"
 #include "ui/channel/storage_table_model.h"
 
 #include <QObject>
@@ -18,7 +18,7 @@ class StorageMeter : public QObject
     Q_OBJECT
 
 public:
-    StorageMeter(Engine &engine, ChannelId id, QObject *parent = nullptr);
+    StorageMeter(MessageService &messageService, ChannelId id, QObject *parent = nullptr);
 
     /// Starts a measurement unless one is running. Emits measured() when cost() has been updated.
     void measure();
@@ -32,7 +32,7 @@ private:
     void take(const Message &message);
     void finish();
 
-    Engine &m_engine;
+    MessageService &m_messageService;
     ChannelId m_id;
     std::vector<MessageId> m_waiting;
     std::array<double, storageRowCount> m_sums{};

@@ -156,10 +156,11 @@ QLabel *quietLabel(const QString &text, QWidget *parent)
 
 } // namespace
 
-StorageView::StorageView(ChannelDocument &document, Engine &engine, QWidget *parent)
+StorageView::StorageView(ChannelDocument &document, MessageService &messageService, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StorageTableModel(this)),
-      m_meter(new StorageMeter(engine, document.id(), this)), m_measured(quietLabel({}, this)),
-      m_more(quietLabel(tr("keeps more"), this)), m_less(quietLabel(tr("writes less"), this)),
+      m_meter(new StorageMeter(messageService, document.id(), this)),
+      m_measured(quietLabel({}, this)), m_more(quietLabel(tr("keeps more"), this)),
+      m_less(quietLabel(tr("writes less"), this)),
       m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
       m_bar(new MessageBar(this)), m_rate(quietLabel({}, this)), m_total(new QLabel(this))
 {

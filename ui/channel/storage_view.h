@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/message_service.h"
+#include "engine/model/storage_settings.h"
 
 #include <QWidget>
 
@@ -25,7 +26,8 @@ class StorageView : public QWidget
     Q_OBJECT
 
 public:
-    StorageView(ChannelDocument &document, Engine &engine, QWidget *parent = nullptr);
+    StorageView(ChannelDocument &document, MessageService &messageService,
+                QWidget *parent = nullptr);
 
     /// Describes the selected mode for the status bar.
     QString sentence() const;

@@ -144,10 +144,12 @@ protected:
 
 } // namespace
 
-SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels,
+SummaryView::SummaryView(ChannelDocument &document, MessageService &messageService,
+                         ConfigurationService &configurationService, const ChannelList &channels,
                          QWidget *parent)
-    : QWidget(parent), m_document(document), m_engine(engine), m_channels(channels),
-      m_types(engine.dataTypes()), m_storage(new StorageView(document, engine))
+    : QWidget(parent), m_document(document), m_configurationService(configurationService),
+      m_channels(channels), m_types(authoring::dataTypes()),
+      m_storage(new StorageView(document, messageService))
 {
     auto scrolled = [](QScrollArea *scroll, QWidget *content) {
         scroll->setFrameShape(QFrame::NoFrame);
@@ -166,7 +168,8 @@ SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const Channe
     layout->addWidget(left);
     layout->addWidget(scrolled(new QScrollArea(this), m_storage), 1);
     connect(&document, &ChannelDocument::changed, this, &SummaryView::syncWithDocument);
-    connect(&engine, &Engine::workspaceChanged, this, &SummaryView::showTags);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &SummaryView::showTags);
     connect(&channels, &ChannelList::listChanged, this, &SummaryView::showDependencies);
     syncWithDocument();
     showTags();
@@ -269,7 +272,7 @@ QWidget *SummaryView::makeLeft()
 
 void SummaryView::openDataTypes()
 {
-    auto *dialog = new DataTypesDialog(m_document, m_engine, m_channels, this);
+    auto *dialog = new DataTypesDialog(m_document, m_channels, this);
     dialog->open();
 }
 
@@ -284,7 +287,7 @@ void SummaryView::showTags()
 {
     std::vector<ChipRow::Chip> on;
     std::vector<ChipRow::Chip> off;
-    for (const ChannelTag &tag : m_engine.channelTags())
+    for (const ChannelTag &tag : m_configurationService.channelTags())
         (tag.channels.contains(m_document.id()) ? on : off)
             .push_back({tag.id, tag.name, tagColor(tag)});
     m_tags->setChips(on, off);
@@ -292,7 +295,7 @@ void SummaryView::showTags()
 
 void SummaryView::setTag(const QString &id, bool on)
 {
-    std::vector<ChannelTag> tags = m_engine.channelTags();
+    std::vector<ChannelTag> tags = m_configurationService.channelTags();
     for (ChannelTag &tag : tags) {
         if (tag.id != id)
             continue;
@@ -306,7 +309,7 @@ void SummaryView::setTag(const QString &id, bool on)
 
 void SummaryView::writeTag(const QString &name)
 {
-    std::vector<ChannelTag> tags = m_engine.channelTags();
+    std::vector<ChannelTag> tags = m_configurationService.channelTags();
     const auto same = std::find_if(tags.begin(), tags.end(), [&](const ChannelTag &tag) {
         return tag.name.compare(name, Qt::CaseInsensitive) == 0;
     });
@@ -322,7 +325,7 @@ void SummaryView::writeTag(const QString &name)
 
 void SummaryView::saveTags(std::vector<ChannelTag> tags)
 {
-    whenReady(this, m_engine.saveChannelTags(tags), [this](const Result<void> &done) {
+    whenReady(this, m_configurationService.saveChannelTags(tags), [this](const Result<void> &done) {
         m_tagProblem->setVisible(!done.ok());
         if (!done)
             m_tagProblem->setText(done.error().message);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/message_service.h"
+#include "engine/authoring/data_types.h"
 
 #include <QWidget>
 
@@ -24,7 +26,8 @@ class SummaryView : public QWidget
     Q_OBJECT
 
 public:
-    SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels,
+    SummaryView(ChannelDocument &document, MessageService &messageService,
+                ConfigurationService &configurationService, const ChannelList &channels,
                 QWidget *parent = nullptr);
 
     ~SummaryView() override;
@@ -51,7 +54,7 @@ private:
     void editDependencies(const std::vector<ChannelId> &ids);
 
     ChannelDocument &m_document;
-    Engine &m_engine;
+    ConfigurationService &m_configurationService;
     const ChannelList &m_channels;
     std::vector<DataTypeDescription> m_types;
     std::vector<PropertyForm *> m_forms;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_completion.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
-#include "engine/services/engine.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -125,7 +125,7 @@ bool ScriptCompletion::isInScope(const ScriptName &name) const
 
 QStringList ScriptCompletion::typesOf(const QString &receiver) const
 {
-    for (const ScriptName &name : Engine::scriptNames()) {
+    for (const ScriptName &name : authoring::scriptNames()) {
         if (name.name == receiver && isInScope(name) && !name.type.isEmpty())
             return {name.type};
     }
@@ -147,7 +147,7 @@ std::vector<CompletionItem> ScriptCompletion::javaMembers(const QString &package
     std::vector<CompletionItem> found;
     QSet<QString> seen;
     const QString start = package.isEmpty() ? QString() : package + QLatin1Char('.');
-    for (const QString &name : Engine::javaClassNames()) {
+    for (const QString &name : authoring::javaClassNames()) {
         if (!name.startsWith(start))
             continue;
         const QString part = name.mid(start.size()).section(QLatin1Char('.'), 0, 0);
@@ -168,7 +168,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
                                                                  : withoutPackages(receiver));
     std::vector<CompletionItem> found;
     const QString start = receiver + QLatin1Char('.');
-    for (const ScriptName &name : Engine::scriptNames()) {
+    for (const ScriptName &name : authoring::scriptNames()) {
         if (name.name.startsWith(start) && isInScope(name))
             found.push_back({name.signature.isEmpty() ? Kind::Value : Kind::Function,
                              name.name.mid(start.size()),
@@ -181,7 +181,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
         return found;
     QSet<QString> seen;
     for (const QString &type : typesOf(receiver)) {
-        for (const ScriptMember &member : Engine::scriptMembers()) {
+        for (const ScriptMember &member : authoring::scriptMembers()) {
             if (member.type == type && !seen.contains(member.name)) {
                 seen.insert(member.name);
                 found.push_back(itemOf(member));
@@ -204,7 +204,7 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
     std::vector<CompletionItem> found;
     for (const ScriptFunction &function : m_functions)
         found.push_back({Kind::Function, function.name, function.signature, function.text, {}, {}});
-    for (const ScriptName &name : Engine::scriptNames()) {
+    for (const ScriptName &name : authoring::scriptNames()) {
         if (!name.name.contains(QLatin1Char('.')) && isInScope(name))
             found.push_back({name.signature.isEmpty() ? Kind::Name : Kind::Function,
                              name.name,
@@ -242,7 +242,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         all = words(ownWords);
         // A shorter prefix would match too many class names.
         if (query.prefix.size() >= 3 && query.prefix.front().isUpper()) {
-            for (const QString &name : Engine::javaClassNames())
+            for (const QString &name : authoring::javaClassNames())
                 all.push_back(
                     {Kind::Class, name.section(QLatin1Char('.'), -1), {}, name, name, {}});
         }
@@ -272,7 +272,7 @@ std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) co
         if (function.name == name)
             return function;
     }
-    for (const ScriptName &entry : Engine::scriptNames()) {
+    for (const ScriptName &entry : authoring::scriptNames()) {
         if (entry.name == name && !entry.signature.isEmpty() && isInScope(entry))
             return ScriptFunction{entry.name, entry.signature, entry.text};
     }
@@ -282,7 +282,7 @@ std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) co
     const QStringList types = typesOf(name.left(dot));
     const QString own = name.mid(dot + 1);
     for (const QString &type : types) {
-        for (const ScriptMember &member : Engine::scriptMembers()) {
+        for (const ScriptMember &member : authoring::scriptMembers()) {
             if (member.type == type && member.name == own && !member.signature.isEmpty())
                 return ScriptFunction{own, member.signature, member.text};
         }

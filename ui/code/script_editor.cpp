@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_editor.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
-#include "engine/services/engine.h"
 #include "ui/code/call_tip.h"
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"
@@ -35,7 +35,7 @@ QFuture<std::optional<ScriptProblem>> checkLater(const QString &script)
     auto promise = std::make_shared<QPromise<std::optional<ScriptProblem>>>();
     promise->start();
     QThreadPool::globalInstance()->start([promise, script] {
-        promise->addResult(Engine::checkScript(script));
+        promise->addResult(authoring::checkScript(script));
         promise->finish();
     });
     return promise->future();

@@ -2,6 +2,8 @@
 millrace_add_module(millrace_ui_commands AUTOMOC
     DEPENDS
         millrace_base
+        millrace_authoring
+        millrace_api
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

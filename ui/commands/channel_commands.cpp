@@ -15,8 +15,12 @@
 
 namespace millrace::ui {
 
-ChannelCommands::ChannelCommands(Engine &engine, const ChannelList &channels, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(channels)
+ChannelCommands::ChannelCommands(ChannelService &channelService,
+                                 DeploymentService &deploymentService,
+                                 MessageService &messageService, const ChannelList &channels,
+                                 QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_deploymentService(deploymentService),
+      m_messageService(messageService), m_channels(channels)
 {
     using enum Command;
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
@@ -173,7 +177,7 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
     }
     const auto runVerb = [this, verb = verb->second](const std::vector<ChannelId> &fit) {
         whenReady(
-            this, m_engine.forChannels(verb, fit),
+            this, m_deploymentService.applyToSet(verb, fit),
             [this, verb, count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
                 QStringList reasons;
                 for (const ChannelFailure &failure : failures)
@@ -233,7 +237,7 @@ void ChannelCommands::deploy(const ChannelId &id)
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
             const bool isTold = snapshot && reportQueuedMessages(*snapshot);
-            whenReady(this, m_engine.deploy(channel),
+            whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, channel),
                       [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
                           if (!done)
                               Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
@@ -251,19 +255,32 @@ void ChannelCommands::run(Command command, const ChannelId &id)
     switch (command) {
     case Command::Deploy: deploy(id); break;
     case Command::Undeploy:
-        report(m_engine.undeploy(id), tr("%1 could not be undeployed.").arg(name));
+        report(m_deploymentService.apply(ChannelAction::Undeploy, id),
+               tr("%1 could not be undeployed.").arg(name));
         break;
     case Command::Start:
-        report(m_engine.start(id), tr("%1 could not be started.").arg(name));
+        report(m_deploymentService.apply(ChannelAction::Start, id),
+               tr("%1 could not be started.").arg(name));
         break;
-    case Command::Pause: report(m_engine.pause(id), tr("%1 could not be paused.").arg(name)); break;
-    case Command::Stop: report(m_engine.stop(id), tr("%1 could not be stopped.").arg(name)); break;
-    case Command::Halt: report(m_engine.halt(id), tr("%1 could not be halted.").arg(name)); break;
+    case Command::Pause:
+        report(m_deploymentService.apply(ChannelAction::Pause, id),
+               tr("%1 could not be paused.").arg(name));
+        break;
+    case Command::Stop:
+        report(m_deploymentService.apply(ChannelAction::Stop, id),
+               tr("%1 could not be stopped.").arg(name));
+        break;
+    case Command::Halt:
+        report(m_deploymentService.apply(ChannelAction::Halt, id),
+               tr("%1 could not be halted.").arg(name));
+        break;
     case Command::Enable:
-        report(m_engine.setChannelEnabled(id, true), tr("%1 could not be enabled.").arg(name));
+        report(m_channelService.setChannelEnabled(id, true),
+               tr("%1 could not be enabled.").arg(name));
         break;
     case Command::Disable:
-        report(m_engine.setChannelEnabled(id, false), tr("%1 could not be disabled.").arg(name));
+        report(m_channelService.setChannelEnabled(id, false),
+               tr("%1 could not be disabled.").arg(name));
         break;
     case Command::Rename: Q_EMIT renameRequested(id); break;
     default: break;
@@ -288,17 +305,17 @@ void ChannelCommands::run(ConnectorCommand command, const ChannelId &id, MetaDat
 {
     const QString name = m_channels.name(id);
     if (command == ConnectorCommand::Start)
-        report(m_engine.startConnector(id, connector),
+        report(m_deploymentService.startConnector(id, connector),
                tr("A connector of %1 could not be started.").arg(name));
     else
-        report(m_engine.stopConnector(id, connector),
+        report(m_deploymentService.stopConnector(id, connector),
                tr("A connector of %1 could not be stopped.").arg(name));
 }
 
 void ChannelCommands::removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics)
 {
     for (const ChannelId &id : ids) {
-        report(m_engine.deleteAllMessages(
+        report(m_messageService.deleteAllMessages(
                    {id, DeleteAllRequest::WhenRunning::StopAndRestart, alsoStatistics}),
                tr("The messages of %1 were not removed.").arg(m_channels.name(id)));
     }
@@ -310,7 +327,7 @@ void ChannelCommands::clearStatistics(const std::vector<ChannelId> &ids,
     for (const ChannelId &id : ids) {
         ClearStatisticsRequest clearing = what;
         clearing.channelId = id;
-        report(m_engine.clearStatistics(clearing),
+        report(m_messageService.clearStatistics(clearing),
                tr("The statistics of %1 were not cleared.").arg(m_channels.name(id)));
     }
 }
@@ -325,7 +342,8 @@ void ChannelCommands::report(const QFuture<Result<void>> &done, const QString &l
 
 void ChannelCommands::remove(const ChannelId &id)
 {
-    report(m_engine.removeChannel(id), tr("%1 could not be removed.").arg(m_channels.name(id)));
+    report(m_channelService.removeChannel(id),
+           tr("%1 could not be removed.").arg(m_channels.name(id)));
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
 #include "ui/core/channel_list.h"
 
 #include <QAction>
@@ -47,7 +50,9 @@ public:
     Q_ENUM(Command)
     static constexpr int commandCount = int(Command::Remove) + 1;
 
-    ChannelCommands(Engine &engine, const ChannelList &channels, QObject *parent = nullptr);
+    ChannelCommands(ChannelService &channelService, DeploymentService &deploymentService,
+                    MessageService &messageService, const ChannelList &channels,
+                    QObject *parent = nullptr);
 
     /// Sets the open documents, whose edits are saved before their channel is deployed. `documents`
     /// may be null and must otherwise outlive this object.
@@ -105,7 +110,9 @@ private:
     void report(const QFuture<Result<void>> &done, const QString &lead);
     bool fits(Command command, const ChannelSnapshot &channel) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    DeploymentService &m_deploymentService;
+    MessageService &m_messageService;
     const ChannelList &m_channels;
     ChannelDocuments *m_documents = nullptr;
     std::array<QAction *, commandCount> m_actions{};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/commands/channel_maker.h"
-#include "engine/base/when_ready.h"
 
+#include "engine/authoring/documents.h"
+#include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/document/channel_edits.h"
 
@@ -16,8 +17,13 @@ constexpr size_t exampleMessageCount = 5;
 
 } // namespace
 
-ChannelMaker::ChannelMaker(Engine &engine, const ChannelList &channels, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(channels)
+ChannelMaker::ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
+                           MessageService &messageService,
+                           ConfigurationService &configurationService, const ChannelList &channels,
+                           QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_deploymentService(deploymentService),
+      m_messageService(messageService), m_configurationService(configurationService),
+      m_channels(channels)
 {}
 
 void ChannelMaker::makeExample()
@@ -35,7 +41,8 @@ void ChannelMaker::makeExample()
         if (messages.size() < exampleMessageCount)
             messages.push_back(sample.content);
     }
-    make(exampleChannel(m_channels.freePort(examplePort)), std::move(messages));
+    whenReady(this, m_channelService.findFreePort(examplePort),
+              [this, messages](int port) { make(exampleChannel(port), messages); });
 }
 
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
@@ -46,12 +53,13 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
         return;
     }
     const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
-    Result<ChannelConfig> channel = Engine::readChannelFile(fillTemplate(chosen, values));
+    Result<ChannelConfig> channel = authoring::readChannelFile(fillTemplate(chosen, values));
     if (!channel) {
         Q_EMIT failed(tr("The channel was not created."), channel.error().message);
         return;
     }
-    setMetaDataColumns(channel->document, m_engine.workspaceSettings().newChannelColumns);
+    setMetaDataColumns(channel->document,
+                       m_configurationService.workspaceSettings().newChannelColumns);
     const QByteArray xml = writeProperties(channel->document);
     if (chosen.isBlank)
         store(xml);
@@ -61,8 +69,13 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
 
 void ChannelMaker::clone(const ChannelId &id)
 {
-    const Result<QByteArray> file = m_engine.exportChannel(id);
-    Result<ChannelConfig> copy = file ? Engine::readChannelFile(*file)
+    whenReady(this, m_channelService.exportChannel(id),
+              [this](const Result<QByteArray> &file) { storeCopy(file); });
+}
+
+void ChannelMaker::storeCopy(const Result<QByteArray> &file)
+{
+    Result<ChannelConfig> copy = file ? authoring::readChannelFile(*file)
                                       : Result<ChannelConfig>(file.error());
     if (!copy) {
         Q_EMIT failed(tr("The channel could not be cloned."), copy.error().message);
@@ -87,7 +100,7 @@ QString ChannelMaker::copyName(const QString &name,
 
 void ChannelMaker::store(const QByteArray &xml)
 {
-    whenReady(this, m_engine.importXml(xml), [this](const Result<ImportOutcome> &result) {
+    whenReady(this, m_channelService.importXml(xml), [this](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
             Q_EMIT failed(tr("The channel could not be created."),
                           result.ok() ? QString() : result.error().message);
@@ -98,7 +111,7 @@ void ChannelMaker::store(const QByteArray &xml)
 
 void ChannelMaker::make(const QByteArray &xml, std::deque<QByteArray> messages)
 {
-    whenReady(this, m_engine.importXml(xml),
+    whenReady(this, m_channelService.importXml(xml),
               [this, messages = std::move(messages)](const Result<ImportOutcome> &result) {
                   if (!result.ok() || result->channels.empty()) {
                       Q_EMIT failed(tr("The channel could not be created."),
@@ -113,7 +126,7 @@ void ChannelMaker::make(const QByteArray &xml, std::deque<QByteArray> messages)
 
 void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages)
 {
-    whenReady(this, m_engine.deploy(id),
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id),
               [this, id, messages = std::move(messages)](const Result<void> &result) {
                   if (!result.ok())
                       Q_EMIT failed(tr("The channel was created but could not be deployed."),
@@ -132,7 +145,7 @@ void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages
     RawMessage message;
     message.content = messages.front();
     messages.pop_front();
-    whenReady(this, m_engine.send(id, message),
+    whenReady(this, m_messageService.send(id, message),
               [this, id, messages = std::move(messages)](const Result<SendOutcome> &result) {
                   if (!result.ok())
                       Q_EMIT failed(

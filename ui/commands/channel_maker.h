@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
 #include "ui/core/channel_list.h"
 
 #include <deque>
@@ -19,7 +23,9 @@ class ChannelMaker : public QObject
     Q_OBJECT
 
 public:
-    ChannelMaker(Engine &engine, const ChannelList &channels, QObject *parent = nullptr);
+    ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
+                 MessageService &messageService, ConfigurationService &configurationService,
+                 const ChannelList &channels, QObject *parent = nullptr);
 
     /// Creates and deploys the example channel and sends it sample messages. An existing example is
     /// only deployed, since the user may have changed it.
@@ -46,11 +52,15 @@ Q_SIGNALS:
     void failed(const QString &lead, const QString &reason);
 
 private:
+    void storeCopy(const Result<QByteArray> &file);
     void store(const QByteArray &xml);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages);
     void sendNext(const ChannelId &id, std::deque<QByteArray> messages);
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    DeploymentService &m_deploymentService;
+    MessageService &m_messageService;
+    ConfigurationService &m_configurationService;
     const ChannelList &m_channels;
 };
 

@@ -3,7 +3,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
     DEPENDS
         millrace_base
         millrace_model
-        millrace_services
+        millrace_api
         millrace_ui_theme
         millrace_ui_widgets
         Qt6::Concurrent

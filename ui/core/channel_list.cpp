@@ -20,13 +20,17 @@ std::vector<T> byName(std::vector<T> items)
 
 } // namespace
 
-ChannelList::ChannelList(Engine &engine, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(engine.channels()),
-      m_groups(byName(engine.channelGroups())), m_tags(byName(engine.channelTags()))
+ChannelList::ChannelList(ChannelService &channelService, ConfigurationService &configurationService,
+                         QObject *parent)
+    : QObject(parent), m_channelService(channelService),
+      m_configurationService(configurationService), m_channels(channelService.snapshots()),
+      m_groups(byName(configurationService.channelGroups())),
+      m_tags(byName(configurationService.channelTags()))
 {
-    connect(&engine, &Engine::workspaceChanged, this, &ChannelList::takeParts);
-    connect(&engine, &Engine::channelListChanged, this, &ChannelList::reload);
-    connect(&engine, &Engine::channelsChanged, this, &ChannelList::take);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &ChannelList::takeParts);
+    connect(&channelService, &ChannelService::channelListChanged, this, &ChannelList::reload);
+    connect(&channelService, &ChannelService::channelsChanged, this, &ChannelList::take);
 }
 
 const ChannelSnapshot *ChannelList::find(const ChannelId &id) const
@@ -51,11 +55,9 @@ ChannelId ChannelList::idOf(const QString &name) const
     return found == m_channels.end() ? ChannelId() : found->id;
 }
 
-int ChannelList::freePort(int first) const
+QFuture<int> ChannelList::findFreePort(int first) const
 {
-    while (first < 65535 && !Engine::isPortFree(u"127.0.0.1"_s, quint16(first)))
-        ++first;
-    return first;
+    return m_channelService.findFreePort(first);
 }
 
 // Updates optimistically. The stored value is read back after the last pending save.
@@ -63,14 +65,14 @@ void ChannelList::saveGroups(const std::vector<ChannelGroup> &groups)
 {
     m_groups = byName(groups);
     Q_EMIT groupsOrTagsChanged();
-    await(m_engine.saveChannelGroups(groups));
+    await(m_configurationService.saveChannelGroups(groups));
 }
 
 void ChannelList::saveTags(const std::vector<ChannelTag> &tags)
 {
     m_tags = byName(tags);
     Q_EMIT groupsOrTagsChanged();
-    await(m_engine.saveChannelTags(tags));
+    await(m_configurationService.saveChannelTags(tags));
 }
 
 void ChannelList::await(const QFuture<Result<void>> &saved)
@@ -88,8 +90,8 @@ void ChannelList::takeParts()
 {
     if (m_saving > 0)
         return; // Do not revert changes that are still being saved.
-    std::vector<ChannelGroup> groups = byName(m_engine.channelGroups());
-    std::vector<ChannelTag> tags = byName(m_engine.channelTags());
+    std::vector<ChannelGroup> groups = byName(m_configurationService.channelGroups());
+    std::vector<ChannelTag> tags = byName(m_configurationService.channelTags());
     if (groups == m_groups && tags == m_tags)
         return;
     m_groups = std::move(groups);
@@ -99,7 +101,7 @@ void ChannelList::takeParts()
 
 void ChannelList::reload()
 {
-    m_channels = m_engine.channels();
+    m_channels = m_channelService.snapshots();
     takeParts();
     Q_EMIT listChanged();
 }

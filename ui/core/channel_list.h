@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
 
 #include <QObject>
 
@@ -19,7 +20,8 @@ class ChannelList : public QObject
     Q_OBJECT
 
 public:
-    explicit ChannelList(Engine &engine, QObject *parent = nullptr);
+    ChannelList(ChannelService &channelService, ConfigurationService &configurationService,
+                QObject *parent = nullptr);
 
     /// Returns all channels, sorted by name.
     const std::vector<ChannelSnapshot> &all() const { return m_channels; }
@@ -38,9 +40,8 @@ public:
     void saveGroups(const std::vector<ChannelGroup> &groups);
     /// Like saveGroups(), for tags.
     void saveTags(const std::vector<ChannelTag> &tags);
-    /// Returns the lowest unused port on 127.0.0.1 starting at `first`, or 65535 if there is none.
-    /// The port is not reserved.
-    int freePort(int first) const;
+    /// Suggests a listener port; see ChannelService::findFreePort().
+    QFuture<int> findFreePort(int first) const;
     /// Rereads the channels without waiting for the next notification.
     void reload();
 
@@ -58,7 +59,8 @@ private:
     void takeParts();
     void await(const QFuture<Result<void>> &saved);
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    ConfigurationService &m_configurationService;
     std::vector<ChannelSnapshot> m_channels;
     int m_saving = 0; ///< The number of saves in progress.
     std::vector<ChannelGroup> m_groups;

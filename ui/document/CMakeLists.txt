@@ -3,7 +3,8 @@ millrace_add_module(millrace_ui_document AUTOMOC
     DEPENDS
         millrace_base
         millrace_model
-        millrace_services
+        millrace_authoring
+        millrace_api
         Qt6::Widgets
     SOURCES
         channel_document.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/channel_document.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "ui/document/tree_change.h"
 
@@ -49,8 +50,9 @@ private:
     const int m_round;
 };
 
-ChannelDocument::ChannelDocument(Engine &engine, ChannelConfig channel, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channel(std::move(channel)),
+ChannelDocument::ChannelDocument(ChannelService &channelService, ChannelConfig channel,
+                                 QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_channel(std::move(channel)),
       m_stored(m_channel.document), m_saved(m_stored)
 {}
 
@@ -71,7 +73,7 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     std::optional<TreeChange> made = difference(m_channel.document, edited);
     if (!made)
         return {};
-    Result<ChannelConfig> read = Engine::readChannel(std::move(edited));
+    Result<ChannelConfig> read = authoring::readChannel(std::move(edited));
     if (!read)
         return read.error();
     m_edited = std::move(*read); // Saves redo() from parsing the channel again.
@@ -94,7 +96,7 @@ void ChannelDocument::apply(const TreeChange &change, const PropertyTree &elemen
     }
     PropertyTree document = m_channel.document;
     elementAt(document, change.path) = element;
-    auto read = Engine::readChannel(std::move(document));
+    auto read = authoring::readChannel(std::move(document));
     Q_ASSERT(read.ok()); // Both versions have been parsed before.
     if (!read)
         return;
@@ -112,7 +114,7 @@ void ChannelDocument::save()
         return;
     }
     m_isSaving = true;
-    whenReady(this, m_engine.saveChannel(m_channel),
+    whenReady(this, m_channelService.saveChannel(m_channel),
               [this, saved = m_channel.document](const Result<void> &outcome) {
                   m_isSaving = false;
                   const bool savesAgain = std::exchange(m_savesAgain, false);
@@ -120,7 +122,7 @@ void ChannelDocument::save()
                       Q_EMIT saveFailed(outcome.error());
                       return;
                   }
-                  if (const auto stored = m_engine.channelConfig(id()))
+                  if (const auto stored = m_channelService.channelConfig(id()))
                       m_stored = stored->document; // Includes the new revision.
                   m_saved = saved;
                   updateModified(); // There may have been edits during the save.
@@ -135,7 +137,7 @@ void ChannelDocument::compareWithStored()
 {
     if (m_isSaving)
         return;
-    const auto stored = m_engine.channelConfig(id());
+    const auto stored = m_channelService.channelConfig(id());
     if (!stored || stored->document == m_stored)
         return;
     if (!isModified()) {
@@ -149,7 +151,7 @@ void ChannelDocument::compareWithStored()
 
 void ChannelDocument::reload()
 {
-    auto stored = m_engine.channelConfig(id());
+    auto stored = m_channelService.channelConfig(id());
     if (!stored)
         return;
     m_channel = std::move(*stored);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/channel_service.h"
 
 #include <QObject>
 #include <QUndoStack>
@@ -22,7 +22,8 @@ class ChannelDocument : public QObject
     Q_OBJECT
 
 public:
-    ChannelDocument(Engine &engine, ChannelConfig channel, QObject *parent = nullptr);
+    ChannelDocument(ChannelService &channelService, ChannelConfig channel,
+                    QObject *parent = nullptr);
     ~ChannelDocument() override;
 
     /// Returns the configuration, including unsaved edits.
@@ -76,7 +77,7 @@ private:
     void apply(const TreeChange &change, const PropertyTree &element);
     void updateModified();
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
     ChannelConfig m_channel;
     PropertyTree m_stored; ///< The last known stored version.
     PropertyTree m_saved; ///< The baseline for isModified().

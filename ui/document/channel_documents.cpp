@@ -12,27 +12,29 @@ namespace millrace::ui {
 
 using namespace std::chrono_literals;
 
-ChannelDocuments::ChannelDocuments(Engine &engine, QObject *parent)
-    : QObject(parent), m_engine(engine)
+ChannelDocuments::ChannelDocuments(ChannelService &channelService, const QString &dataDir,
+                                   QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_dataDir(dataDir)
 {
     m_recoveryTimer.setSingleShot(true);
     m_recoveryTimer.setInterval(10s);
     connect(&m_recoveryTimer, &QTimer::timeout, this, &ChannelDocuments::writeRecoveryCopies);
-    connect(&m_engine, &Engine::channelsChanged, this, &ChannelDocuments::follow);
-    connect(&m_engine, &Engine::channelListChanged, this, [this] { follow(m_engine.channels()); });
-    follow(m_engine.channels());
+    connect(&m_channelService, &ChannelService::channelsChanged, this, &ChannelDocuments::follow);
+    connect(&m_channelService, &ChannelService::channelListChanged, this,
+            [this] { follow(m_channelService.snapshots()); });
+    follow(m_channelService.snapshots());
 }
 
 std::shared_ptr<ChannelDocument> ChannelDocuments::open(const ChannelId &id)
 {
     if (auto document = m_documents[id].lock())
         return document;
-    Result<ChannelConfig> channel = m_engine.channelConfig(id);
+    Result<ChannelConfig> channel = m_channelService.channelConfig(id);
     if (!channel) {
         m_documents.erase(id);
         return nullptr;
     }
-    auto document = std::make_shared<ChannelDocument>(m_engine, std::move(*channel));
+    auto document = std::make_shared<ChannelDocument>(m_channelService, std::move(*channel));
     m_documents[id] = document;
     watch(document);
     Q_EMIT opened(document.get());
@@ -86,7 +88,7 @@ QString ChannelDocuments::recoveryFile(const ChannelId &id) const
 {
     QString name = id;
     name.replace(QLatin1Char('/'), QLatin1Char('_')); // IDs come from untrusted files.
-    return QDir(m_engine.dataDir()).filePath(u"recovery/%1.xml"_s.arg(name));
+    return QDir(m_dataDir).filePath(u"recovery/%1.xml"_s.arg(name));
 }
 
 void ChannelDocuments::writeRecoveryCopies()
@@ -114,12 +116,12 @@ void ChannelDocuments::writeRecoveryCopies()
 std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
 {
     std::vector<Recovery> found;
-    const QDir folder(QDir(m_engine.dataDir()).filePath(u"recovery"_s));
+    const QDir folder(QDir(m_dataDir).filePath(u"recovery"_s));
     for (const QFileInfo &info : folder.entryInfoList({u"*.xml"_s}, QDir::Files)) {
         QFile file(info.filePath());
         if (!file.open(QIODevice::ReadOnly))
             continue;
-        const auto channel = Engine::readChannelFile(file.readAll());
+        const auto channel = authoring::readChannelFile(file.readAll());
         if (!channel)
             continue;
         if (!m_ownCopies.contains(channel->id))
@@ -133,7 +135,7 @@ Result<std::shared_ptr<ChannelDocument>> ChannelDocuments::recover(const Channel
     QFile file(recoveryFile(id));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
-    auto copy = Engine::readChannelFile(file.readAll());
+    auto copy = authoring::readChannelFile(file.readAll());
     if (!copy)
         return copy.error();
     auto document = open(id);
@@ -167,5 +169,6 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 
 } // namespace millrace::ui
 
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "moc_channel_documents.cpp"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
 #include "ui/document/channel_document.h"
 
 #include <QDateTime>
@@ -21,7 +22,8 @@ class ChannelDocuments : public QObject
     Q_OBJECT
 
 public:
-    explicit ChannelDocuments(Engine &engine, QObject *parent = nullptr);
+    ChannelDocuments(ChannelService &channelService, const QString &dataDir,
+                     QObject *parent = nullptr);
 
     /// Returns the channel's document, or null if the channel does not exist.
     std::shared_ptr<ChannelDocument> open(const ChannelId &id);
@@ -60,7 +62,8 @@ private:
     void follow(const std::vector<ChannelSnapshot> &channels);
     QString recoveryFile(const ChannelId &id) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    const QString m_dataDir;
     std::map<ChannelId, std::weak_ptr<ChannelDocument>> m_documents;
     std::map<ChannelId, bool> m_changed; ///< Whether changed since the last copy.
     std::set<ChannelId> m_ownCopies; ///< The copies written by this run.

@@ -5,7 +5,8 @@
 /// Edits of a channel's XML tree, for use with ChannelDocument::edit(). They preserve unknown
 /// elements, and do nothing if the connector ID does not exist. Reentrant.
 
-#include "engine/services/engine.h"
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/data_types.h"
 
 namespace millrace::ui {
 

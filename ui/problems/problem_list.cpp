@@ -44,8 +44,9 @@ QString summaryItem(const ProblemLocation &place)
 
 } // namespace
 
-ProblemList::ProblemList(Engine &engine, ChannelDocuments &documents, QObject *parent)
-    : QObject(parent), m_engine(engine), m_documents(documents)
+ProblemList::ProblemList(ChannelService &channelService, ConfigurationService &configurationService,
+                         ChannelDocuments &documents, QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_documents(documents)
 {
     m_editTimer.setSingleShot(true);
     m_editTimer.setInterval(300ms);
@@ -53,9 +54,10 @@ ProblemList::ProblemList(Engine &engine, ChannelDocuments &documents, QObject *p
         for (const ChannelId &id : std::exchange(m_edited, {}))
             check(id, Turn::Next);
     });
-    connect(&engine, &Engine::channelListChanged, this, &ProblemList::channelListChanged);
-    connect(&engine, &Engine::channelsChanged, this, &ProblemList::channelsChanged);
-    connect(&engine, &Engine::workspaceChanged, this,
+    connect(&channelService, &ChannelService::channelListChanged, this,
+            &ProblemList::channelListChanged);
+    connect(&channelService, &ChannelService::channelsChanged, this, &ProblemList::channelsChanged);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &ProblemList::checkAll); // code templates, the configuration map
     connect(&documents, &ChannelDocuments::opened, this, &ProblemList::watch);
     for (const auto &document : documents.all())
@@ -156,7 +158,7 @@ void ProblemList::watch(ChannelDocument *document)
 void ProblemList::channelListChanged()
 {
     std::map<ChannelId, Entry> old = std::exchange(m_entries, {});
-    for (const ChannelSnapshot &channel : m_engine.channels()) {
+    for (const ChannelSnapshot &channel : m_channelService.snapshots()) {
         Entry &entry = m_entries[channel.id];
         if (const auto known = old.find(channel.id); known != old.end()) {
             entry = std::move(known->second);
@@ -235,7 +237,7 @@ void ProblemList::checkNext()
             continue;
         m_isChecking = true;
         whenReady(
-            this, m_engine.checkChannel(*channel),
+            this, m_channelService.checkChannel(*channel),
             [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
                 m_isChecking = false;
                 take(id, round, problems);
@@ -282,7 +284,7 @@ std::optional<ChannelConfig> ProblemList::config(const ChannelId &id) const
         if (document->id() == id)
             return document->channel();
     }
-    Result<ChannelConfig> saved = m_engine.channelConfig(id);
+    Result<ChannelConfig> saved = m_channelService.channelConfig(id);
     return saved ? std::optional(std::move(*saved)) : std::nullopt;
 }
 
@@ -302,7 +304,7 @@ void ProblemList::checkDestinations(const ChannelId &id)
         return;
     ++m_destinationChecks;
     Q_EMIT destinationsChecked();
-    whenReady(this, m_engine.checkDestinations(*channel),
+    whenReady(this, m_channelService.checkDestinations(*channel),
               [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
                   --m_destinationChecks;
                   if (const auto entry = m_entries.find(id);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
 #include "engine/model/channel_problem.h"
-#include "engine/services/engine.h"
 #include "ui/core/navigation_target.h"
 
 #include <QObject>
@@ -38,7 +39,8 @@ public:
     };
 
     /// The objects passed by reference must outlive the list.
-    ProblemList(Engine &engine, ChannelDocuments &documents, QObject *parent = nullptr);
+    ProblemList(ChannelService &channelService, ConfigurationService &configurationService,
+                ChannelDocuments &documents, QObject *parent = nullptr);
 
     /// Returns the latest result, in the order in which deployment would report the problems.
     const std::vector<ChannelProblem> &problemsOf(const ChannelId &id) const;
@@ -98,7 +100,7 @@ private:
     /// Returns the edited channel if it is open, and otherwise the saved one.
     std::optional<ChannelConfig> config(const ChannelId &id) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
     ChannelDocuments &m_documents;
     std::map<ChannelId, Entry> m_entries;
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.

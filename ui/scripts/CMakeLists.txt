@@ -2,7 +2,8 @@
 millrace_add_module(millrace_ui_scripts AUTOMOC
     DEPENDS
         millrace_model
-        millrace_services
+        millrace_authoring
+        millrace_api
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

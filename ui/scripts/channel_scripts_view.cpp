@@ -57,9 +57,9 @@ constexpr int namesDelay = 500; // Milliseconds after the last edit.
 
 } // namespace
 
-ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &engine,
-                                       QWidget *parent)
-    : QWidget(parent), m_document(document), m_engine(engine),
+ChannelScriptsView::ChannelScriptsView(ChannelDocument &document,
+                                       ConfigurationService &configurationService, QWidget *parent)
+    : QWidget(parent), m_document(document), m_configurationService(configurationService),
       m_scripts(new ScriptSet(partsOfChannel(), u"channelScripts/splitter"_s, this))
 {
     setObjectName(u"channelScripts"_s);
@@ -70,7 +70,8 @@ ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &
     m_namesTimer.setSingleShot(true);
     m_namesTimer.setInterval(namesDelay);
     connect(&m_namesTimer, &QTimer::timeout, this, &ChannelScriptsView::updateCompletions);
-    connect(&m_engine, &Engine::workspaceChanged, &m_namesTimer, qOverload<>(&QTimer::start));
+    connect(&m_configurationService, &ConfigurationService::workspaceChanged, &m_namesTimer,
+            qOverload<>(&QTimer::start));
     connect(&m_document, &ChannelDocument::changed, this, &ChannelScriptsView::showDocument);
     connect(m_scripts, &ScriptSet::scriptEdited, this, &ChannelScriptsView::edited);
     connect(m_scripts, &ScriptSet::currentChanged, this, [this] {
@@ -110,8 +111,8 @@ void ChannelScriptsView::edited(int index)
 
 void ChannelScriptsView::updateCompletions()
 {
-    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_document.id(),
-                                                                m_engine.codeTemplateLibraries());
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(
+        m_document.id(), m_configurationService.codeTemplateLibraries());
     for (size_t i = 0; i < parts.size() && templates != m_templates; ++i)
         m_scripts->editor(int(i))->setFunctions(functionsOf(templates, parts[i].context));
     m_templates = templates;

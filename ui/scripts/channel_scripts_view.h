@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/configuration_service.h"
 #include "ui/code/channel_names.h"
 #include "ui/document/channel_document.h"
 
@@ -22,7 +23,8 @@ class ChannelScriptsView : public QWidget
 
 public:
     /// The objects passed by reference must outlive the view.
-    ChannelScriptsView(ChannelDocument &document, const Engine &engine, QWidget *parent = nullptr);
+    ChannelScriptsView(ChannelDocument &document, ConfigurationService &configurationService,
+                       QWidget *parent = nullptr);
 
     /// Returns the navigation path: "preprocessor", "postprocessor", "deploy" or "undeploy", then
     /// line and column.
@@ -48,7 +50,7 @@ private:
     void updateCompletions();
 
     ChannelDocument &m_document;
-    const Engine &m_engine;
+    ConfigurationService &m_configurationService;
     ScriptSet *m_scripts;
     QTimer m_namesTimer;
     std::vector<CodeTemplate> m_templates; ///< The source of function completions.

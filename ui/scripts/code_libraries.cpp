@@ -90,9 +90,9 @@ private:
     const int m_round;
 };
 
-CodeLibraries::CodeLibraries(Engine &engine, QObject *parent)
-    : QObject(parent), m_engine(engine), m_libraries(engine.codeTemplateLibraries()),
-      m_stored(m_libraries)
+CodeLibraries::CodeLibraries(ConfigurationService &configurationService, QObject *parent)
+    : QObject(parent), m_configurationService(configurationService),
+      m_libraries(configurationService.codeTemplateLibraries()), m_stored(m_libraries)
 {
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &CodeLibraries::modifiedChanged);
     connect(&m_saving, &QFutureWatcherBase::finished, this, &CodeLibraries::saveFinished);
@@ -238,7 +238,7 @@ void CodeLibraries::save()
         return;
     endMerging();
     m_sent = m_libraries;
-    m_saving.setFuture(m_engine.saveCodeTemplateLibraries(m_sent));
+    m_saving.setFuture(m_configurationService.saveCodeTemplateLibraries(m_sent));
 }
 
 void CodeLibraries::saveFinished()
@@ -248,7 +248,7 @@ void CodeLibraries::saveFinished()
         Q_EMIT saveFailed(outcome.error());
         return;
     }
-    m_stored = m_engine.codeTemplateLibraries(); // Saving updated the revisions.
+    m_stored = m_configurationService.codeTemplateLibraries(); // Saving updated the revisions.
     if (m_libraries == m_sent) // Edits made during the save remain unsaved.
         m_undoStack.setClean();
     else
@@ -258,7 +258,7 @@ void CodeLibraries::saveFinished()
 
 void CodeLibraries::reload()
 {
-    m_libraries = m_engine.codeTemplateLibraries();
+    m_libraries = m_configurationService.codeTemplateLibraries();
     m_stored = m_libraries;
     m_undoStack.clear();
     Q_EMIT changed();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -23,7 +23,7 @@ class CodeLibraries : public QObject
 public:
     using Libraries = std::vector<CodeTemplateLibrary>;
 
-    explicit CodeLibraries(Engine &engine, QObject *parent = nullptr);
+    explicit CodeLibraries(ConfigurationService &configurationService, QObject *parent = nullptr);
     ~CodeLibraries() override;
 
     const Libraries &all() const { return m_libraries; }
@@ -34,7 +34,7 @@ public:
     bool isModified() const { return !m_undoStack.isClean(); }
     bool isSaving() const { return m_saving.isRunning(); }
     /// Returns true if the stored libraries have changed since they were loaded.
-    bool isOutdated() const { return m_engine.codeTemplateLibraries() != m_stored; }
+    bool isOutdated() const { return m_configurationService.codeTemplateLibraries() != m_stored; }
 
     using Change = std::function<void(Libraries &libraries)>;
     /// Applies `change` as one undo step named `text`. Consecutive edits with the same non-empty
@@ -73,7 +73,7 @@ private:
     void apply(const Libraries &libraries);
     void saveFinished();
 
-    Engine &m_engine;
+    ConfigurationService &m_configurationService;
     Libraries m_libraries;
     Libraries m_stored; ///< As last loaded or saved.
     Libraries m_sent; ///< As passed to the last save.

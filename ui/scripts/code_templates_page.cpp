@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_templates_page.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
 #include "ui/scripts/code_library_form.h"
@@ -51,8 +53,11 @@ QString command(const char *name)
 
 } // namespace
 
-CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels, QWidget *parent)
-    : Page(parent), m_engine(engine), m_libraries(engine), m_bar(new MessageBar(this)),
+CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
+                                     ConfigurationService &configurationService,
+                                     const ChannelList &channels, QWidget *parent)
+    : Page(parent), m_channelService(channelService), m_configurationService(configurationService),
+      m_libraries(configurationService), m_bar(new MessageBar(this)),
       m_model(new CodeTemplateTree(this))
 {
     setObjectName(u"codeTemplatesPage"_s);
@@ -90,7 +95,8 @@ CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels
         m_afterSave = {};
         failed(tr("The code templates were not saved."), error.message);
     });
-    connect(&m_engine, &Engine::workspaceChanged, this, &CodeTemplatesPage::followWorkspace);
+    connect(&m_configurationService, &ConfigurationService::workspaceChanged, this,
+            &CodeTemplatesPage::followWorkspace);
     connect(&m_importing, &QFutureWatcherBase::finished, this, [this] {
         if (const Result<ImportOutcome> outcome = m_importing.result(); !outcome)
             failed(tr("The file was not imported."), outcome.error().message);
@@ -107,7 +113,7 @@ CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels
 
 CodeTemplatesPage::~CodeTemplatesPage()
 {
-    m_engine.disconnect(this);
+    m_configurationService.disconnect(this);
     delete m_pages; // The forms refer to m_libraries.
 }
 
@@ -348,7 +354,7 @@ void CodeTemplatesPage::importFile(const QString &path)
     if (!file.open(QIODevice::ReadOnly))
         return failed(tr("The file was not imported."), file.errorString());
     const QByteArray xml = file.readAll();
-    const Result<std::vector<CodeTemplate>> templates = Engine::readCodeTemplates(xml);
+    const Result<std::vector<CodeTemplate>> templates = authoring::readCodeTemplates(xml);
     if (!templates)
         failed(tr("The file was not imported."), templates.error().message);
     else if (templates->empty())
@@ -361,7 +367,7 @@ void CodeTemplatesPage::importFile(const QString &path)
 void CodeTemplatesPage::importLibraries(const QByteArray &xml)
 {
     whenSaved(tr("There are unsaved changes."), tr("Save and import"),
-              [this, xml] { m_importing.setFuture(m_engine.importXml(xml)); });
+              [this, xml] { m_importing.setFuture(m_channelService.importXml(xml)); });
 }
 
 void CodeTemplatesPage::askAboutDuplicates(std::vector<CodeTemplate> templates)
@@ -414,15 +420,20 @@ void CodeTemplatesPage::exportTo(const QString &path)
 {
     whenSaved(tr("There are unsaved changes."), tr("Save and export"),
               [this, path, id = currentLibraryId()] {
-                  const Result<QByteArray> xml = m_engine.exportCodeTemplateLibrary(id);
-                  if (!xml)
-                      return failed(tr("The library was not exported."), xml.error().message);
-                  QSaveFile file(path);
-                  if (!file.open(QIODevice::WriteOnly) || file.write(*xml) != xml->size()
-                      || !file.commit())
-                      return failed(tr("The library was not exported."), file.errorString());
-                  m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
+                  whenReady(
+                      this, m_configurationService.exportCodeTemplateLibrary(id),
+                      [this, path](const Result<QByteArray> &xml) { writeExport(path, xml); });
               });
+}
+
+void CodeTemplatesPage::writeExport(const QString &path, const Result<QByteArray> &xml)
+{
+    if (!xml)
+        return failed(tr("The library was not exported."), xml.error().message);
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(*xml) != xml->size() || !file.commit())
+        return failed(tr("The library was not exported."), file.errorString());
+    m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
 }
 
 } // namespace millrace::ui

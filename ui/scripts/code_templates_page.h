@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
 #include "engine/base/literals.h"
-#include "engine/services/engine.h"
 #include "ui/core/page.h"
 #include "ui/scripts/code_libraries.h"
 
@@ -29,7 +30,8 @@ class CodeTemplatesPage : public Page
 
 public:
     /// The objects passed by reference must outlive the page.
-    CodeTemplatesPage(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    CodeTemplatesPage(ChannelService &channelService, ConfigurationService &configurationService,
+                      const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
 
     NavigationTarget place() const override;
@@ -47,6 +49,7 @@ public:
     void exportTo(const QString &path);
 
 private:
+    void writeExport(const QString &path, const Result<QByteArray> &xml);
     void makeCommands();
     QWidget *buildSide();
     QWidget *buildEmpty();
@@ -72,7 +75,8 @@ private:
     void whenSaved(const QString &question, const QString &link, std::function<void()> run);
     void failed(const QString &lead, const QString &reason);
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    ConfigurationService &m_configurationService;
     mutable CodeLibraries m_libraries;
     MessageBar *m_bar;
     CodeTemplateTree *m_model;

@@ -49,8 +49,8 @@ bool isSame(const ChannelScripts &first, const ChannelScripts &second)
 
 } // namespace
 
-GlobalScriptsPage::GlobalScriptsPage(Engine &engine, QWidget *parent)
-    : Page(parent), m_engine(engine),
+GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService, QWidget *parent)
+    : Page(parent), m_configurationService(configurationService),
       m_scripts(new ScriptSet(globalParts(), u"globalScripts/splitter"_s, this)),
       m_bar(new MessageBar(this))
 {
@@ -61,10 +61,10 @@ GlobalScriptsPage::GlobalScriptsPage(Engine &engine, QWidget *parent)
     layout->addWidget(m_bar);
     layout->addWidget(m_scripts, 1);
     setFocusProxy(m_scripts);
-    m_saved = m_engine.globalScripts();
+    m_saved = m_configurationService.globalScripts();
     showScripts(m_saved);
     updateCompletions();
-    connect(&m_engine, &Engine::workspaceChanged, this, [this] {
+    connect(&m_configurationService, &ConfigurationService::workspaceChanged, this, [this] {
         updateCompletions();
         followWorkspace();
     });
@@ -105,7 +105,8 @@ void GlobalScriptsPage::showScripts(const ChannelScripts &scripts)
 
 void GlobalScriptsPage::updateCompletions()
 {
-    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_engine.codeTemplateLibraries());
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(
+        m_configurationService.codeTemplateLibraries());
     for (int i = 0; i < m_scripts->count(); ++i)
         m_scripts->editor(i)->setFunctions(
             functionsOf(templates, globalParts()[size_t(i)].context));
@@ -116,7 +117,7 @@ void GlobalScriptsPage::followWorkspace()
 {
     if (m_saving.isRunning())
         return;
-    const ChannelScripts now = m_engine.globalScripts();
+    const ChannelScripts now = m_configurationService.globalScripts();
     if (isSame(now, m_saved))
         return;
     const auto take = [this, now] {
@@ -153,7 +154,7 @@ void GlobalScriptsPage::save()
     if (m_saving.isRunning())
         return;
     m_sent = texts();
-    m_saving.setFuture(m_engine.saveGlobalScripts(m_sent));
+    m_saving.setFuture(m_configurationService.saveGlobalScripts(m_sent));
 }
 
 void GlobalScriptsPage::saved()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/configuration_service.h"
 #include "engine/base/literals.h"
-#include "engine/services/engine.h"
 #include "ui/core/page.h"
 
 #include <QFutureWatcher>
@@ -22,7 +22,8 @@ class GlobalScriptsPage : public Page
     Q_OBJECT
 
 public:
-    explicit GlobalScriptsPage(Engine &engine, QWidget *parent = nullptr);
+    explicit GlobalScriptsPage(ConfigurationService &configurationService,
+                               QWidget *parent = nullptr);
 
     NavigationTarget place() const override { return {u"globalScripts"_s, {}, subpath()}; }
     void goTo(const NavigationTarget &place) override;
@@ -44,7 +45,7 @@ private:
     void saved();
     void followWorkspace();
 
-    Engine &m_engine;
+    ConfigurationService &m_configurationService;
     ScriptSet *m_scripts;
     MessageBar *m_bar;
     ChannelScripts m_saved; ///< As stored in the engine.

@@ -50,8 +50,8 @@ private:
 
 } // namespace
 
-ConfigurationPage::ConfigurationPage(Engine &engine, QWidget *parent)
-    : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)),
+ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService, QWidget *parent)
+    : Page(parent), m_configurationService(configurationService), m_undo(new QUndoStack(this)),
       m_model(new ConfigurationModel(this)), m_view(new QTableView(this)),
       m_empty(makeEmptyState()), m_bar(new MessageBar(this))
 {
@@ -78,7 +78,8 @@ ConfigurationPage::ConfigurationPage(Engine &engine, QWidget *parent)
     connect(m_undo, &QUndoStack::cleanChanged, m_save, &QToolButton::setDisabled);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConfigurationPage::refresh);
-    connect(&engine, &Engine::workspaceChanged, this, &ConfigurationPage::reload);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &ConfigurationPage::reload);
     reload();
 }
 
@@ -215,24 +216,25 @@ void ConfigurationPage::save()
         return;
     m_isSaving = true;
     const ConfigurationMap saved = m_model->map();
-    whenReady(
-        this, m_engine.saveConfigurationMap(saved), [this, saved](const Result<void> &outcome) {
-            m_isSaving = false;
-            if (m_savesAgain) {
-                save();
-                return;
-            }
-            if (!outcome) {
-                m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not saved."),
-                            outcome.error().message);
-                return;
-            }
-            m_bar->dismiss();
-            if (m_model->map() == saved)
-                m_undo->setClean();
-            else
-                m_undo->resetClean(); // No undo state matches the saved version.
-        });
+    whenReady(this, m_configurationService.saveConfigurationMap(saved),
+              [this, saved](const Result<void> &outcome) {
+                  m_isSaving = false;
+                  if (m_savesAgain) {
+                      save();
+                      return;
+                  }
+                  if (!outcome) {
+                      m_bar->show(MessageBar::Kind::Error,
+                                  tr("The configuration map was not saved."),
+                                  outcome.error().message);
+                      return;
+                  }
+                  m_bar->dismiss();
+                  if (m_model->map() == saved)
+                      m_undo->setClean();
+                  else
+                      m_undo->resetClean(); // No undo state matches the saved version.
+              });
 }
 
 void ConfigurationPage::addEntry()
@@ -315,12 +317,12 @@ void ConfigurationPage::showMap(const ConfigurationMap &map)
 // Shows external changes unless there are unsaved edits.
 void ConfigurationPage::reload()
 {
-    if (isModified() || m_isSaving || m_model->map() == m_engine.configurationMap()) {
+    if (isModified() || m_isSaving || m_model->map() == m_configurationService.configurationMap()) {
         refresh();
         return;
     }
     m_undo->clear();
-    showMap(m_engine.configurationMap());
+    showMap(m_configurationService.configurationMap());
 }
 
 void ConfigurationPage::refresh()

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
 #include "ui/core/page.h"
 
 #include <QUndoStack>
@@ -24,7 +24,8 @@ class ConfigurationPage : public Page
     Q_OBJECT
 
 public:
-    explicit ConfigurationPage(Engine &engine, QWidget *parent = nullptr);
+    explicit ConfigurationPage(ConfigurationService &configurationService,
+                               QWidget *parent = nullptr);
     ~ConfigurationPage() override;
 
     NavigationTarget place() const override;
@@ -56,7 +57,7 @@ private:
     void reload();
     void refresh();
 
-    Engine &m_engine;
+    ConfigurationService &m_configurationService;
     QUndoStack *m_undo;
     ConfigurationModel *m_model;
     QTableView *m_view;

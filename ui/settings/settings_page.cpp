@@ -67,8 +67,10 @@ QLabel *fieldLabel(const QString &text, QWidget *field)
 
 } // namespace
 
-SettingsPage::SettingsPage(Engine &engine, QWidget *parent)
-    : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
+SettingsPage::SettingsPage(MessageService &messageService,
+                           ConfigurationService &configurationService, QWidget *parent)
+    : Page(parent), m_messageService(messageService), m_configurationService(configurationService),
+      m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
 {
     auto *form = new QWidget(this);
     form->setBackgroundRole(QPalette::Base);
@@ -99,8 +101,9 @@ SettingsPage::SettingsPage(Engine &engine, QWidget *parent)
     layout->addWidget(scroll, 1);
 
     connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);
-    connect(&engine, &Engine::workspaceChanged, this, &SettingsPage::reload);
-    showState({engine.workspaceSettings(), {}});
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &SettingsPage::reload);
+    showState({configurationService.workspaceSettings(), {}});
     reload();
 }
 
@@ -271,7 +274,7 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     m_report->setTextFormat(Qt::PlainText);
     layout->addWidget(m_report);
     connect(m_pruneNow, &QPushButton::clicked, this, &SettingsPage::runPruner);
-    connect(m_stopPruning, &LinkButton::clicked, this, [this] { m_engine.haltPruner(); });
+    connect(m_stopPruning, &LinkButton::clicked, this, [this] { m_messageService.haltPruner(); });
 }
 
 void SettingsPage::makeBackupSection(QVBoxLayout *layout)
@@ -351,18 +354,21 @@ void SettingsPage::edited()
 // Shows external changes unless there are unsaved edits.
 void SettingsPage::reload()
 {
-    whenReady(this, m_engine.prunerSettings(), [this](const Result<PrunerSettings> &pruner) {
-        if (isModified() || m_savesLeft > 0)
-            return;
-        if (!pruner)
-            m_bar->show(MessageBar::Kind::Error, tr("The Data Pruner's settings can't be read."),
-                        pruner.error().message);
-        const State now{m_engine.workspaceSettings(), pruner ? *pruner : m_state.pruner};
-        if (now == m_state)
-            return;
-        m_undo->clear();
-        showState(now);
-    });
+    whenReady(this, m_messageService.prunerSettings(),
+              [this](const Result<PrunerSettings> &pruner) {
+                  if (isModified() || m_savesLeft > 0)
+                      return;
+                  if (!pruner)
+                      m_bar->show(MessageBar::Kind::Error,
+                                  tr("The Data Pruner's settings can't be read."),
+                                  pruner.error().message);
+                  const State now{m_configurationService.workspaceSettings(),
+                                  pruner ? *pruner : m_state.pruner};
+                  if (now == m_state)
+                      return;
+                  m_undo->clear();
+                  showState(now);
+              });
 }
 
 void SettingsPage::refresh()
@@ -380,9 +386,9 @@ void SettingsPage::save()
     m_saving = m_state;
     m_saveFailed = false;
     m_bar->dismiss();
-    whenReady(this, m_engine.saveWorkspaceSettings(m_state.workspace),
+    whenReady(this, m_configurationService.saveWorkspaceSettings(m_state.workspace),
               [this](const Result<void> &outcome) { saved(outcome, false); });
-    whenReady(this, m_engine.setPrunerSettings(m_state.pruner),
+    whenReady(this, m_messageService.setPrunerSettings(m_state.pruner),
               [this](const Result<void> &outcome) { saved(outcome, true); });
 }
 
@@ -423,11 +429,12 @@ void SettingsPage::runPruner()
     m_pruneNow->setEnabled(false);
     m_stopPruning->show();
     m_report->setText(tr("Running…"));
-    whenReady(this, m_engine.prune(), [this](const Result<std::vector<PruneReport>> &reports) {
-        m_pruneNow->setEnabled(true);
-        m_stopPruning->hide();
-        showReports(reports);
-    });
+    whenReady(this, m_messageService.prune(),
+              [this](const Result<std::vector<PruneReport>> &reports) {
+                  m_pruneNow->setEnabled(true);
+                  m_stopPruning->hide();
+                  showReports(reports);
+              });
 }
 
 void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
@@ -459,14 +466,16 @@ void SettingsPage::chooseBackup()
         this, tr("Export workspace"), u"workspace.xml"_s, tr("Backups (*.xml)"));
     if (fileName.isEmpty())
         return;
-    whenReady(this, m_engine.exportWorkspace(), [this, fileName](const Result<QByteArray> &xml) {
-        const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
-        if (problem.isEmpty())
-            m_bar->show(MessageBar::Kind::Good, tr("Exported the workspace"),
-                        tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
-        else
-            m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."), problem);
-    });
+    whenReady(this, m_configurationService.exportWorkspace(),
+              [this, fileName](const Result<QByteArray> &xml) {
+                  const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+                  if (problem.isEmpty())
+                      m_bar->show(MessageBar::Kind::Good, tr("Exported the workspace"),
+                                  tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."),
+                                  problem);
+              });
 }
 
 } // namespace millrace::ui

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/message_service.h"
 #include "ui/core/page.h"
 
 #include <QUndoStack>
@@ -30,7 +31,8 @@ class SettingsPage : public Page
     Q_OBJECT
 
 public:
-    explicit SettingsPage(Engine &engine, QWidget *parent = nullptr);
+    SettingsPage(MessageService &messageService, ConfigurationService &configurationService,
+                 QWidget *parent = nullptr);
     ~SettingsPage() override;
 
     NavigationTarget place() const override;
@@ -74,7 +76,8 @@ private:
     void chooseBackup();
     void refresh();
 
-    Engine &m_engine;
+    MessageService &m_messageService;
+    ConfigurationService &m_configurationService;
     QUndoStack *m_undo;
     State m_state; ///< The values currently shown.
     bool m_showing = false;

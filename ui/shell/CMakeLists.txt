@@ -3,7 +3,8 @@ millrace_add_module(millrace_ui_shell AUTOMOC
     DEPENDS
         millrace_base
         millrace_model
-        millrace_services
+        millrace_authoring
+        millrace_api
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

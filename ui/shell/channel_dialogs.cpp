@@ -2,6 +2,7 @@
 #include "ui/shell/channel_dialogs.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
@@ -23,11 +24,13 @@ namespace millrace::ui {
 
 using namespace std::chrono_literals;
 
-ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands,
+ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
+                               ChannelList &channels, ChannelCommands &commands,
                                ChannelMaker &maker, ChannelDocuments &documents, MessageBar *notice,
                                QWidget *window)
-    : QObject(window), m_engine(engine), m_channels(channels), m_commands(commands),
-      m_documents(documents), m_importer(engine), m_notice(notice), m_window(window)
+    : QObject(window), m_channelService(channelService), m_messageService(messageService),
+      m_channels(channels), m_commands(commands), m_documents(documents),
+      m_importer(channelService), m_notice(notice), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
@@ -222,7 +225,7 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
 void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 {
     if (!m_sendDialog) {
-        m_sendDialog = new SendDialog(m_engine, m_channels, m_window);
+        m_sendDialog = new SendDialog(m_messageService, m_channels, m_window);
         connect(m_sendDialog, &SendDialog::messageRequested, this,
                 [this](const QString &id, qlonglong messageId) {
                     Q_EMIT navigationRequested(messagePlace(id, messageId));
@@ -237,18 +240,18 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 
 void ChannelDialogs::chooseExport(const ChannelId &id)
 {
-    exportTo(m_channels.name(id), m_engine.exportChannel(id));
+    exportTo(m_channels.name(id), m_channelService.exportChannel(id));
 }
 
 void ChannelDialogs::chooseGroupExport(const QString &groupId)
 {
     for (const ChannelGroup &group : m_channels.groups()) {
         if (group.id == groupId)
-            exportTo(group.name, m_engine.exportChannelGroup(groupId));
+            exportTo(group.name, m_channelService.exportChannelGroup(groupId));
     }
 }
 
-void ChannelDialogs::exportTo(const QString &name, const Result<QByteArray> &xml)
+void ChannelDialogs::exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported)
 {
     QString fileName = name;
     fileName.replace(QLatin1Char('/'), QLatin1Char('_'));
@@ -256,12 +259,14 @@ void ChannelDialogs::exportTo(const QString &name, const Result<QByteArray> &xml
                                             fileName + u".xml"_s, tr("Channel files (*.xml)"));
     if (fileName.isEmpty())
         return;
-    const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
-    if (problem.isEmpty())
-        m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(name),
-                       tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
-    else
-        showFailure(tr("%1 was not exported.").arg(name), problem);
+    whenReady(this, exported, [this, name, fileName](const Result<QByteArray> &xml) {
+        const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+        if (problem.isEmpty())
+            m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(name),
+                           tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+        else
+            showFailure(tr("%1 was not exported.").arg(name), problem);
+    });
 }
 
 void ChannelDialogs::askRemove(const ChannelId &id)

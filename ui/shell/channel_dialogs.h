@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/message_service.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/navigation_target.h"
@@ -27,9 +29,9 @@ class ChannelDialogs : public QObject
 public:
     /// Results appear in `notice`, and `window` is the parent of the dialogs. All arguments must
     /// outlive this object.
-    ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands,
-                   ChannelMaker &maker, ChannelDocuments &documents, MessageBar *notice,
-                   QWidget *window);
+    ChannelDialogs(ChannelService &channelService, MessageService &messageService,
+                   ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker,
+                   ChannelDocuments &documents, MessageBar *notice, QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();
@@ -50,13 +52,14 @@ private:
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);
     void chooseExport(const ChannelId &id);
-    void exportTo(const QString &name, const Result<QByteArray> &xml);
+    void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askRemove(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
     void askClearStatistics(const std::vector<ChannelId> &ids);
     QString namesOf(const std::vector<ChannelId> &ids) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    MessageService &m_messageService;
     ChannelList &m_channels;
     ChannelCommands &m_commands;
     ChannelDocuments &m_documents;

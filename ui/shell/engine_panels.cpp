@@ -2,7 +2,6 @@
 #include "ui/shell/engine_panels.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/thread_name.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
 #include "ui/core/value_text.h"
@@ -29,9 +28,24 @@ QString oneLine(const QString &text)
     return text.left(cellLimit).simplified();
 }
 
+// Keeps `isReading` set until the request ends. After an error, the panel keeps its old rows.
+template<typename Panel, typename T>
+void showWhenReady(Panel *panel, const QFuture<Result<T>> &future, void (Panel::*show)(const T &),
+                   bool &isReading)
+{
+    isReading = true;
+    const auto onResult = [panel, show, &isReading](const Result<T> &result) {
+        isReading = false;
+        if (result)
+            (panel->*show)(*result);
+    };
+    whenReady(panel, future, onResult, [&isReading] { isReading = false; });
+}
+
 } // namespace
 
-QueuesPanel::QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *parent)
+QueuesPanel::QueuesPanel(MonitorService &monitorService, const ChannelList &channels,
+                         QWidget *parent)
     : StatePanel(
           {u"queues"_s,
            tr("Queues"),
@@ -41,7 +55,7 @@ QueuesPanel::QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *p
            {2, 3},
            2},
           parent),
-      m_engine(engine), m_channels(channels)
+      m_monitorService(monitorService), m_channels(channels)
 {
     const auto count = [this] {
         qint64 queued = 0;
@@ -55,17 +69,8 @@ QueuesPanel::QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *p
 
 void QueuesPanel::read()
 {
-    if (m_isReading)
-        return;
-    m_isReading = true;
-    whenReady(
-        this, m_engine.queues(),
-        [this](const Result<std::vector<QueueState>> &queues) {
-            m_isReading = false;
-            if (queues)
-                show(*queues);
-        },
-        [this] { m_isReading = false; });
+    if (!m_isReading)
+        showWhenReady(this, m_monitorService.queues(), &QueuesPanel::show, m_isReading);
 }
 
 void QueuesPanel::show(const std::vector<QueueState> &queues)
@@ -92,14 +97,16 @@ void QueuesPanel::show(const std::vector<QueueState> &queues)
     setRows(std::move(rows));
 }
 
-MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget *parent)
+MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService &monitorService,
+                     const ChannelList &channels, QWidget *parent)
     : StatePanel({u"maps"_s,
                   tr("Maps"),
                   tr("The global maps and the configuration map are empty."),
                   {tr("Map"), tr("Key"), tr("Type"), tr("Value")},
                   {200, 200, 80}},
                  parent),
-      m_engine(engine), m_channels(channels), m_value(new QPlainTextEdit(body()))
+      m_configurationService(configurationService), m_monitorService(monitorService),
+      m_channels(channels), m_value(new QPlainTextEdit(body()))
 {
     m_value->setObjectName(u"mapsValue"_s);
     m_value->setAccessibleName(tr("Selected value"));
@@ -123,26 +130,30 @@ MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget 
 
 void MapsPanel::read()
 {
+    if (!m_isReading)
+        showWhenReady(this, m_monitorService.sharedMaps(), &MapsPanel::showMaps, m_isReading);
+}
+
+void MapsPanel::showMaps(const std::vector<SharedMapState> &maps)
+{
     std::vector<StateRow> rows;
     std::map<QString, Known> known;
     const auto add = [&](const QString &map, const QString &key, const Value &value) {
         const QString id = map + QLatin1Char('/') + key;
         const auto before = m_known.find(id);
-        // A script object can change while its Value still compares equal.
         const bool isKnown = before != m_known.end()
-            && before->second.value.variant() == value.variant()
-            && !value.get<std::shared_ptr<const ScriptObject>>();
+            && before->second.value.variant() == value.variant();
         rows.push_back(isKnown ? before->second.row : row(id, map, key, value));
         known.emplace(id, Known{value, rows.back()});
     };
-    for (const SharedMapState &map : m_engine.sharedMaps()) {
+    for (const SharedMapState &map : maps) {
         const QString name = map.channelId.isEmpty()
             ? tr("Global map")
             : tr("%1 · Global channel map").arg(m_channels.name(map.channelId));
         for (auto entry = map.values.cbegin(); entry != map.values.cend(); ++entry)
             add(name, entry.key(), entry.value());
     }
-    for (const ConfigurationEntry &entry : m_engine.configurationMap())
+    for (const ConfigurationEntry &entry : m_configurationService.configurationMap())
         add(tr("Configuration map"), entry.key, entry.value);
     m_known = std::move(known);
     setRows(std::move(rows));
@@ -165,22 +176,30 @@ void MapsPanel::showValue()
         m_value->setPlainText(text);
 }
 
-ThreadsPanel::ThreadsPanel(const ChannelList &channels, QWidget *parent)
+ThreadsPanel::ThreadsPanel(MonitorService &monitorService, const ChannelList &channels,
+                           QWidget *parent)
     : StatePanel({u"threads"_s,
                   tr("Threads"),
                   tr("No engine threads are running."),
                   {tr("Thread"), tr("Channel"), tr("Count")},
                   {320, 240}},
                  parent),
-      m_channels(channels)
+      m_monitorService(monitorService), m_channels(channels)
 {}
 
-// Threads with the same name share a row.
 void ThreadsPanel::read()
+{
+    if (!m_isReading)
+        showWhenReady(this, m_monitorService.threadNames(), &ThreadsPanel::showThreads,
+                      m_isReading);
+}
+
+// Threads with the same name share a row.
+void ThreadsPanel::showThreads(const std::vector<QString> &names)
 {
     static const QRegularExpression idInName(u"\\s+on\\s.*?\\(([0-9a-fA-F-]{36})\\)"_s);
     std::map<QString, int> counts;
-    for (const QString &name : ThreadName::all())
+    for (const QString &name : names)
         ++counts[name];
     std::vector<StateRow> rows;
     for (const auto &[name, count] : counts) {

@@ -5,6 +5,8 @@
 /// Read-only tool panes for the engine's queues, maps and threads. They refresh once a second while
 /// visible. UI thread only.
 
+#include "engine/api/configuration_service.h"
+#include "engine/api/monitor_service.h"
 #include "ui/core/channel_list.h"
 #include "ui/shell/state_panel.h"
 
@@ -21,7 +23,8 @@ class QueuesPanel : public StatePanel
     Q_OBJECT
 
 public:
-    QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    QueuesPanel(MonitorService &monitorService, const ChannelList &channels,
+                QWidget *parent = nullptr);
 
 Q_SIGNALS:
     /// Reports the total number of queued messages, even while the pane is hidden.
@@ -33,7 +36,7 @@ protected:
 private:
     void show(const std::vector<QueueState> &queues);
 
-    Engine &m_engine;
+    MonitorService &m_monitorService;
     const ChannelList &m_channels;
     bool m_isReading = false;
 };
@@ -45,7 +48,8 @@ class MapsPanel : public StatePanel
     Q_OBJECT
 
 public:
-    MapsPanel(const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    MapsPanel(ConfigurationService &configurationService, MonitorService &monitorService,
+              const ChannelList &channels, QWidget *parent = nullptr);
 
 protected:
     void read() override;
@@ -58,12 +62,15 @@ private:
     };
     StateRow row(const QString &id, const QString &map, const QString &key,
                  const Value &value) const;
+    void showMaps(const std::vector<SharedMapState> &maps);
     void showValue();
 
     std::map<QString, Known> m_known; ///< By row key, to avoid formatting values on every refresh.
-    const Engine &m_engine;
+    ConfigurationService &m_configurationService;
+    MonitorService &m_monitorService;
     const ChannelList &m_channels;
     QPlainTextEdit *m_value;
+    bool m_isReading = false;
 };
 
 /// Lists the engine's threads, like `millrace status --threads`.
@@ -72,13 +79,18 @@ class ThreadsPanel : public StatePanel
     Q_OBJECT
 
 public:
-    explicit ThreadsPanel(const ChannelList &channels, QWidget *parent = nullptr);
+    ThreadsPanel(MonitorService &monitorService, const ChannelList &channels,
+                 QWidget *parent = nullptr);
 
 protected:
     void read() override;
 
 private:
+    void showThreads(const std::vector<QString> &names);
+
+    MonitorService &m_monitorService;
     const ChannelList &m_channels;
+    bool m_isReading = false;
 };
 
 } // namespace millrace::ui

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/importer.h"
+
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-
 #include "ui/commands/channel_maker.h"
 
 #include <QFile>
@@ -96,7 +97,9 @@ FileKind fileKind(const QByteArray &content)
     return roots.contains(reader.name().toString()) ? FileKind::ChannelFile : FileKind::Message;
 }
 
-Importer::Importer(Engine &engine, QObject *parent) : QObject(parent), m_engine(engine) {}
+Importer::Importer(ChannelService &channelService, QObject *parent)
+    : QObject(parent), m_channelService(channelService)
+{}
 
 void Importer::importFiles(const QStringList &fileNames)
 {
@@ -117,9 +120,9 @@ void Importer::importFiles(const QStringList &fileNames)
 Importer::Import Importer::examined(Import import)
 {
     for (File &file : import.files) {
-        if (const auto tree = Engine::readElement(file.content))
+        if (const auto tree = authoring::readElement(file.content))
             findChannels(*tree, file.channels);
-        const auto templates = Engine::readCodeTemplates(file.content);
+        const auto templates = authoring::readCodeTemplates(file.content);
         file.isLooseTemplates = templates && !templates->empty();
     }
     return import;
@@ -128,7 +131,7 @@ Importer::Import Importer::examined(Import import)
 std::vector<ChannelId> Importer::knownOf(const Import &import) const
 {
     std::set<ChannelId> ids;
-    for (const ChannelSnapshot &channel : m_engine.channels()) {
+    for (const ChannelSnapshot &channel : m_channelService.snapshots()) {
         for (const File &file : import.files) {
             if (file.channels.contains(channel.id))
                 ids.insert(channel.id);
@@ -157,7 +160,7 @@ void Importer::goOn(Known choice)
         return;
     }
     std::set<QString> taken;
-    for (const ChannelSnapshot &channel : m_engine.channels())
+    for (const ChannelSnapshot &channel : m_channelService.snapshots())
         taken.insert(channel.name);
     std::map<ChannelId, QString> names;
     for (const File &file : import.files)
@@ -182,7 +185,7 @@ Importer::Import Importer::withCopies(Import import, const std::map<ChannelId, Q
         channels[id.toUtf8()] = {QUuid::createUuid().toByteArray(QUuid::WithoutBraces),
                                  name.toUtf8()};
     for (File &file : import.files) {
-        auto tree = Engine::readElement(file.content);
+        auto tree = authoring::readElement(file.content);
         if (!tree)
             continue;
         renumber(*tree, channels);
@@ -206,7 +209,7 @@ void Importer::next(Import import)
         next(std::move(import));
         return;
     }
-    whenReady(this, m_engine.importXml(file.content),
+    whenReady(this, m_channelService.importXml(file.content),
               [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
                   Outcome &outcome = import.outcome;
                   if (result.ok()) {

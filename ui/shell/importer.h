@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/channel_service.h"
 
 #include <QObject>
 
@@ -33,7 +33,7 @@ public:
         QStringList problems; ///< Errors, such as "adt.xml: line 3, column 7: ...".
     };
 
-    explicit Importer(Engine &engine, QObject *parent = nullptr);
+    explicit Importer(ChannelService &channelService, QObject *parent = nullptr);
 
     void importFiles(const QStringList &fileNames);
     /// How to import channels that already exist.
@@ -72,7 +72,7 @@ private:
     void next(Import import);
     std::vector<ChannelId> knownOf(const Import &import) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
     Import m_waiting;
 };
 

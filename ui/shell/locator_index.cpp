@@ -26,10 +26,10 @@ QString stepKind(const QByteArray &className)
 
 } // namespace
 
-LocatorIndex::LocatorIndex(Engine &engine, const ChannelList &channels,
+LocatorIndex::LocatorIndex(ChannelService &channelService, const ChannelList &channels,
                            const ChannelCommands &commands, const CommandRegistry &registry,
                            PageArea &pages, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(channels), m_commands(commands),
+    : QObject(parent), m_channelService(channelService), m_channels(channels), m_commands(commands),
       m_registry(registry), m_pages(pages)
 {
     connect(&pages, &PageArea::currentChanged, this, &LocatorIndex::noteTitle);
@@ -141,7 +141,7 @@ LocatorIndex::Items LocatorIndex::channels()
 LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
 {
     Items items;
-    const Result<ChannelConfig> config = m_engine.channelConfig(channel.id);
+    const Result<ChannelConfig> config = m_channelService.channelConfig(channel.id);
     if (!config)
         return items;
     const bool hasEditor = m_pages.knows(u"channel"_s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
+#include "engine/api/channel_service.h"
 #include "ui/core/navigation_target.h"
 #include "ui/shell/phrase_match.h"
 
@@ -43,8 +43,9 @@ class LocatorIndex : public QObject
 public:
     static constexpr size_t limit = 50;
 
-    LocatorIndex(Engine &engine, const ChannelList &channels, const ChannelCommands &commands,
-                 const CommandRegistry &registry, PageArea &pages, QObject *parent = nullptr);
+    LocatorIndex(ChannelService &channelService, const ChannelList &channels,
+                 const ChannelCommands &commands, const CommandRegistry &registry, PageArea &pages,
+                 QObject *parent = nullptr);
 
     /// Returns at most `limit` results, best first. An empty query returns the most recently
     /// visited targets.
@@ -66,7 +67,7 @@ private:
         Items items;
     };
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
     const ChannelList &m_channels;
     const ChannelCommands &m_commands;
     const CommandRegistry &m_registry;

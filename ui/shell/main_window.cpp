@@ -62,15 +62,20 @@ const NavigationTarget dashboardPlace{u"dashboard"_s, {}, {}};
 
 } // namespace
 
-MainWindow::MainWindow(Engine &engine, QWidget *parent)
-    : QMainWindow(parent), m_engine(engine), m_language(*qApp), m_theme(*qApp), m_channels(engine),
-      m_activity(m_channels), m_commands(engine, m_channels), m_maker(engine, m_channels),
-      m_documents(engine), m_problems(engine, m_documents), m_registry(new CommandRegistry(this))
+MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
+    : QMainWindow(parent), m_services(services), m_language(*qApp), m_theme(*qApp),
+      m_channels(services.channels, services.configuration), m_activity(m_channels),
+      m_commands(services.channels, services.deployment, services.messages, m_channels),
+      m_maker(services.channels, services.deployment, services.messages, services.configuration,
+              m_channels),
+      m_documents(services.channels, services.dataDir),
+      m_problems(services.channels, services.configuration, m_documents),
+      m_registry(new CommandRegistry(this))
 {
     setFont(QApplication::font()); // The theme changed the font after this widget was created.
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
-    setWindowTitle(tr("%1 – Millrace").arg(QDir(engine.dataDir()).dirName()));
+    setWindowTitle(tr("%1 – Millrace").arg(QDir(services.dataDir).dirName()));
     setAcceptDrops(true);
     m_commands.setDocuments(&m_documents);
     makeCentralWidget();
@@ -80,10 +85,10 @@ MainWindow::MainWindow(Engine &engine, QWidget *parent)
     makeMenus();
     m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
     connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
-        navigateTo(messagesPlace(m_engine, id, {MessageStatus::Error}, std::nullopt));
+        navigateTo(messagesPlace(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
     });
-    m_dialogs = new ChannelDialogs(engine, m_channels, m_commands, m_maker, m_documents, m_notice,
-                                   this);
+    m_dialogs = new ChannelDialogs(services.channels, services.messages, m_channels, m_commands,
+                                   m_maker, m_documents, m_notice, this);
     connectParts();
     restoreLayout();
     if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
@@ -140,7 +145,7 @@ void MainWindow::makeCentralWidget()
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
     m_pages = new PageArea(pageTypes(),
-                           {m_engine, m_theme, m_channels, m_activity, m_commands, m_documents,
+                           {m_services, m_theme, m_channels, m_activity, m_commands, m_documents,
                             m_maker, *m_registry, m_problems},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_notice, this);
@@ -304,21 +309,22 @@ void MainWindow::makePanels()
 {
     addProblems();
     auto *errors = new CountBadge(CountBadge::Kind::Error);
-    auto *log = new LogPanel(m_channels);
+    auto *log = new LogPanel(m_services.monitor, m_channels);
     addPanel(log, u"log"_s, tr("Log"), tr("Server log"), errors);
-    addPanel(new ConnectionsPanel(m_engine), u"connections"_s, tr("Connections"),
+    addPanel(new ConnectionsPanel(m_services.monitor), u"connections"_s, tr("Connections"),
              tr("Connection log"));
     errors->setCount(log->model()->count(LogLevel::Error));
     connect(log, &LogPanel::countsChanged, errors,
             [errors](qint64 count) { errors->setCount(count); });
     auto *queued = new CountBadge(CountBadge::Kind::Warning);
-    auto *queues = new QueuesPanel(m_engine, m_channels);
+    auto *queues = new QueuesPanel(m_services.monitor, m_channels);
     addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
-    addPanel(new MapsPanel(m_engine, m_channels), u"maps"_s, tr("Maps"),
-             tr("Global maps and the configuration map"));
-    addPanel(new ThreadsPanel(m_channels), u"threads"_s, tr("Threads"), tr("Engine threads"));
+    addPanel(new MapsPanel(m_services.configuration, m_services.monitor, m_channels), u"maps"_s,
+             tr("Maps"), tr("Global maps and the configuration map"));
+    addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
+             tr("Engine threads"));
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {
         navigateTo(messagePlace(id, message));
     });
@@ -371,7 +377,8 @@ void MainWindow::makeMenus()
     });
     auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
     m_locator = new Locator(
-        new LocatorIndex(m_engine, m_channels, m_commands, *m_registry, *m_pages, this), this);
+        new LocatorIndex(m_services.channels, m_channels, m_commands, *m_registry, *m_pages, this),
+        this);
     connect(m_locator, &Locator::navigationRequested, this, &MainWindow::navigateTo);
     menus->addToToolBar(m_locator);
     auto *gap = new QWidget(this);
@@ -506,7 +513,7 @@ void MainWindow::offerRecovery()
 void MainWindow::chooseWorkspace()
 {
     const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a workspace"),
-                                                             QFileInfo(m_engine.dataDir()).path());
+                                                             QFileInfo(m_services.dataDir).path());
     if (!folder.isEmpty())
         m_unsaved->whenAllIsSaved(tr("open the workspace"),
                                   [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
@@ -563,7 +570,7 @@ void MainWindow::restoreLayout()
 QString MainWindow::sessionKey() const
 {
     return u"session/"_s
-        + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_engine.dataDir()).absolutePath()));
+        + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_services.dataDir).absolutePath()));
 }
 
 void MainWindow::layOutRows()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/engine_services.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/activity.h"
@@ -33,14 +34,14 @@ class WorkspacePane;
 /// below. It creates these parts and routes NavigationTarget values between them, so they do not
 /// depend on each other.
 ///
-/// Failed commands are reported in a message bar above the pages. The engine must outlive the
+/// Failed commands are reported in a message bar above the pages. The services must outlive the
 /// window. UI thread only.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
 
 public:
-    explicit MainWindow(Engine &engine, QWidget *parent = nullptr);
+    explicit MainWindow(const EngineServices &services, QWidget *parent = nullptr);
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
@@ -90,7 +91,7 @@ private:
     void saveLayout();
     QString sessionKey() const;
 
-    Engine &m_engine;
+    const EngineServices m_services;
     Language m_language; ///< Must be constructed before anything that has translated text.
     Theme m_theme;
     ChannelList m_channels;

@@ -27,7 +27,7 @@ namespace {
 
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    auto *page = new StartPage(context.channels, context.engine.dataDir(), parent);
+    auto *page = new StartPage(context.channels, context.services.dataDir, parent);
     QObject::connect(page, &StartPage::exampleRequested, &context.maker,
                      &ChannelMaker::makeExample);
     QObject::connect(page, &StartPage::channelRequested, &context.maker,
@@ -48,14 +48,14 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
     CommandRegistry *registry = &context.registry;
     QObject::connect(page, &DashboardPage::importRequested, registry,
                      [registry] { registry->run(u"file.import"_s); });
-    QObject::connect(page, &DashboardPage::messagesRequested, page,
-                     [page, engine = &context.engine](const QString &channel,
-                                                      const std::vector<MessageStatus> &statuses,
-                                                      int connector) {
-                         Q_EMIT page->navigationRequested(messagesPlace(
-                             *engine, channel, statuses,
-                             connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
-                     });
+    QObject::connect(
+        page, &DashboardPage::messagesRequested, page,
+        [page, &channelService = context.services.channels](
+            const QString &channel, const std::vector<MessageStatus> &statuses, int connector) {
+            Q_EMIT page->navigationRequested(
+                messagesPlace(channelService, channel, statuses,
+                              connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
+        });
     return page;
 }
 
@@ -63,7 +63,9 @@ Page *makeMessages(const NavigationTarget &place, const PageContext &context, QW
 {
     if (!context.channels.find(place.subject))
         return nullptr;
-    auto *page = new MessagesPage(context.engine, context.channels, place.subject, parent);
+    auto *page = new MessagesPage(context.services.channels, context.services.deployment,
+                                  context.services.messages, context.services.configuration,
+                                  context.channels, place.subject, parent);
     const auto knows = [](const char *name) {
         return std::any_of(pageTypes().begin(), pageTypes().end(), [name](const PageType &type) {
             return type.name == QLatin1String(name);
@@ -79,10 +81,11 @@ Page *makeMessages(const NavigationTarget &place, const PageContext &context, QW
 Page *makeChannel(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(place.subject);
-    return document
-        ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands,
-                          context.problems, place.subpath.value(0), parent)
-        : nullptr;
+    return document ? new ChannelPage(std::move(document), context.services.deployment,
+                                      context.services.messages, context.services.configuration,
+                                      context.channels, context.commands, context.problems,
+                                      place.subpath.value(0), parent)
+                    : nullptr;
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -92,28 +95,30 @@ Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *pa
 
 Page *makeGlobalScripts(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new GlobalScriptsPage(context.engine, parent);
+    return new GlobalScriptsPage(context.services.configuration, parent);
 }
 
 Page *makeCodeTemplates(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new CodeTemplatesPage(context.engine, context.channels, parent);
+    return new CodeTemplatesPage(context.services.channels, context.services.configuration,
+                                 context.channels, parent);
 }
 
 Page *makeConfiguration(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new ConfigurationPage(context.engine, parent);
+    return new ConfigurationPage(context.services.configuration, parent);
 }
 
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new SettingsPage(context.engine, parent);
+    return new SettingsPage(context.services.messages, context.services.configuration, parent);
 }
 
 Page *makeSteps(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     auto document = context.documents.open(place.subject);
-    return document ? new StepsPage(std::move(document), context.engine, context.channels,
+    return document ? new StepsPage(std::move(document), context.services.messages,
+                                    context.services.configuration, context.channels,
                                     context.commands, context.problems, parent)
                     : nullptr;
 }

@@ -4,14 +4,11 @@
 /// \file
 /// The registry of page types. To add a page, add a row to pageTypes(). UI thread only.
 
+#include "engine/api/engine_services.h"
 #include "ui/core/page.h"
 
 #include <functional>
 #include <vector>
-
-namespace millrace {
-class Engine;
-}
 
 namespace millrace::ui {
 
@@ -27,7 +24,7 @@ class Theme;
 /// The shared objects that page factories may use. All of them outlive every page.
 struct PageContext
 {
-    Engine &engine;
+    EngineServices services;
     Theme &theme;
     ChannelList &channels;
     Activity &activity;

@@ -27,9 +27,9 @@
 
 namespace millrace::ui {
 
-SendDialog::SendDialog(Engine &engine, const ChannelList &channels, QWidget *parent)
-    : QDialog(parent), m_engine(engine), m_channels(channels), m_channel(new QComboBox(this)),
-      m_editor(new QPlainTextEdit(this)),
+SendDialog::SendDialog(MessageService &messageService, const ChannelList &channels, QWidget *parent)
+    : QDialog(parent), m_messageService(messageService), m_channels(channels),
+      m_channel(new QComboBox(this)), m_editor(new QPlainTextEdit(this)),
       m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 requires"), this)),
       m_what(new QLabel(this)),
       m_send(new QPushButton(icon(u"send"_s, Token::OnAccent), tr("Send"), this)),
@@ -249,10 +249,11 @@ void SendDialog::send()
     message.content = content();
     message.sourceMap = m_sourceMap;
     m_send->setEnabled(false);
-    whenReady(this, m_engine.send(id, message), [this, id](const Result<SendOutcome> &result) {
-        describe();
-        showOutcome(id, result);
-    });
+    whenReady(this, m_messageService.send(id, message),
+              [this, id](const Result<SendOutcome> &result) {
+                  describe();
+                  showOutcome(id, result);
+              });
 }
 
 void SendDialog::showOutcome(const ChannelId &id, const Result<SendOutcome> &result)

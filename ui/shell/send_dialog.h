@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/message_service.h"
 #include "ui/core/channel_list.h"
 #include "ui/shell/line_ends.h"
 
@@ -26,7 +27,8 @@ class SendDialog : public QDialog
     Q_OBJECT
 
 public:
-    SendDialog(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    SendDialog(MessageService &messageService, const ChannelList &channels,
+               QWidget *parent = nullptr);
 
     /// Selects the channel. Switching channels clears the last result and selects the text.
     void setChannel(const ChannelId &id);
@@ -49,7 +51,7 @@ private:
     void send();
     void showOutcome(const ChannelId &id, const Result<SendOutcome> &result);
 
-    Engine &m_engine;
+    MessageService &m_messageService;
     const ChannelList &m_channels;
     QComboBox *m_channel;
     QPlainTextEdit *m_editor;

@@ -2,6 +2,7 @@
 #include "ui/shell/tail_panel.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -273,7 +274,13 @@ void TailPanel::setEmptyText(const QString &text)
 
 void TailPanel::poll()
 {
-    const std::vector<TailRow> rows = newRows();
+    if (!std::exchange(m_isRequesting, true))
+        requestRows();
+}
+
+void TailPanel::addRows(const std::vector<TailRow> &rows)
+{
+    m_isRequesting = false;
     if (rows.empty())
         return;
     m_model->append(rows);
@@ -296,12 +303,13 @@ void TailPanel::followEnd()
         m_view->scrollToBottom();
 }
 
-LogPanel::LogPanel(const ChannelList &channels, QWidget *parent)
+LogPanel::LogPanel(MonitorService &monitorService, const ChannelList &channels, QWidget *parent)
     : TailPanel(
           u"log"_s,
           {tr("Time"), tr("Level"), tr("Channel"), tr("Connector"), tr("Message"), tr("Text")}, 4,
           {104, 76, 128, 120, 76}, parent),
-      m_channels(channels), m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
+      m_monitorService(monitorService), m_channels(channels),
+      m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
 {
     view()->setAccessibleName(tr("Log"));
     setEmptyText(tr("Nothing has been logged yet."));
@@ -317,16 +325,24 @@ LogPanel::LogPanel(const ChannelList &channels, QWidget *parent)
     connect(m_levels, &SegmentedSwitch::toggled, this, [this, levels](int index, bool on) {
         proxy()->setLevel(levels[index], on);
         if (levels[index] == LogLevel::Debug)
-            Log::setLevel(on ? LogLevel::Debug : LogLevel::Info);
+            m_monitorService.setLogLevel(on ? LogLevel::Debug : LogLevel::Info);
     });
     header()->insertWidget(1, m_levels);
     start();
 }
 
-std::vector<TailRow> LogPanel::newRows()
+void LogPanel::requestRows()
+{
+    const auto onResult = [this](const Result<std::vector<LogEntry>> &result) {
+        result ? addEntries(*result) : addRows({});
+    };
+    whenReady(this, m_monitorService.logEntries(m_last), onResult, [this] { addRows({}); });
+}
+
+void LogPanel::addEntries(const std::vector<LogEntry> &entries)
 {
     std::vector<TailRow> rows;
-    for (const LogEntry &entry : Log::after(m_last)) {
+    for (const LogEntry &entry : entries) {
         m_last = entry.number;
         // A log entry may identify its channel by ID or by name. The link needs the ID.
         const QString channel = entry.field(u"channel");
@@ -346,7 +362,7 @@ std::vector<TailRow> LogPanel::newRows()
                      text};
         rows.push_back(std::move(row));
     }
-    return rows;
+    addRows(rows);
 }
 
 void LogPanel::rowsAdded()
@@ -360,21 +376,29 @@ void LogPanel::rowsAdded()
     Q_EMIT countsChanged(errors, warnings);
 }
 
-ConnectionsPanel::ConnectionsPanel(const Engine &engine, QWidget *parent)
+ConnectionsPanel::ConnectionsPanel(MonitorService &monitorService, QWidget *parent)
     : TailPanel(u"connections"_s,
                 {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,
                 {104, 148, 148, 148}, parent),
-      m_engine(engine)
+      m_monitorService(monitorService)
 {
     view()->setAccessibleName(tr("Connections"));
     setEmptyText(tr("No connection events since startup."));
     start();
 }
 
-std::vector<TailRow> ConnectionsPanel::newRows()
+void ConnectionsPanel::requestRows()
+{
+    const auto onResult = [this](const Result<std::vector<ConnectionEvent>> &result) {
+        result ? addEvents(*result) : addRows({});
+    };
+    whenReady(this, m_monitorService.connectionEvents(m_last), onResult, [this] { addRows({}); });
+}
+
+void ConnectionsPanel::addEvents(const std::vector<ConnectionEvent> &events)
 {
     std::vector<TailRow> rows;
-    for (const ConnectionEvent &event : m_engine.connectionEvents(m_last)) {
+    for (const ConnectionEvent &event : events) {
         m_last = event.number;
         const LogLevel level = event.state == ConnectionState::Failure ? LogLevel::Error
                                                                        : LogLevel::Info;
@@ -386,7 +410,7 @@ std::vector<TailRow> ConnectionsPanel::newRows()
                         event.channelId,
                         0});
     }
-    return rows;
+    addRows(rows);
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/monitor_service.h"
 #include "engine/base/log.h"
 #include "ui/core/channel_list.h"
 
@@ -80,8 +81,10 @@ Q_SIGNALS:
     void messageRequested(const QString &channelId, qlonglong messageId);
 
 protected:
-    /// Returns the entries added since the previous call.
-    virtual std::vector<TailRow> newRows() = 0;
+    /// Requests the new rows. It is not called again until the subclass has called addRows().
+    virtual void requestRows() = 0;
+    /// Completes a request. Pass no rows if it failed; the next poll retries.
+    void addRows(const std::vector<TailRow> &rows);
     virtual void rowsAdded() {}
     /// Starts polling. Call this at the end of the subclass's constructor.
     void start();
@@ -104,6 +107,7 @@ private:
     QString m_emptyText;
     QToolButton *m_follow;
     QTimer m_timer;
+    bool m_isRequesting = false;
 };
 
 /// Shows the server log, with a filter for each level.
@@ -112,16 +116,20 @@ class LogPanel : public TailPanel
     Q_OBJECT
 
 public:
-    explicit LogPanel(const ChannelList &channels, QWidget *parent = nullptr);
+    LogPanel(MonitorService &monitorService, const ChannelList &channels,
+             QWidget *parent = nullptr);
 
 Q_SIGNALS:
     void countsChanged(qint64 errors, qint64 warnings);
 
 protected:
-    std::vector<TailRow> newRows() override;
+    void requestRows() override;
     void rowsAdded() override;
 
 private:
+    void addEntries(const std::vector<LogEntry> &entries);
+
+    MonitorService &m_monitorService;
     const ChannelList &m_channels;
     SegmentedSwitch *m_levels;
     qint64 m_last = 0;
@@ -133,13 +141,15 @@ class ConnectionsPanel : public TailPanel
     Q_OBJECT
 
 public:
-    explicit ConnectionsPanel(const Engine &engine, QWidget *parent = nullptr);
+    explicit ConnectionsPanel(MonitorService &monitorService, QWidget *parent = nullptr);
 
 protected:
-    std::vector<TailRow> newRows() override;
+    void requestRows() override;
 
 private:
-    const Engine &m_engine;
+    void addEvents(const std::vector<ConnectionEvent> &events);
+
+    MonitorService &m_monitorService;
     qint64 m_last = 0;
 };
 

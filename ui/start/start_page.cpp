@@ -2,6 +2,8 @@
 #include "ui/start/start_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
+#include "engine/base/when_ready.h"
 #include "ui/start/start_choice.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -320,15 +322,21 @@ void StartPage::askForName(int templateIndex)
     QString name = chosen.defaultName;
     for (int number = 2; taken(name); ++number)
         name = u"%1 %2"_s.arg(chosen.defaultName).arg(number);
-    m_values.port = chosen.listens ? m_channels.freePort(examplePort) : 0;
+    m_port = chosen.listens ? m_channels.findFreePort(examplePort) : readyFuture(0);
     m_values.folder = chosen.writesFiles ? QDir(m_folder).filePath(u"out"_s) : QString();
-    QStringList facts;
-    if (chosen.listens)
-        facts << tr("listens on 127.0.0.1:%1").arg(m_values.port);
-    if (chosen.writesFiles)
-        facts << tr("writes to %1").arg(withHome(m_values.folder));
-    m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.")
-                                       : tr("The channel %1.").arg(facts.join(tr(" and "))));
+    m_formText->clear();
+    whenReady(this, m_port, [this, chosen, templateIndex](int port) {
+        if (templateIndex != m_templateIndex)
+            return;
+        QStringList facts;
+        if (chosen.listens)
+            facts << tr("listens on 127.0.0.1:%1").arg(port);
+        if (chosen.writesFiles)
+            facts << tr("writes to %1").arg(withHome(m_values.folder));
+        m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.")
+                                           : tr("The channel %1.").arg(facts.join(tr(" and "))));
+        m_template->updateGeometry();
+    });
     m_create->setText(chosen.isBlank ? tr("Create") : tr("Create and deploy"));
     m_create->setAccessibleName(m_create->text());
     setNameProblem({});
@@ -360,7 +368,10 @@ void StartPage::create()
         m_name->setFocus(Qt::OtherFocusReason);
         return;
     }
-    Q_EMIT channelRequested(m_templateIndex, m_values);
+    whenReady(this, m_port, [this, index = m_templateIndex, values = m_values](int port) mutable {
+        values.port = port;
+        Q_EMIT channelRequested(index, values);
+    });
 }
 
 void StartPage::closeForm()

@@ -70,6 +70,7 @@ private:
     QLabel *m_formText = nullptr;
     int m_templateIndex = 0;
     TemplateValues m_values;
+    QFuture<int> m_port; ///< The suggested listener port, or zero if the template needs none.
 };
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_pane.h"
 
+#include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
@@ -109,10 +110,11 @@ QString asInTheTree(QString filter)
 
 } // namespace
 
-SamplePane::SamplePane(Engine &engine, ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_engine(engine), m_document(document), m_model(new SampleTreeModel(this)),
-      m_proxy(new QSortFilterProxyModel(this)), m_text(new QPlainTextEdit(this)),
-      m_splitter(new QSplitter(Qt::Vertical, this)), m_notice(new MessageBar(this))
+SamplePane::SamplePane(MessageService &messageService, ChannelDocument &document, QWidget *parent)
+    : QWidget(parent), m_messageService(messageService), m_document(document),
+      m_model(new SampleTreeModel(this)), m_proxy(new QSortFilterProxyModel(this)),
+      m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)),
+      m_notice(new MessageBar(this))
 {
     m_pool.setMaxThreadCount(1);
     m_text->setObjectName(u"sampleText"_s);
@@ -431,8 +433,8 @@ void SamplePane::parse()
         Result<QByteArray> serialized;
         SampleTree tree;
     };
-    auto work = [engine = &m_engine, type, bytes] {
-        Parsed parsed{engine->serialized(type, bytes), {}};
+    auto work = [type, bytes] {
+        Parsed parsed{authoring::serialize(type, bytes), {}};
         if (parsed.serialized)
             parsed.tree = sampleTree(*parsed.serialized);
         return parsed;
@@ -521,7 +523,7 @@ void SamplePane::fillStoredMenu()
     MessageQuery query;
     query.channelId = m_document.id();
     query.limit = storedShown;
-    whenReady(this, m_engine.findMessages(query), [this](const Result<MessagePage> &page) {
+    whenReady(this, m_messageService.findMessages(query), [this](const Result<MessagePage> &page) {
         m_storedMenu->clear();
         if (!page || page->messages.empty()) {
             const QString why = page ? tr("The channel has no messages") : page.error().message;
@@ -571,7 +573,7 @@ QByteArray SamplePane::contentFor(const Message &message, const StepList &list, 
 
 void SamplePane::takeStored(MessageId messageId)
 {
-    whenReady(this, m_engine.loadMessage(m_document.id(), messageId),
+    whenReady(this, m_messageService.loadMessage(m_document.id(), messageId),
               [this, messageId, list = m_list, side = m_side](const Result<Message> &message) {
                   if (list != m_list || side != m_side)
                       return; // The user has switched to another template.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/message_service.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
@@ -38,7 +39,8 @@ class SamplePane : public QWidget
     Q_OBJECT
 
 public:
-    SamplePane(Engine &engine, ChannelDocument &document, QWidget *parent = nullptr);
+    SamplePane(MessageService &messageService, ChannelDocument &document,
+               QWidget *parent = nullptr);
 
     /// Selects the filter or transformer whose templates are shown.
     void setList(const StepList &list);
@@ -84,7 +86,7 @@ private:
     void showTreeMenu(const QPoint &position);
     FieldDrag currentField() const;
 
-    Engine &m_engine;
+    MessageService &m_messageService;
     ChannelDocument &m_document;
     StepList m_list;
     TemplateSide m_side = TemplateSide::Inbound;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_fields.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
-#include "engine/services/engine.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -218,8 +218,8 @@ std::optional<StepProblem> expressionProblem(const QByteArray &expression)
 {
     if (expression.trimmed().isEmpty())
         return std::nullopt;
-    const auto problem = Engine::checkScript(QLatin1Char('(') + QString::fromUtf8(expression)
-                                             + u"\n)"_s);
+    const auto problem = authoring::checkScript(QLatin1Char('(') + QString::fromUtf8(expression)
+                                                + u"\n)"_s);
     if (!problem)
         return std::nullopt;
     const QString where = expression.contains('\n')
@@ -231,7 +231,7 @@ std::optional<StepProblem> expressionProblem(const QByteArray &expression)
 
 std::optional<StepProblem> scriptProblem(const QByteArray &script)
 {
-    if (const auto problem = Engine::checkScript(QString::fromUtf8(script)))
+    if (const auto problem = authoring::checkScript(QString::fromUtf8(script)))
         return StepProblem{StepFieldsTr::tr("Line %1: %2").arg(problem->line).arg(problem->text),
                            problem->line};
     return std::nullopt;
@@ -377,7 +377,8 @@ std::optional<StepProblem> stepProblem(const PropertyTree &step, StepPart part)
     if (PropertyTree *children = alone.find("properties/children");
         children && stepKind(step.name) == StepKind::Iterator)
         children->children.clear();
-    const auto script = Engine::generatedScript(readScriptElements({{}, {}, {}, {alone}}).front());
+    const auto script = authoring::generatedScript(
+        readScriptElements({{}, {}, {}, {alone}}).front());
     if (!script)
         return StepProblem{script.error().message};
     return stepKind(step.name) == StepKind::JavaScript ? std::nullopt : scriptProblem(*script);

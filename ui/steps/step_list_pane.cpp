@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_list_pane.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/theme/fonts.h"
@@ -429,7 +430,7 @@ void StepListPane::paste()
 void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText,
                            const QString &failure)
 {
-    const Result<PropertyTree> element = Engine::readElement(xml);
+    const Result<PropertyTree> element = authoring::readElement(xml);
     Result<std::vector<PropertyTree>> steps = element
         ? stepsIn(*element, m_list.part)
         : Result<std::vector<PropertyTree>>(element.error());

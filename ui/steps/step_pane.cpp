@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_pane.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/script_elements.h"
@@ -198,7 +199,7 @@ void StepPane::changeKind()
     // Converting to JavaScript keeps the behavior by using the generated script.
     Result<QByteArray> script = QByteArray();
     if (kind == StepKind::JavaScript && stepKind(step()->name) != StepKind::ExternalScript)
-        script = Engine::generatedScript(scriptElement(*step()));
+        script = authoring::generatedScript(scriptElement(*step()));
     m_document.endMerging();
     [[maybe_unused]] const auto done = m_document.edit(
         tr("Change to %1").arg(stepKindName(kind)), [&](PropertyTree &tree) {
@@ -229,9 +230,10 @@ void StepPane::generate()
     const bool isPart = m_path.size() > 1;
     const int generation = ++m_generation;
     whenReady(this,
-              QtConcurrent::run(
-                  &m_pool,
-                  [element = scriptElement(*whole)] { return Engine::generatedScript(element); }),
+              QtConcurrent::run(&m_pool,
+                                [element = scriptElement(*whole)] {
+                                    return authoring::generatedScript(element);
+                                }),
               [this, generation, isPart](const Result<QByteArray> &script) {
                   if (generation != m_generation)
                       return;

@@ -96,13 +96,13 @@ NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &li
     return place;
 }
 
-StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
-                     const ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
-                     QWidget *parent)
+StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
+                     ConfigurationService &configurationService, const ChannelList &channels,
+                     ChannelCommands &commands, ProblemList &problems, QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_commands(commands), m_problems(problems),
       m_notice(new MessageBar(this)), m_columns(new QSplitter(this)),
       m_steps(new StepListPane(*m_document, this)), m_step(new StepPane(*m_document, this)),
-      m_sample(new SamplePane(engine, *m_document, this))
+      m_sample(new SamplePane(messageService, *m_document, this))
 {
     setObjectName(u"stepsPage"_s);
     m_notice->setObjectName(u"stepsPageNotice"_s);
@@ -137,11 +137,12 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
             showProblems();
     });
     showProblems();
-    const auto offerCodeTemplates = [this, &engine] {
+    const auto offerCodeTemplates = [this, &configurationService] {
         m_step->form()->setCodeTemplates(
-            codeTemplatesOf(m_document->id(), engine.codeTemplateLibraries()));
+            codeTemplatesOf(m_document->id(), configurationService.codeTemplateLibraries()));
     };
-    connect(&engine, &Engine::workspaceChanged, this, offerCodeTemplates);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            offerCodeTemplates);
     offerCodeTemplates();
     setList(m_list);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/configuration_service.h"
+#include "engine/api/message_service.h"
 #include "ui/core/page.h"
 #include "ui/document/channel_document.h"
 #include "ui/steps/step_list_pane.h"
@@ -37,9 +39,9 @@ class StepsPage : public Page
     Q_OBJECT
 
 public:
-    StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
-              const ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
-              QWidget *parent = nullptr);
+    StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
+              ConfigurationService &configurationService, const ChannelList &channels,
+              ChannelCommands &commands, ProblemList &problems, QWidget *parent = nullptr);
     ~StepsPage() override;
 
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is

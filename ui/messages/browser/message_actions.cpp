@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/services/engine.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -27,10 +26,11 @@ QString counted(qint64 messages)
 
 } // namespace
 
-MessageActions::MessageActions(Engine &engine, const ChannelId &channel,
-                               std::function<JobScope()> scope, QWidget *browser)
-    : QObject(browser), m_engine(engine), m_scope(std::move(scope)), m_browser(browser),
-      m_panel(new JobPanel), m_bar(new MessageBar)
+MessageActions::MessageActions(DeploymentService &deploymentService, MessageService &messageService,
+                               const ChannelId &channel, std::function<JobScope()> scope,
+                               QWidget *browser)
+    : QObject(browser), m_deploymentService(deploymentService), m_messageService(messageService),
+      m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel), m_bar(new MessageBar)
 {
     m_channel.id = channel;
     m_bar->setObjectName(u"jobBar"_s);
@@ -142,14 +142,18 @@ void MessageActions::showFailure(const Error &error)
         links.push_back(
             {tr("Deploy the channel"), [this] {
                  m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-                 whenReady(this, m_engine.deploy(m_channel.id), [this](const Result<void> &result) {
-                     if (result)
-                         m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                                     {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
-                     else
-                         m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
-                                     result.error().message);
-                 });
+                 whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
+                           [this](const Result<void> &result) {
+                               if (result)
+                                   m_bar->show(MessageBar::Kind::Good,
+                                               tr("The channel is deployed."), {},
+                                               {{tr("Reprocess…"),
+                                                 [this] { trigger(Command::Reprocess); }}});
+                               else
+                                   m_bar->show(MessageBar::Kind::Error,
+                                               tr("The channel was not deployed."),
+                                               result.error().message);
+                           });
              }});
     m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
                 std::move(links));
@@ -191,7 +195,7 @@ void MessageActions::reprocess(const ReprocessRequest &request)
     MessageQuery newest;
     newest.channelId = m_channel.id;
     newest.limit = 1;
-    whenReady(this, m_engine.findMessages(newest),
+    whenReady(this, m_messageService.findMessages(newest),
               [this, request, originals](const Result<MessagePage> &page) {
                   const MessageId known = page ? page->newestId : 0;
                   runAgain(request, u"original:%1 id:%2.."_s.arg(originals).arg(known + 1));
@@ -200,7 +204,7 @@ void MessageActions::reprocess(const ReprocessRequest &request)
 
 void MessageActions::runAgain(const ReprocessRequest &request, const QString &newOnes)
 {
-    run<JobOutcome>(tr("Reprocessing…"), m_engine.reprocess(request),
+    run<JobOutcome>(tr("Reprocessing…"), m_messageService.reprocess(request),
                     [this, newOnes](const JobOutcome &outcome) {
                         const QString done = tr("%1 reprocessed.").arg(counted(outcome.done));
                         if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0
@@ -215,28 +219,31 @@ void MessageActions::runAgain(const ReprocessRequest &request, const QString &ne
 
 void MessageActions::deleteMessages(const DeleteRequest &request)
 {
-    run<qint64>(tr("Deleting…"), m_engine.deleteMessages(request), [this](const qint64 &count) {
-        m_bar->show(MessageBar::Kind::Good, tr("%1 deleted.").arg(counted(count)));
-    });
+    run<qint64>(tr("Deleting…"), m_messageService.deleteMessages(request),
+                [this](const qint64 &count) {
+                    m_bar->show(MessageBar::Kind::Good, tr("%1 deleted.").arg(counted(count)));
+                });
 }
 
 void MessageActions::deleteAll(const DeleteAllRequest &request)
 {
     m_bar->show(MessageBar::Kind::Info, tr("Deleting…"));
-    whenReady(this, m_engine.deleteAllMessages(request), [this](const Result<void> &result) {
-        if (result)
-            m_bar->show(MessageBar::Kind::Good, tr("All messages of the channel were deleted."));
-        else
-            showFailure(result.error());
-        Q_EMIT done();
-    });
+    whenReady(this, m_messageService.deleteAllMessages(request),
+              [this](const Result<void> &result) {
+                  if (result)
+                      m_bar->show(MessageBar::Kind::Good,
+                                  tr("All messages of the channel were deleted."));
+                  else
+                      showFailure(result.error());
+                  Q_EMIT done();
+              });
 }
 
 void MessageActions::exportMessages(const ExportRequest &request)
 {
     const QString folder = request.content ? request.path : QFileInfo(request.path).absolutePath();
     run<qint64>(
-        tr("Exporting…"), m_engine.exportMessages(request),
+        tr("Exporting…"), m_messageService.exportMessages(request),
         [this, path = request.path, folder](const qint64 &count) {
             m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path),
                         {}, {{tr("Open the folder"), [folder] {
@@ -248,7 +255,7 @@ void MessageActions::exportMessages(const ExportRequest &request)
 
 void MessageActions::importMessages(const QStringList &files)
 {
-    run<JobOutcome>(tr("Importing…"), m_engine.importMessages(m_channel.id, files),
+    run<JobOutcome>(tr("Importing…"), m_messageService.importMessages(m_channel.id, files),
                     [this](const JobOutcome &outcome) {
                         showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
                     });

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
 #include "ui/messages/browser/job_panel.h"
 
 #include <QAction>
@@ -9,10 +11,6 @@
 
 #include <array>
 #include <functional>
-
-namespace millrace {
-class Engine;
-}
 
 namespace millrace::ui {
 
@@ -33,8 +31,8 @@ public:
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
     /// `scope` is called to learn which messages a command can apply to.
-    MessageActions(Engine &engine, const ChannelId &channel, std::function<JobScope()> scope,
-                   QWidget *browser);
+    MessageActions(DeploymentService &deploymentService, MessageService &messageService,
+                   const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
     QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
@@ -74,7 +72,8 @@ private:
     void showOutcome(const QString &done, const JobOutcome &outcome);
     void showFailure(const Error &error);
 
-    Engine &m_engine;
+    DeploymentService &m_deploymentService;
+    MessageService &m_messageService;
     ChannelConfig m_channel;
     const std::function<JobScope()> m_scope;
     QWidget *m_browser;

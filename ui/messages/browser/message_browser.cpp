@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_browser.h"
 
+#include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/services/engine.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_table_model.h"
@@ -51,26 +51,23 @@ QString idTerm(MessageId id)
 
 } // namespace
 
-MessageBrowser::MessageBrowser(Engine &engine, const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_engine(engine), m_channelId(channel), m_searchBar(new SearchBar(channel)),
-      m_filterLine(m_searchBar->line()), m_actions(new MessageActions(
-                                             engine, channel, [this] { return jobScope(); }, this)),
+MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService &deploymentService,
+                               MessageService &messageService, const ChannelId &channel,
+                               QWidget *parent)
+    : QWidget(parent), m_channelService(channelService), m_messageService(messageService),
+      m_channelId(channel), m_searchBar(new SearchBar(channel)), m_filterLine(m_searchBar->line()),
+      m_actions(new MessageActions(
+          deploymentService, messageService, channel, [this] { return jobScope(); }, this)),
       m_refreshPause(new QTimer(this))
 {
-    if (const Result<ChannelConfig> config = engine.channelConfig(channel))
+    if (const Result<ChannelConfig> config = channelService.channelConfig(channel))
         m_channel = *config;
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     m_splitter = new QSplitter(Qt::Vertical, this);
     m_panes = new MessagePanes;
-    m_panes->setConversions({[&engine](const DataTypeConfig &type, const QByteArray &content) {
-                                 return engine.serialized(type, content);
-                             },
-                             [&engine](const DataTypeConfig &type, const QByteArray &form) {
-                                 return engine.deserialized(type, form);
-                             },
-                             &m_conversions});
+    m_panes->setConversions({authoring::serialize, authoring::deserialize, &m_conversions});
     auto *upper = new QWidget;
     auto *upperLayout = new QVBoxLayout(upper);
     upperLayout->setContentsMargins(0, 0, 0, 0);
@@ -96,18 +93,20 @@ MessageBrowser::MessageBrowser(Engine &engine, const ChannelId &channel, QWidget
         if (m_refreshWaits)
             refresh();
     });
-    connect(&m_engine, &Engine::messagesChanged, this, [this](const QStringList &channels) {
-        if (channels.contains(m_channelId))
-            refresh();
-    });
-    connect(&m_engine, &Engine::channelsChanged, this,
+    connect(&m_messageService, &MessageService::messagesChanged, this,
+            [this](const QStringList &channels) {
+                if (channels.contains(m_channelId))
+                    refresh();
+            });
+    connect(&m_channelService, &ChannelService::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &changed) {
                 for (const ChannelSnapshot &snapshot : changed) {
                     if (snapshot.id == m_channelId)
                         refresh();
                 }
             });
-    connect(&m_engine, &Engine::channelListChanged, this, &MessageBrowser::loadChannel);
+    connect(&m_channelService, &ChannelService::channelListChanged, this,
+            &MessageBrowser::loadChannel);
     loadChannel();
     restoreLayout();
     m_panes->clear({});
@@ -195,7 +194,7 @@ void MessageBrowser::connectActions()
             [this] { Q_EMIT storageRequested(m_channelId); });
     connect(m_panes, &MessagePanes::attachmentRequested, this,
             [this](MessageId message, const QString &id) {
-                whenReady(this, m_engine.attachment(m_channelId, message, id),
+                whenReady(this, m_messageService.attachment(m_channelId, message, id),
                           [this, message, id](const Result<Attachment> &attachment) {
                               m_panes->details()->attachments()->showContent(message, id,
                                                                              attachment);
@@ -237,7 +236,7 @@ JobScope MessageBrowser::jobScope() const
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
-    for (const ChannelSnapshot &snapshot : m_engine.channels()) {
+    for (const ChannelSnapshot &snapshot : m_channelService.snapshots()) {
         if (snapshot.id == m_channelId)
             scope.isRunning = snapshot.state == ChannelState::Started
                 || snapshot.state == ChannelState::Paused;
@@ -255,7 +254,7 @@ QWidget *MessageBrowser::buildTable()
     m_newBar->setDismissable(false);
     m_failedBar = new MessageBar;
     m_model = new MessageTableModel(
-        [this](const MessageQuery &query) { return m_engine.findMessages(query); },
+        [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
         m_channel.metaDataColumns, this);
     m_table = new MessageTableView;
     m_table->setModel(m_model);
@@ -334,7 +333,7 @@ void MessageBrowser::connectTable()
 
 void MessageBrowser::loadChannel()
 {
-    const Result<ChannelConfig> config = m_engine.channelConfig(m_channelId);
+    const Result<ChannelConfig> config = m_channelService.channelConfig(m_channelId);
     if (!config) {
         m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."),
                           config.error().message);
@@ -513,7 +512,7 @@ void MessageBrowser::loadMessage(MessageId id)
         return;
     m_isLoadingMessage = true;
     whenReady(
-        this, m_engine.loadMessage(m_channelId, id),
+        this, m_messageService.loadMessage(m_channelId, id),
         [this, id](const Result<Message> &message) {
             m_isLoadingMessage = false;
             if (m_wanted != id) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -14,10 +17,6 @@ class QLabel;
 class QSplitter;
 class QStackedWidget;
 class QTimer;
-
-namespace millrace {
-class Engine;
-}
 
 namespace millrace::ui {
 
@@ -37,13 +36,15 @@ class StatusLegend;
 ///
 /// Messages load asynchronously, and superseded replies are ignored. A failed query or a deleted
 /// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
-/// The engine must outlive the browser. UI thread only.
+/// The services must outlive the browser. UI thread only.
 class MessageBrowser : public QWidget
 {
     Q_OBJECT
 
 public:
-    MessageBrowser(Engine &engine, const ChannelId &channel, QWidget *parent = nullptr);
+    MessageBrowser(ChannelService &channelService, DeploymentService &deploymentService,
+                   MessageService &messageService, const ChannelId &channel,
+                   QWidget *parent = nullptr);
     ~MessageBrowser() override;
 
     const ChannelId &channelId() const { return m_channelId; }
@@ -99,7 +100,8 @@ private:
     void saveLayout() const;
     QString settingsKey(const char *name) const;
 
-    Engine &m_engine;
+    ChannelService &m_channelService;
+    MessageService &m_messageService;
     const ChannelId m_channelId;
     ChannelConfig m_channel;
     MessageId m_shown = 0;
@@ -130,7 +132,7 @@ private:
     MessagePanes *m_panes = nullptr;
     QSplitter *m_splitter = nullptr;
     QTimer *m_refreshPause; ///< Limits refreshes to four per second.
-    /// Declared last so that it is destroyed first, which waits for work that uses the engine.
+    /// Declared last so that it is destroyed first, which waits for running conversions.
     QThreadPool m_conversions;
 };
 

@@ -4,7 +4,6 @@
 #include "engine/base/literals.h"
 #include "engine/model/code_template.h"
 #include "engine/model/script_text.h"
-#include "engine/services/engine.h"
 #include "ui/core/channel_list.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
@@ -47,15 +46,17 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId metaDataId,
 }
 
 // Returns the editor target for an error, or a null target if the script no longer exists.
-NavigationTarget scriptTarget(const Engine &engine, const ChannelId &id, MetaDataId connector,
-                              const SourceLocation &location)
+NavigationTarget scriptTarget(ChannelService &channelService,
+                              ConfigurationService &configurationService, const ChannelId &id,
+                              MetaDataId connector, const SourceLocation &location)
 {
-    const Result<ChannelConfig> channel = engine.channelConfig(id);
+    const Result<ChannelConfig> channel = channelService.channelConfig(id);
     if (!channel)
         return {};
     const QString line = QString::number(location.line);
     if (location.kind == SourceLocation::Kind::CodeTemplate) {
-        for (const CodeTemplate &one : codeTemplatesOf(engine.codeTemplateLibraries())) {
+        for (const CodeTemplate &one :
+             codeTemplatesOf(configurationService.codeTemplateLibraries())) {
             if (one.name == location.name)
                 return {u"codeTemplates"_s, {}, {one.id, line}};
         }
@@ -88,11 +89,11 @@ NavigationTarget messagePlace(const ChannelId &channel, MessageId message)
     return {pageName, channel, {messageSpot, QString::number(message)}};
 }
 
-NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel,
+NavigationTarget messagesPlace(ChannelService &channelService, const ChannelId &channel,
                                const std::vector<MessageStatus> &statuses,
                                std::optional<MetaDataId> connector)
 {
-    const Result<ChannelConfig> config = engine.channelConfig(channel);
+    const Result<ChannelConfig> config = channelService.channelConfig(channel);
     return {
         pageName,
         channel,
@@ -105,9 +106,13 @@ NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, M
     return {pageName, channel, {filterSpot, messageFilterLine({status}, connector, connectorName)}};
 }
 
-MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel,
-                           QWidget *parent)
-    : Page(parent), m_channels(channels), m_browser(new MessageBrowser(engine, channel, this)),
+MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
+                           MessageService &messageService,
+                           ConfigurationService &configurationService, const ChannelList &channels,
+                           const ChannelId &channel, QWidget *parent)
+    : Page(parent), m_channels(channels),
+      m_browser(
+          new MessageBrowser(channelService, deploymentService, messageService, channel, this)),
       m_name(channels.name(channel))
 {
     auto *layout = new QVBoxLayout(this);
@@ -121,11 +126,12 @@ MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const Ch
     connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
         Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
     });
-    connect(
-        m_browser, &MessageBrowser::scriptRequested, this,
-        [this, &engine](const QString &id, MetaDataId connector, const SourceLocation &location) {
-            Q_EMIT navigationRequested(scriptTarget(engine, id, connector, location));
-        });
+    connect(m_browser, &MessageBrowser::scriptRequested, this,
+            [this, &channelService, &configurationService](const QString &id, MetaDataId connector,
+                                                           const SourceLocation &location) {
+                Q_EMIT navigationRequested(
+                    scriptTarget(channelService, configurationService, id, connector, location));
+            });
     for (QAction *action :
          m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);

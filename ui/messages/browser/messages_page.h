@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
 #include "engine/base/ids.h"
 #include "engine/model/message_status.h"
 #include "ui/core/page.h"
 
 #include <optional>
 #include <vector>
-
-namespace millrace {
-class Engine;
-}
 
 namespace millrace::ui {
 
@@ -22,7 +22,7 @@ NavigationTarget messagesPlace(const ChannelId &channel);
 /// Returns the target that shows one message.
 NavigationTarget messagePlace(const ChannelId &channel, MessageId message);
 /// Returns the target that filters by `statuses`, at `connector` if given.
-NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel,
+NavigationTarget messagesPlace(ChannelService &channelService, const ChannelId &channel,
                                const std::vector<MessageStatus> &statuses,
                                std::optional<MetaDataId> connector);
 /// Returns the target that filters by `status` at a connector whose name the caller knows.
@@ -38,8 +38,9 @@ class MessagesPage : public Page
     Q_OBJECT
 
 public:
-    MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel,
-                 QWidget *parent = nullptr);
+    MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
+                 MessageService &messageService, ConfigurationService &configurationService,
+                 const ChannelList &channels, const ChannelId &channel, QWidget *parent = nullptr);
 
     MessageBrowser *browser() const { return m_browser; }
 

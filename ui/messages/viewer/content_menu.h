@@ -25,7 +25,7 @@ struct Conversions
     using Convert = std::function<Result<QByteArray>(const DataTypeConfig &, const QByteArray &)>;
     Convert serialized;
     Convert deserialized;
-    /// Converts large content. Must finish before the engine is destroyed.
+    /// Converts large content.
     QThreadPool *pool = nullptr;
 };
 

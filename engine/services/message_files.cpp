@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/message_files.h"
 #include "engine/base/literals.h"
-#include "engine/services/message_jobs.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/deployment_registry.h"
 
 #include "engine/base/log.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/model/message_document.h"
-#include "engine/services/channel_directory.h"
 
 #include <QDir>
 #include <QFile>
@@ -128,13 +129,13 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
     return document;
 }
 
-Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const JobControl &control)
+Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)
 {
     const Result<ChannelConfig> channel = m_channels.config(request.messages.query.channelId);
     if (!channel)
         return channel.error();
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selected(*reader, request.messages, control);
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
     QSaveFile file(request.path); // Replaces an existing file only on success.
@@ -162,14 +163,14 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
     return written;
 }
 
-Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const QStringList &files,
-                                               const JobControl &control)
+Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
+                                                const QStringList &files, const JobControl &control)
 {
     const Result<ChannelConfig> channel = m_channels.config(channelId);
     if (!channel)
         return channel.error();
-    if (!m_channels.isDeployed(channelId))
-        return Error{ErrorCode::Stopped, u"Channel \"%1\" is not deployed"_s.arg(channel->name)};
+    if (!m_deployments.channel(channelId))
+        return notDeployed(channel->name);
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
     JobOutcome outcome;
@@ -187,8 +188,8 @@ Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const
     return outcome;
 }
 
-Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString &path,
-                                     JobOutcome &outcome, const JobControl &control)
+Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QString &path,
+                                      JobOutcome &outcome, const JobControl &control)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_api AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+    SOURCES
+        channel_service.h
+        configuration_service.h
+        deployment_service.h
+        engine_services.h
+        message_service.h
+        monitor_service.h
+)

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/channel_problem.h"
+#include "engine/model/channel_state.h"
+
+#include <QFuture>
+#include <QObject>
+
+namespace millrace {
+
+/// Lists the items that an import stored: channels by ID, the others by name. Libraries and tags
+/// that were bundled with a channel are not listed.
+struct ImportOutcome
+{
+    std::vector<ChannelId> channels; ///< In file order.
+    QStringList alerts;
+    QStringList groups;
+    QStringList tags;
+    QStringList libraries;
+    int configurationEntries = 0;
+    bool globalScripts = false;
+    QStringList warnings; ///< Includes the reason for each item that was skipped.
+};
+
+/// Lists, saves, validates, imports and exports channels.
+///
+/// Methods are thread-safe and do not block; see EngineServices. An unknown ID fails with
+/// NotFound. A deployed channel keeps running its deployed version when another one is saved.
+class ChannelService : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Returns the state and statistics of all channels, sorted by name.
+    virtual std::vector<ChannelSnapshot> snapshots() const = 0;
+    /// Returns the saved version of a channel.
+    virtual Result<ChannelConfig> channelConfig(const ChannelId &id) const = 0;
+    /// Returns the ID of the channel with this name, or an empty ID.
+    virtual ChannelId channelIdByName(const QString &name) const = 0;
+
+    /// Adds or replaces a channel, incrementing its revision if it changed. Fails with Invalid if
+    /// the name is taken or the dependencies would form a cycle.
+    virtual QFuture<Result<void>> saveChannel(const ChannelConfig &channel) = 0;
+    /// Sets whether Deploy All includes the channel.
+    virtual QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) = 0;
+    /// Undeploys a channel and deletes it with all of its messages.
+    virtual QFuture<Result<void>> removeChannel(const ChannelId &id) = 0;
+
+    /// Returns all problems of a channel, which need not be saved. Errors prevent deployment.
+    virtual QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) = 0;
+    /// Connects to the peer of each destination and returns a warning for each unreachable one.
+    virtual QFuture<std::vector<ChannelProblem>> checkDestinations(
+        const ChannelConfig &channel) = 0;
+    /// Suggests a listener port: the lowest one from `first` that is free on the engine's loopback
+    /// interface, or 65535 if there is none. The port is not reserved.
+    virtual QFuture<int> findFreePort(int first) = 0;
+
+    /// Imports an OIE export: channels, groups, alerts, code template libraries, a configuration
+    /// map, global scripts or a backup. Items with the same ID are replaced. Fails with Invalid if
+    /// the file is malformed (giving line and column) or all of its items are rejected.
+    virtual QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) = 0;
+    /// Returns a channel as XML, with its tags and enabled code template libraries.
+    virtual QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) = 0;
+    /// Returns a group and its channels as XML.
+    virtual QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) = 0;
+
+Q_SIGNALS:
+    /// Emitted with the snapshots that differ from those of the previous emission.
+    void channelsChanged(const std::vector<millrace::ChannelSnapshot> &changed);
+    /// Emitted after a channel was added, removed, renamed or saved with a new revision.
+    void channelListChanged();
+};
+
+} // namespace millrace

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/alert.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/code_template.h"
+#include "engine/model/workspace.h"
+
+#include <QFuture>
+#include <QObject>
+
+namespace millrace {
+
+/// Reads and saves the configuration that channels share.
+///
+/// Methods are thread-safe and do not block; see EngineServices. A save replaces the whole list
+/// and fails with Invalid if a check in model/workspace.h or model/code_template.h rejects it. An
+/// unknown ID fails with NotFound. Running scripts see a new configuration map on their next run;
+/// code templates, global scripts and script limits apply from a channel's next deployment.
+class ConfigurationService : public QObject
+{
+    Q_OBJECT
+
+public:
+    virtual std::vector<ChannelGroup> channelGroups() const = 0;
+    virtual QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) = 0;
+
+    virtual std::vector<ChannelTag> channelTags() const = 0;
+    virtual QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) = 0;
+
+    virtual std::vector<CodeTemplateLibrary> codeTemplateLibraries() const = 0;
+    virtual QFuture<Result<void>> saveCodeTemplateLibraries(
+        const std::vector<CodeTemplateLibrary> &libraries) = 0;
+    /// Returns a library and its templates as XML.
+    virtual QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) = 0;
+
+    virtual ConfigurationMap configurationMap() const = 0;
+    virtual QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) = 0;
+
+    /// Returns all alerts, sorted by name.
+    virtual std::vector<Alert> alerts() const = 0;
+    virtual QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) = 0;
+    virtual QFuture<Result<void>> removeAlert(const QString &id) = 0;
+    /// Returns an alert as XML.
+    virtual QFuture<Result<QByteArray>> exportAlert(const QString &id) = 0;
+
+    virtual ChannelScripts globalScripts() const = 0;
+    /// Saves the global scripts, even if they are invalid. Returns one message per problem.
+    virtual QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) = 0;
+
+    virtual WorkspaceSettings workspaceSettings() const = 0;
+    virtual QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) = 0;
+
+    /// Returns the channels and the configuration, without messages, as an OIE backup file.
+    virtual QFuture<Result<QByteArray>> exportWorkspace() = 0;
+
+Q_SIGNALS:
+    /// Emitted after the result of any getter may have changed.
+    void workspaceChanged();
+};
+
+} // namespace millrace

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_state.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Deploys, starts and stops channels.
+///
+/// Methods are thread-safe and do not block; see EngineServices. Actions on one channel run in the
+/// order of the calls. Operations on several channels run one at a time and return the channels
+/// that failed. A deployed channel whose saved version is invalid fails to redeploy and keeps
+/// running.
+class DeploymentService
+{
+public:
+    virtual ~DeploymentService() = default;
+
+    /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
+    /// channel and resumes a paused one. Halt interrupts processing without waiting for its turn.
+    /// Fails with NotFound, Stopped (not deployed), Invalid (the channel has errors), or the error
+    /// of its deploy script or a connector.
+    virtual QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) = 0;
+    /// Applies `action` to exactly these channels: in dependency order, and otherwise in parallel.
+    /// The global deploy and undeploy scripts run once.
+    virtual QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
+                                                            const std::vector<ChannelId> &ids) = 0;
+
+    /// Starts one connector. Starting the source resumes the channel. Fails like apply().
+    virtual QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) = 0;
+    /// Stops one connector. Stopping the source pauses the channel. Fails like apply(), and for a
+    /// destination without a queue.
+    virtual QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) = 0;
+
+    /// Deploys all enabled channels.
+    virtual QFuture<std::vector<ChannelFailure>> deployAll() = 0;
+    /// Undeploys all channels, clears the global map if the settings ask for it, and deploys the
+    /// enabled channels.
+    virtual QFuture<std::vector<ChannelFailure>> redeployAll() = 0;
+    /// Cancels other operations on several channels and undeploys all. Returns the first error.
+    virtual QFuture<Result<void>> undeployAll() = 0;
+    /// Interrupts message processing in all channels so that undeployAll() finishes promptly.
+    virtual void interruptAll() = 0;
+};
+
+} // namespace millrace

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/deployment_service.h"
+#include "engine/api/message_service.h"
+#include "engine/api/monitor_service.h"
+
+namespace millrace {
+
+/// All services of one engine, for the code that wires up a client. Other classes take only the
+/// interfaces that they use. The services must outlive their users.
+///
+/// These rules let every interface be implemented over a socket:
+///
+/// - Arguments and results are serializable values, never callbacks or live engine objects.
+/// - Methods are thread-safe and do not block. A future may finish on any thread, or be finished
+///   already; use whenReady() to receive its result.
+/// - A getter without a future returns state whose changes a signal announces, so a client can
+///   cache it. It reflects a change by the time the future of that change finishes.
+/// - Changes to the same item are applied in the order of the calls.
+/// - Signals are emitted on the service's thread, batched to about four per second.
+/// - Any Result can fail with Io, in addition to the errors that its method documents.
+struct EngineServices
+{
+    ChannelService &channels;
+    DeploymentService &deployment;
+    MessageService &messages;
+    ConfigurationService &configuration;
+    MonitorService &monitor;
+    QString dataDir; ///< The directory of the workspace.
+};
+
+} // namespace millrace

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/message.h"
+#include "engine/model/message_jobs.h"
+#include "engine/model/message_query.h"
+#include "engine/model/pruner_settings.h"
+#include "engine/model/statistics.h"
+
+#include <QFuture>
+#include <QObject>
+
+namespace millrace {
+
+/// The result of sending a message to a channel.
+struct SendOutcome
+{
+    MessageId messageId = 0;
+    MessageStatus status = MessageStatus::Received; ///< The status of the source.
+    std::optional<Response> response;
+};
+
+/// Sends, searches, loads, reprocesses, deletes and prunes messages.
+///
+/// Methods are thread-safe and do not block; see EngineServices. Reads finish in the order of the
+/// calls. An unknown channel, message or attachment fails with NotFound. File paths refer to the
+/// engine's machine.
+///
+/// Methods described as jobs report progress through their future (the maximum is zero while it is
+/// unknown). Canceling the future ends the job without a result; completed work is not undone.
+class MessageService : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Processes a message as if the source had received it, even if the channel is paused. Fails
+    /// with Stopped if the channel is stopped or not deployed.
+    virtual QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) = 0;
+
+    /// Returns one page of matches, newest first.
+    virtual QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) = 0;
+    /// Returns a message with all stored contents and maps.
+    virtual QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) = 0;
+    /// Returns an attachment with its content.
+    virtual QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
+                                                   const QString &attachmentId) = 0;
+    /// Returns up to `limit` message IDs in ascending order, starting at `since`.
+    virtual QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
+                                                               int limit) = 0;
+
+    /// A job that reprocesses messages in ID order. Fails with Stopped like send().
+    virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
+    /// A job that deletes messages and returns how many were affected. While the channel is
+    /// running, messages that are still being processed are kept.
+    virtual QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) = 0;
+    /// Fails with Invalid if the channel is running and the request does not allow a restart.
+    virtual QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) = 0;
+    /// A job that writes messages to files and returns how many were written.
+    virtual QFuture<Result<qint64>> exportMessages(const ExportRequest &request) = 0;
+    /// A job that stores exported messages without processing them. Fails with Stopped if the
+    /// channel is not deployed, or Invalid if its storage is disabled.
+    virtual QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
+                                                       const QStringList &files) = 0;
+    /// Resets the selected counters.
+    virtual QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) = 0;
+
+    /// Returns the settings of the Data Pruner.
+    virtual QFuture<Result<PrunerSettings>> prunerSettings() = 0;
+    /// Saves the settings of the Data Pruner. Fails with Invalid, naming the setting.
+    virtual QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) = 0;
+    /// Runs the Data Pruner now. Fails with Busy if it is already running.
+    virtual QFuture<Result<std::vector<PruneReport>>> prune() = 0;
+    /// Ends the current run of the Data Pruner, if any.
+    virtual void haltPruner() = 0;
+
+Q_SIGNALS:
+    /// Emitted for the channels whose message counts changed.
+    void messagesChanged(const QStringList &channelIds);
+};
+
+} // namespace millrace

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/data_types.h"
+
+#include "engine/datatype/data_type.h"
+
+namespace millrace::authoring {
+
+namespace {
+
+const DataTypeRegistry &dataTypeRegistry()
+{
+    static const DataTypeRegistry registry;
+    return registry;
+}
+
+} // namespace
+
+const std::vector<DataTypeDescription> &dataTypes()
+{
+    static const auto all = [] {
+        std::vector<DataTypeDescription> types;
+        for (const DataTypeInfo &type : dataTypeRegistry().all())
+            types.push_back({type.name, type.label, type.propertiesClass, type.properties});
+        return types;
+    }();
+    return all;
+}
+
+Result<QByteArray> serialize(const DataTypeConfig &dataType, const QByteArray &content)
+{
+    const auto type = dataTypeRegistry().create(dataType.name, dataType.properties);
+    if (!type)
+        return type.error();
+    return (*type)->serialize(content);
+}
+
+Result<QByteArray> deserialize(const DataTypeConfig &dataType, const QByteArray &serialized)
+{
+    const auto type = dataTypeRegistry().create(dataType.name, dataType.properties);
+    if (!type)
+        return type.error();
+    return (*type)->deserialize(serialized);
+}
+
+} // namespace millrace::authoring

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/code_template.h"
+
+/// \file
+/// Parses channel files and their parts for editors, without storing anything. The functions are
+/// thread-safe. They fail with Invalid, giving the line and column if the XML is malformed.
+/// Parses a `<channel>` element.
+
+namespace millrace::authoring {
+
+Result<ChannelConfig> readChannel(PropertyTree document);
+
+/// Parses a file that must contain exactly one channel.
+Result<ChannelConfig> readChannelFile(const QByteArray &xml);
+
+/// Parses any XML element, such as a copied or exported step.
+Result<PropertyTree> readElement(const QByteArray &xml);
+
+/// Parses a `<codeTemplate>` or a list of them. Returns an empty list for any other file,
+/// including a library.
+Result<std::vector<CodeTemplate>> readCodeTemplates(const QByteArray &xml);
+
+} // namespace millrace::authoring

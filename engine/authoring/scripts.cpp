@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/scripts.h"
+
+#include "engine/script/host/runtime_code.h"
+#include "engine/script/script_check.h"
+#include "engine/script/script_reference.h"
+#include "engine/script/step_generator.h"
+
+namespace millrace::authoring {
+
+std::optional<ScriptProblem> checkScript(const QString &script)
+{
+    return millrace::checkScript(script);
+}
+
+Result<QByteArray> generatedScript(const ScriptElement &element)
+{
+    return elementScript(element);
+}
+
+const std::vector<ScriptName> &scriptNames()
+{
+    return millrace::scriptNames();
+}
+
+const std::vector<ScriptMember> &scriptMembers()
+{
+    return millrace::scriptMembers();
+}
+
+const QStringList &javaClassNames()
+{
+    return millrace::javaClassNames();
+}
+
+} // namespace millrace::authoring

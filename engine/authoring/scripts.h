@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/script_reference.h"
+
+/// \file
+/// Syntax checks, code generation and completion data for script editors. The functions are
+/// thread-safe, take milliseconds and never run a script.
+/// Returns the first syntax error in `script`, or nothing if it compiles.
+
+namespace millrace::authoring {
+
+std::optional<ScriptProblem> checkScript(const QString &script);
+
+/// Returns the JavaScript generated for a step or rule, including the children of an Iterator.
+/// Fails with Invalid for bad settings, and with NotFound or Io if the local file of an External
+/// Script cannot be read.
+Result<QByteArray> generatedScript(const ScriptElement &element);
+
+/// Returns the global variables and functions listed in docs/script_reference.md.
+const std::vector<ScriptName> &scriptNames();
+
+/// Returns the methods and properties of the types in ScriptName::type.
+const std::vector<ScriptMember> &scriptMembers();
+
+/// Returns the sorted, fully qualified names of the built-in Java classes.
+const QStringList &javaClassNames();
+
+} // namespace millrace::authoring

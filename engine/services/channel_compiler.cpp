@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/channel_compiler.h"
+
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/deployment_registry.h"
+#include "engine/services/global_scripts.h"
+#include "engine/services/workspace_repository.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+ChannelCompiler::ChannelCompiler(ChannelServices services, const ChannelRepository &repository,
+                                 const DeploymentRegistry &deployments,
+                                 const WorkspaceRepository &workspace,
+                                 const GlobalScripts &globalScripts)
+    : m_services(std::move(services)), m_repository(repository), m_deployments(deployments),
+      m_workspace(workspace), m_globalScripts(globalScripts)
+{}
+
+ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config) const
+{
+    std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
+    if (config.document.find("exportData/codeTemplateLibraries"))
+        libraries = withBundledLibraries(config, libraries);
+    ChannelServices services = m_services;
+    services.scriptLimits = m_workspace.scriptLimits();
+    services.globalScripts = m_globalScripts.texts();
+    services.codeTemplates = codeTemplatesOf(config.id, libraries);
+    return services;
+}
+
+ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const
+{
+    ValidationContext context;
+    for (ChannelRepository::ConfigPtr config : m_repository.all()) {
+        if (config->id == id)
+            continue;
+        const auto channel = m_deployments.channel(config->id);
+        const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
+        const bool isRunning = state == ChannelState::Started || state == ChannelState::Starting;
+        if (isRunning) // The deployed version holds the ports. The pointer keeps its channel alive.
+            config = ChannelRepository::ConfigPtr(channel, &channel->config());
+        context.otherChannels.push_back({std::move(config), isRunning});
+    }
+    return context;
+}
+
+ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 SharedMap &globalChannelMap) const
+{
+    return compile(config, globalChannelMap, contextFor(config.id));
+}
+
+ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 SharedMap &globalChannelMap,
+                                                 const ValidationContext &context) const
+{
+    const ChannelServices services = servicesFor(config);
+    Output output{
+        buildChannel(config, services, globalChannelMap),
+        std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
+    for (ChannelProblem &problem : checkChannelConflicts(config, services.connectors, context))
+        output.build.problems.push_back(std::move(problem));
+    return output;
+}
+
+std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
+{
+    return checkChannel(config, servicesFor(config), contextFor(config.id));
+}
+
+std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
+    const ChannelConfig &config, const std::vector<ChannelId> &undeployed,
+    const std::vector<ChannelId> &deployed) const
+{
+    ValidationContext context = contextFor(config.id);
+    std::erase_if(context.otherChannels, [&undeployed](const auto &other) {
+        return std::ranges::find(undeployed, other.config->id) != undeployed.end();
+    });
+    for (const ChannelId &id : deployed) {
+        if (auto other = m_repository.find(id))
+            context.otherChannels.push_back({std::move(other), true});
+    }
+    SharedMap map;
+    const Output output = compile(config, map, context);
+    const ChannelProblem *problem = firstError(output.build.problems);
+    return problem ? std::optional(*problem) : std::nullopt;
+}
+
+SharedCode ChannelCompiler::sharedCode(const ChannelConfig &config) const
+{
+    const ChannelServices services = servicesFor(config);
+    return {services.codeTemplates, services.globalScripts};
+}
+
+int ChannelCompiler::sharedCodeVersion() const
+{
+    return m_workspace.version() + m_globalScripts.version();
+}
+
+} // namespace millrace

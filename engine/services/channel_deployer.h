@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/channel_state.h"
+#include "engine/model/engine_state.h"
+
+#include <condition_variable>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+
+namespace millrace {
+
+class Channel;
+class ChannelCompiler;
+class ChannelRepository;
+class ConnectionLog;
+class DeploymentRegistry;
+class EventBus;
+class GlobalScripts;
+class MessageStore;
+
+/// Runs the lifecycle tasks of individual channels, from deployment to removal.
+///
+/// The tasks of one channel run in order on its own thread; different channels proceed in
+/// parallel. Each outcome is written to the event log, and an error also becomes the channel's
+/// problem in the DeploymentRegistry. Thread-safe.
+class ChannelDeployer
+{
+public:
+    enum class Task {
+        Deploy,
+        Undeploy,
+        Start,
+        Stop,
+        Pause,
+        Halt,
+        StartConnector,
+        StopConnector,
+        Remove
+    };
+    /// Whether the task runs the global deploy and undeploy scripts (Alone) or its caller does.
+    enum class Scope { Alone, PartOfSet };
+    using Done = std::function<void(Result<void>)>;
+    /// Receives the channel if it is deployed, and null otherwise.
+    using Job = std::function<Result<void>(Channel *)>;
+
+    /// The arguments must outlive this object.
+    ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
+                    const ChannelCompiler &compiler, GlobalScripts &globalScripts,
+                    ConnectionLog &connections, MessageStore &store, EventBus &events);
+    /// Rejects new tasks, waits for the queued ones and undeploys all channels.
+    ~ChannelDeployer();
+
+    static Task taskFor(ChannelAction action);
+
+    /// Queues a task and calls `done` on the channel's thread afterward. For an unknown channel
+    /// (NotFound) or during shutdown (Stopped), `done` is called at once. Halt interrupts the
+    /// channel before it is queued. `connector` applies to StartConnector and StopConnector.
+    void post(const ChannelId &id, Task task, Scope scope, const Done &done,
+              MetaDataId connector = sourceMetaDataId);
+    /// Runs `job` between the channel's tasks, so that its state cannot change, and waits for the
+    /// result. Is rejected like post(). Must not be called from a task.
+    Result<void> runJob(const ChannelId &id, const QString &name, const Job &job);
+    /// Interrupts message processing and running scripts in all channels.
+    void interruptAll();
+
+    /// Records and returns the error for a task that is skipped because the channel `cause` failed.
+    Error skip(const ChannelId &id, Task task, const ChannelId &cause);
+    /// Records and returns an error if the channel is deployed and its saved version could not
+    /// replace it. See ChannelCompiler::checkRedeploy() for the arguments.
+    std::optional<Error> checkRedeploy(const ChannelId &id,
+                                       const std::vector<ChannelId> &undeployed,
+                                       const std::vector<ChannelId> &deployed);
+    /// Updates Deployment::changedCode of all channels. Slow after a save, and cheap otherwise.
+    void compareSharedCode();
+
+    bool isDeployed(const ChannelId &id) const;
+    /// Returns the channels that are deployed or have unfinished tasks.
+    std::vector<ChannelId> activeIds() const;
+    /// Returns the non-empty global channel maps of deployed channels.
+    std::vector<SharedMapState> globalChannelMaps() const;
+
+private:
+    struct Worker;
+    using Work = std::function<Result<void>(const ChannelConfig &)>;
+
+    Worker &workerFor(const ChannelId &id) const;
+    void enqueue(const ChannelId &id, const QString &name, const Work &work, const Done &done);
+    Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector);
+    Result<void> deploy(const ChannelConfig &config, Scope scope);
+    void undeploy(const ChannelId &id, Scope scope);
+    Result<void> remove(const ChannelId &id);
+    void report(const ChannelConfig &config, Task task, const Result<void> &outcome);
+    void publishState(const ChannelConfig &config, ChannelState state);
+
+    ChannelRepository &m_repository;
+    DeploymentRegistry &m_deployments;
+    const ChannelCompiler &m_compiler;
+    GlobalScripts &m_globalScripts;
+    ConnectionLog &m_connections;
+    MessageStore &m_store;
+    EventBus &m_events;
+
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    std::condition_variable m_taskFinished;
+    bool m_closing = false;
+    /// Never erased, because a channel is removed on its own worker's thread.
+    std::map<ChannelId, std::unique_ptr<Worker>> m_workers;
+};
+
+} // namespace millrace

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/channel_repository.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/revision.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/services/workspace_repository.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+Error noSuchChannel(const ChannelId &id)
+{
+    return {ErrorCode::NotFound, u"There is no channel with the id %1"_s.arg(id)};
+}
+
+Result<void> ChannelRepository::load()
+{
+    const auto stored = m_store.channels();
+    if (!stored)
+        return stored.error();
+    for (const StoredChannel &row : *stored) {
+        auto file = readChannels(row.xml);
+        if (!file || file->channels.size() != 1) {
+            const QString reason = file ? u"It holds %1 channels"_s.arg(file->channels.size())
+                                        : file.error().message;
+            Log::error("engine",
+                       u"A stored channel can't be read; it is preserved but not used. "_s + reason,
+                       {{"channel", row.name}});
+            continue;
+        }
+        ChannelConfig &config = file->channels.front();
+        Result<QStringList> warnings = migrate(config, row);
+        if (!warnings)
+            warnings = QStringList(u"Code templates and tags stay with the channel: "_s
+                                   + warnings.error().message);
+        for (const QString &warning : *warnings)
+            Log::warning("engine", warning, {{"channel", row.name}});
+        const std::lock_guard lock(m_mutex);
+        m_channels[row.id] = std::make_shared<const ChannelConfig>(std::move(config));
+    }
+    return {};
+}
+
+// Earlier versions stored code templates and tags with each channel.
+Result<QStringList> ChannelRepository::migrate(ChannelConfig &config, const StoredChannel &row)
+{
+    const PropertyTree original = config.document;
+    auto warnings = unbundle(config);
+    if (!warnings || config.document == original)
+        return warnings;
+    if (auto saved = m_store.saveChannel({row.id, row.name, row.revision, writeChannel(config)});
+        !saved)
+        return saved.error();
+    return warnings;
+}
+
+// Moves libraries and tags to the workspace. `config` changes only after they are stored there.
+Result<QStringList> ChannelRepository::unbundle(ChannelConfig &config)
+{
+    ChannelConfig stripped = config;
+    const BundledParts bundled = takeBundledParts(stripped);
+    QStringList warnings = bundled.unread;
+    if (!bundled.libraries.empty()) {
+        const auto merged = m_workspace.importBundledLibraries(bundled.libraries);
+        if (!merged)
+            return merged;
+        warnings += *merged;
+    }
+    if (!bundled.tags.empty()) {
+        if (auto merged = m_workspace.importTags(bundled.tags); !merged)
+            return merged.error();
+    }
+    config = std::move(stripped);
+    return warnings;
+}
+
+std::vector<ChannelRepository::ConfigPtr> ChannelRepository::all() const
+{
+    std::vector<ConfigPtr> channels;
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, channel] : m_channels)
+        channels.push_back(channel);
+    return channels;
+}
+
+ChannelRepository::ConfigPtr ChannelRepository::find(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_channels.find(id);
+    return found == m_channels.end() ? nullptr : found->second;
+}
+
+Result<ChannelConfig> ChannelRepository::config(const ChannelId &id) const
+{
+    if (const ConfigPtr channel = find(id))
+        return *channel;
+    return noSuchChannel(id);
+}
+
+ChannelId ChannelRepository::idByName(const QString &name) const
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, channel] : m_channels) {
+        if (channel->name == name)
+            return id;
+    }
+    return {};
+}
+
+std::vector<ChannelId> ChannelRepository::ids() const
+{
+    std::vector<ChannelId> result;
+    for (const ConfigPtr &channel : all())
+        result.push_back(channel->id);
+    return result;
+}
+
+std::vector<ChannelId> ChannelRepository::enabledIds() const
+{
+    std::vector<ChannelId> result;
+    for (const ConfigPtr &channel : all()) {
+        if (channel->enabled)
+            result.push_back(channel->id);
+    }
+    return result;
+}
+
+ChannelDependencies ChannelRepository::dependencies() const
+{
+    ChannelDependencies graph;
+    for (const ConfigPtr &channel : all())
+        graph.add(*channel);
+    return graph;
+}
+
+Result<QStringList> ChannelRepository::save(ChannelConfig config)
+{
+    const std::lock_guard saving(m_saveMutex);
+    if (const ChannelId other = idByName(config.name); !other.isEmpty() && other != config.id)
+        return Error{ErrorCode::Invalid,
+                     u"There is already a channel named \"%1\" (id %2)"_s.arg(config.name, other)};
+    if (const QString cycle = describeDependencyCycle(config, all()); !cycle.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\": the channels would depend on each other: %2"_s.arg(
+                         config.name, cycle)};
+    auto warnings = unbundle(config);
+    if (!warnings)
+        return warnings;
+    if (const ConfigPtr old = find(config.id)) {
+        setNextMetaDataId(config, std::max(config.nextMetaDataId, old->nextMetaDataId));
+        setRevision(config, old->revision);
+        if (config.document == old->document)
+            return warnings;
+        setRevision(config, nextRevision(old->revision));
+    }
+    if (auto stored = store(std::move(config)); !stored)
+        return stored.error();
+    return warnings;
+}
+
+Result<void> ChannelRepository::setEnabled(const ChannelId &id, bool enabled)
+{
+    const std::lock_guard saving(m_saveMutex);
+    Result<ChannelConfig> channel = config(id);
+    if (!channel)
+        return channel.error();
+    if (channel->enabled == enabled)
+        return {};
+    millrace::setEnabled(*channel, enabled);
+    return store(std::move(*channel));
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::store(ChannelConfig config)
+{
+    if (auto saved = m_store.saveChannel(
+            {config.id, config.name, config.revision, writeChannel(config)});
+        !saved)
+        return saved;
+    const auto channel = std::make_shared<const ChannelConfig>(std::move(config));
+    const std::lock_guard lock(m_mutex);
+    m_channels[channel->id] = channel;
+    return {};
+}
+
+Result<void> ChannelRepository::remove(const ChannelId &id)
+{
+    const std::lock_guard saving(m_saveMutex);
+    if (auto removed = m_store.removeStoredChannel(id); !removed)
+        return removed;
+    if (auto removed = m_workspace.removeChannel(id); !removed)
+        return removed;
+    const std::lock_guard lock(m_mutex);
+    m_channels.erase(id);
+    return {};
+}
+
+} // namespace millrace

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_dependencies.h"
+#include "engine/store/configuration_store.h"
+
+#include <map>
+#include <memory>
+#include <mutex>
+
+namespace millrace {
+
+class WorkspaceRepository;
+
+/// The saved channels of a workspace. Reads are served from memory; writes block until they are
+/// stored and can fail with Io. Knows nothing about deployment. Thread-safe.
+class ChannelRepository
+{
+public:
+    /// One saved version of a channel. Stays valid after later saves.
+    using ConfigPtr = std::shared_ptr<const ChannelConfig>;
+
+    /// Both arguments must outlive this object.
+    ChannelRepository(ConfigurationStore &store, WorkspaceRepository &workspace)
+        : m_store(store), m_workspace(workspace)
+    {}
+
+    /// Loads the stored channels. Unreadable ones are logged, skipped and left in the store.
+    Result<void> load();
+
+    /// Returns all channels, sorted by ID.
+    std::vector<ConfigPtr> all() const;
+    /// Returns a channel, or null.
+    ConfigPtr find(const ChannelId &id) const;
+    /// Returns a copy of a channel. Fails with NotFound.
+    Result<ChannelConfig> config(const ChannelId &id) const;
+    /// Returns the ID of the channel with this name, or an empty ID.
+    ChannelId idByName(const QString &name) const;
+    std::vector<ChannelId> ids() const;
+    std::vector<ChannelId> enabledIds() const;
+    ChannelDependencies dependencies() const;
+
+    /// Adds or replaces a channel, incrementing its revision if it changed and never lowering its
+    /// nextMetaDataId. Moves bundled libraries and tags to the workspace and returns warnings about
+    /// them. Fails with Invalid if the name is taken or the dependencies would form a cycle.
+    Result<QStringList> save(ChannelConfig config);
+    /// Enables or disables a channel without changing its revision. Fails with NotFound.
+    Result<void> setEnabled(const ChannelId &id, bool enabled);
+    /// Deletes an undeployed channel and removes it from groups, tags and libraries.
+    Result<void> remove(const ChannelId &id);
+
+private:
+    Result<void> store(ChannelConfig config);
+    Result<QStringList> unbundle(ChannelConfig &config);
+    Result<QStringList> migrate(ChannelConfig &config, const StoredChannel &row);
+
+    ConfigurationStore &m_store;
+    WorkspaceRepository &m_workspace;
+    /// Serializes changes. Held while writing; locked before the workspace's locks and m_mutex.
+    std::mutex m_saveMutex;
+    mutable std::mutex m_mutex;
+    std::map<ChannelId, ConfigPtr> m_channels; ///< Guarded by m_mutex.
+};
+
+/// Returns the NotFound error for an unknown channel.
+Error noSuchChannel(const ChannelId &id);
+
+} // namespace millrace

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_channel_service.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/net/socket.h"
+#include "engine/services/channel_compiler.h"
+#include "engine/services/channel_deployer.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/destination_check.h"
+#include "engine/services/request_runner.h"
+#include "engine/services/status_reporter.h"
+#include "engine/services/workspace_files.h"
+
+namespace millrace {
+
+namespace {
+
+QString channelKey(const ChannelId &id)
+{
+    return u"channel "_s + id;
+}
+
+QMap<QString, QString> importedNames(const ImportOutcome &outcome)
+{
+    QMap<QString, QString> names;
+    const auto add = [&names](const QString &kind, const QStringList &imported) {
+        if (!imported.isEmpty())
+            names.insert(kind, imported.join(u", "_s));
+    };
+    add(u"channels"_s, QStringList(outcome.channels.begin(), outcome.channels.end()));
+    add(u"alerts"_s, outcome.alerts);
+    add(u"channelGroups"_s, outcome.groups);
+    add(u"channelTags"_s, outcome.tags);
+    add(u"codeTemplateLibraries"_s, outcome.libraries);
+    if (outcome.configurationEntries > 0)
+        add(u"configurationMap"_s, {QString::number(outcome.configurationEntries)});
+    if (outcome.globalScripts)
+        add(u"globalScripts"_s, {u"true"_s});
+    return names;
+}
+
+} // namespace
+
+LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
+                                         const StatusReporter &status,
+                                         const ChannelCompiler &compiler, ChannelDeployer &deployer,
+                                         WorkspaceFiles &files, const ConnectorRegistry &connectors)
+    : m_runner(runner), m_repository(repository), m_status(status), m_compiler(compiler),
+      m_deployer(deployer), m_files(files), m_connectors(connectors)
+{}
+
+std::vector<ChannelSnapshot> LocalChannelService::snapshots() const
+{
+    return m_status.snapshots();
+}
+
+Result<ChannelConfig> LocalChannelService::channelConfig(const ChannelId &id) const
+{
+    return m_repository.config(id);
+}
+
+ChannelId LocalChannelService::channelIdByName(const QString &name) const
+{
+    return m_repository.idByName(name);
+}
+
+QFuture<Result<void>> LocalChannelService::saveChannel(const ChannelConfig &channel)
+{
+    const auto save = [this, channel]() -> Result<void> {
+        const auto warnings = m_repository.save(channel);
+        if (!warnings)
+            return warnings.error();
+        for (const QString &warning : *warnings)
+            Log::warning("engine", warning, {{"channel", channel.name}});
+        return {};
+    };
+    return m_runner.change(channelKey(channel.id),
+                           {u"Save channel"_s, {{u"channels"_s, channel.id}}}, save);
+}
+
+QFuture<Result<void>> LocalChannelService::setChannelEnabled(const ChannelId &id, bool enabled)
+{
+    const QString name = enabled ? u"Enable channel"_s : u"Disable channel"_s;
+    return m_runner.change(channelKey(id), {name, {{u"channelId"_s, id}}},
+                           [this, id, enabled] { return m_repository.setEnabled(id, enabled); });
+}
+
+QFuture<Result<void>> LocalChannelService::removeChannel(const ChannelId &id)
+{
+    const SharedPromise<Result<void>> promise;
+    m_deployer.post(id, ChannelDeployer::Task::Remove, ChannelDeployer::Scope::Alone, promise);
+    return promise.future();
+}
+
+QFuture<std::vector<ChannelProblem>> LocalChannelService::checkChannel(const ChannelConfig &channel)
+{
+    const auto work = [this, channel] {
+        const ThreadName name(u"Channel Check Thread"_s);
+        return m_compiler.check(channel);
+    };
+    return m_runner.run(work, {});
+}
+
+QFuture<std::vector<ChannelProblem>> LocalChannelService::checkDestinations(
+    const ChannelConfig &channel)
+{
+    const auto work = [this, channel] {
+        return millrace::checkDestinations(channel, m_connectors, m_runner.shutdownToken());
+    };
+    return m_runner.run(work, {});
+}
+
+QFuture<int> LocalChannelService::findFreePort(int first)
+{
+    int port = first;
+    while (port < 65535 && !Socket::listenOn(u"127.0.0.1"_s, quint16(port)))
+        ++port;
+    return readyFuture(port);
+}
+
+QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &xml)
+{
+    return m_runner.run([this, xml] {
+        Result<ImportOutcome> outcome = m_files.importXml(xml);
+        m_deployer.compareSharedCode();
+        m_runner.record({u"Import"_s, importedNames(outcome ? *outcome : ImportOutcome())},
+                        outcome);
+        return outcome;
+    });
+}
+
+QFuture<Result<QByteArray>> LocalChannelService::exportChannel(const ChannelId &id)
+{
+    return m_runner.run([this, id] { return m_files.exportChannel(id); });
+}
+
+QFuture<Result<QByteArray>> LocalChannelService::exportChannelGroup(const QString &id)
+{
+    return m_runner.run([this, id] { return m_files.exportGroup(id); });
+}
+
+} // namespace millrace

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/channel_service.h"
+
+namespace millrace {
+
+class ChannelCompiler;
+class ChannelDeployer;
+class ChannelRepository;
+class ConnectorRegistry;
+class RequestRunner;
+class StatusReporter;
+class WorkspaceFiles;
+
+/// Implements ChannelService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalChannelService final : public ChannelService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
+                        const StatusReporter &status, const ChannelCompiler &compiler,
+                        ChannelDeployer &deployer, WorkspaceFiles &files,
+                        const ConnectorRegistry &connectors);
+
+    std::vector<ChannelSnapshot> snapshots() const override;
+    Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
+    ChannelId channelIdByName(const QString &name) const override;
+    QFuture<Result<void>> saveChannel(const ChannelConfig &channel) override;
+    QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override;
+    QFuture<Result<void>> removeChannel(const ChannelId &id) override;
+    QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override;
+    QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override;
+    QFuture<int> findFreePort(int first) override;
+    QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override;
+    QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override;
+    QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) override;
+
+private:
+    RequestRunner &m_runner;
+    ChannelRepository &m_repository;
+    const StatusReporter &m_status;
+    const ChannelCompiler &m_compiler;
+    ChannelDeployer &m_deployer;
+    WorkspaceFiles &m_files;
+    const ConnectorRegistry &m_connectors;
+};
+
+} // namespace millrace

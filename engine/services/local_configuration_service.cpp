@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_configuration_service.h"
+
+#include "engine/base/literals.h"
+#include "engine/services/alert_manager.h"
+#include "engine/services/global_scripts.h"
+#include "engine/services/request_runner.h"
+#include "engine/services/workspace_files.h"
+#include "engine/services/workspace_repository.h"
+
+namespace millrace {
+
+LocalConfigurationService::LocalConfigurationService(RequestRunner &runner,
+                                                     WorkspaceRepository &workspace,
+                                                     GlobalScripts &globalScripts,
+                                                     AlertManager &alerts,
+                                                     const WorkspaceFiles &files)
+    : m_runner(runner), m_workspace(workspace), m_globalScripts(globalScripts), m_alerts(alerts),
+      m_files(files)
+{}
+
+std::vector<ChannelGroup> LocalConfigurationService::channelGroups() const
+{
+    return m_workspace.groups();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveChannelGroups(
+    const std::vector<ChannelGroup> &groups)
+{
+    return m_runner.change(u"groups"_s, {u"Save channel groups"_s},
+                           [this, groups] { return m_workspace.saveGroups(groups); });
+}
+
+std::vector<ChannelTag> LocalConfigurationService::channelTags() const
+{
+    return m_workspace.tags();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveChannelTags(
+    const std::vector<ChannelTag> &tags)
+{
+    return m_runner.change(u"tags"_s, {u"Save channel tags"_s},
+                           [this, tags] { return m_workspace.saveTags(tags); });
+}
+
+std::vector<CodeTemplateLibrary> LocalConfigurationService::codeTemplateLibraries() const
+{
+    return m_workspace.libraries();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveCodeTemplateLibraries(
+    const std::vector<CodeTemplateLibrary> &libraries)
+{
+    return m_runner.change(u"libraries"_s, {u"Save code templates"_s},
+                           [this, libraries] { return m_workspace.saveLibraries(libraries); });
+}
+
+QFuture<Result<QByteArray>> LocalConfigurationService::exportCodeTemplateLibrary(const QString &id)
+{
+    return m_runner.run([this, id] { return m_files.exportLibrary(id); });
+}
+
+ConfigurationMap LocalConfigurationService::configurationMap() const
+{
+    return m_workspace.configurationMap();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(const ConfigurationMap &map)
+{
+    return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s},
+                           [this, map] { return m_workspace.saveConfigurationMap(map); });
+}
+
+std::vector<Alert> LocalConfigurationService::alerts() const
+{
+    return m_alerts.alerts();
+}
+
+QFuture<Result<void>> LocalConfigurationService::setAlertEnabled(const QString &id, bool enabled)
+{
+    const QString name = enabled ? u"Enable alert"_s : u"Disable alert"_s;
+    return m_runner.change(u"alert "_s + id, {name, {{u"alertId"_s, id}}},
+                           [this, id, enabled] { return m_alerts.setEnabled(id, enabled); });
+}
+
+QFuture<Result<void>> LocalConfigurationService::removeAlert(const QString &id)
+{
+    return m_runner.change(u"alert "_s + id, {u"Remove alert"_s, {{u"alertId"_s, id}}},
+                           [this, id] { return m_alerts.remove(id); });
+}
+
+QFuture<Result<QByteArray>> LocalConfigurationService::exportAlert(const QString &id)
+{
+    return m_runner.run([this, id] { return m_files.exportAlert(id); });
+}
+
+ChannelScripts LocalConfigurationService::globalScripts() const
+{
+    return m_globalScripts.texts();
+}
+
+QFuture<Result<QStringList>> LocalConfigurationService::saveGlobalScripts(
+    const ChannelScripts &scripts)
+{
+    return m_runner.change(u"globalScripts"_s, {u"Save global scripts"_s},
+                           [this, scripts] { return m_globalScripts.save(scripts); });
+}
+
+WorkspaceSettings LocalConfigurationService::workspaceSettings() const
+{
+    return m_workspace.settings();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
+    const WorkspaceSettings &settings)
+{
+    return m_runner.change(u"settings"_s, {u"Save settings"_s},
+                           [this, settings] { return m_workspace.saveSettings(settings); });
+}
+
+QFuture<Result<QByteArray>> LocalConfigurationService::exportWorkspace()
+{
+    return m_runner.run([this] { return m_files.exportWorkspace(); });
+}
+
+int LocalConfigurationService::version() const
+{
+    return m_workspace.version() + m_globalScripts.version() + m_alerts.version();
+}
+
+} // namespace millrace

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/configuration_service.h"
+
+namespace millrace {
+
+class AlertManager;
+class GlobalScripts;
+class RequestRunner;
+class WorkspaceFiles;
+class WorkspaceRepository;
+
+/// Implements ConfigurationService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalConfigurationService final : public ConfigurationService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalConfigurationService(RequestRunner &runner, WorkspaceRepository &workspace,
+                              GlobalScripts &globalScripts, AlertManager &alerts,
+                              const WorkspaceFiles &files);
+
+    std::vector<ChannelGroup> channelGroups() const override;
+    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override;
+    std::vector<ChannelTag> channelTags() const override;
+    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) override;
+    std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override;
+    QFuture<Result<void>> saveCodeTemplateLibraries(
+        const std::vector<CodeTemplateLibrary> &libraries) override;
+    QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override;
+    ConfigurationMap configurationMap() const override;
+    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override;
+    std::vector<Alert> alerts() const override;
+    QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override;
+    QFuture<Result<void>> removeAlert(const QString &id) override;
+    QFuture<Result<QByteArray>> exportAlert(const QString &id) override;
+    ChannelScripts globalScripts() const override;
+    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) override;
+    WorkspaceSettings workspaceSettings() const override;
+    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override;
+    QFuture<Result<QByteArray>> exportWorkspace() override;
+
+    /// Returns a counter that increases whenever the result of a getter changes.
+    int version() const;
+
+private:
+    RequestRunner &m_runner;
+    WorkspaceRepository &m_workspace;
+    GlobalScripts &m_globalScripts;
+    AlertManager &m_alerts;
+    const WorkspaceFiles &m_files;
+};
+
+} // namespace millrace

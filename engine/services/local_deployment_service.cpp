@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_deployment_service.h"
+
+#include "engine/base/shared_promise.h"
+#include "engine/services/channel_deployer.h"
+#include "engine/services/channel_operations.h"
+#include "engine/services/workspace_repository.h"
+
+namespace millrace {
+
+namespace {
+
+QFuture<Result<void>> postTask(ChannelDeployer &deployer, const ChannelId &id,
+                               ChannelDeployer::Task task, MetaDataId connector)
+{
+    const SharedPromise<Result<void>> promise;
+    deployer.post(id, task, ChannelDeployer::Scope::Alone, promise, connector);
+    return promise.future();
+}
+
+} // namespace
+
+LocalDeploymentService::LocalDeploymentService(ChannelDeployer &deployer,
+                                               ChannelOperations &operations,
+                                               const WorkspaceRepository &workspace)
+    : m_deployer(deployer), m_operations(operations), m_workspace(workspace)
+{}
+
+QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id)
+{
+    return postTask(m_deployer, id, ChannelDeployer::taskFor(action), sourceMetaDataId);
+}
+
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::applyToSet(
+    ChannelAction action, const std::vector<ChannelId> &ids)
+{
+    const SharedPromise<std::vector<ChannelFailure>> promise;
+    m_operations.run(action, ids, promise);
+    return promise.future();
+}
+
+QFuture<Result<void>> LocalDeploymentService::startConnector(const ChannelId &id,
+                                                             MetaDataId connector)
+{
+    return postTask(m_deployer, id, ChannelDeployer::Task::StartConnector, connector);
+}
+
+QFuture<Result<void>> LocalDeploymentService::stopConnector(const ChannelId &id,
+                                                            MetaDataId connector)
+{
+    return postTask(m_deployer, id, ChannelDeployer::Task::StopConnector, connector);
+}
+
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAll()
+{
+    const SharedPromise<std::vector<ChannelFailure>> promise;
+    m_operations.deployAll(promise);
+    return promise.future();
+}
+
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::redeployAll()
+{
+    using enum ChannelOperations::GlobalMap;
+    const SharedPromise<std::vector<ChannelFailure>> promise;
+    m_operations.redeployAll(m_workspace.settings().clearGlobalMapAtRedeploy ? Clear : Keep,
+                             promise);
+    return promise.future();
+}
+
+QFuture<Result<void>> LocalDeploymentService::undeployAll()
+{
+    const SharedPromise<Result<void>> promise;
+    m_operations.undeployAll([promise](const std::vector<ChannelFailure> &failures) {
+        promise(failures.empty() ? Result<void>() : failures.front().error);
+    });
+    return promise.future();
+}
+
+void LocalDeploymentService::interruptAll()
+{
+    m_deployer.interruptAll();
+}
+
+} // namespace millrace

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/deployment_service.h"
+
+namespace millrace {
+
+class ChannelDeployer;
+class ChannelOperations;
+class WorkspaceRepository;
+
+/// Implements DeploymentService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalDeploymentService final : public DeploymentService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalDeploymentService(ChannelDeployer &deployer, ChannelOperations &operations,
+                           const WorkspaceRepository &workspace);
+
+    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override;
+    QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
+                                                    const std::vector<ChannelId> &ids) override;
+    QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override;
+    QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override;
+    QFuture<std::vector<ChannelFailure>> deployAll() override;
+    QFuture<std::vector<ChannelFailure>> redeployAll() override;
+    QFuture<Result<void>> undeployAll() override;
+    void interruptAll() override;
+
+private:
+    ChannelDeployer &m_deployer;
+    ChannelOperations &m_operations;
+    const WorkspaceRepository &m_workspace;
+};
+
+} // namespace millrace

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_message_service.h"
+
+#include "engine/base/literals.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/message_files.h"
+#include "engine/services/message_jobs.h"
+#include "engine/services/message_router.h"
+#include "engine/services/prune_scheduler.h"
+#include "engine/services/reader_thread.h"
+#include "engine/services/request_runner.h"
+
+namespace millrace {
+
+namespace {
+
+RequestRunner::Audit channelAudit(const QString &name, const ChannelId &id)
+{
+    return {name, {{u"channelId"_s, id}}};
+}
+
+} // namespace
+
+LocalMessageService::LocalMessageService(RequestRunner &runner, ReaderThread &reader,
+                                         const ChannelRepository &repository, MessageRouter &router,
+                                         MessageJobs &jobs, MessageFiles &files,
+                                         PruneScheduler &pruner, MessageStore &store)
+    : m_runner(runner), m_reader(reader), m_repository(repository), m_router(router), m_jobs(jobs),
+      m_files(files), m_pruner(pruner), m_store(store)
+{}
+
+QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawMessage message)
+{
+    return m_runner.run([this, id, raw = std::move(message)]() -> Result<SendOutcome> {
+        const ThreadName name(u"Message Sender Thread"_s);
+        auto result = m_router.dispatch(id, raw, Channel::Admission::Forced);
+        if (!result)
+            return result.error();
+        result->delivered({}); // Returning the response counts as delivering it.
+        return SendOutcome{result->messageId, result->sourceStatus, result->response};
+    });
+}
+
+QFuture<Result<MessagePage>> LocalMessageService::findMessages(const MessageQuery &query)
+{
+    // The reader thread outlives this service, so the query must not capture `this`.
+    return m_reader.read([&repository = m_repository, query](MessageReader &reader) {
+        Result<MessagePage> page = reader.find(query);
+        // A channel that was never deployed has no tables yet.
+        if (!page && page.error().code == ErrorCode::NotFound && repository.find(query.channelId))
+            page = MessagePage();
+        return page;
+    });
+}
+
+QFuture<Result<Message>> LocalMessageService::loadMessage(const ChannelId &id, MessageId messageId)
+{
+    return m_reader.read([=](MessageReader &reader) { return reader.load(id, messageId); });
+}
+
+QFuture<Result<Attachment>> LocalMessageService::attachment(const ChannelId &id,
+                                                            MessageId messageId,
+                                                            const QString &attachmentId)
+{
+    return m_reader.read(
+        [=](MessageReader &reader) { return reader.attachment(id, messageId, attachmentId); });
+}
+
+QFuture<Result<std::vector<MessageId>>> LocalMessageService::messageIds(const ChannelId &id,
+                                                                        MessageId since, int limit)
+{
+    return m_reader.read([=](MessageReader &reader) { return reader.ids(id, since, limit); });
+}
+
+QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)
+{
+    const auto work = [this, request](const JobControl &control) {
+        return m_jobs.reprocess(request, control);
+    };
+    return m_runner.job(u"Message Reprocess Thread"_s,
+                        channelAudit(u"Reprocess messages"_s, request.messages.query.channelId),
+                        work);
+}
+
+QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest &request)
+{
+    const auto work = [this, request](const JobControl &control) -> Result<qint64> {
+        const auto counts = m_jobs.deleteMessages(request, control);
+        if (!counts)
+            return counts.error();
+        return counts->messages;
+    };
+    return m_runner.job(u"Message Delete Thread"_s,
+                        channelAudit(u"Remove messages"_s, request.messages.query.channelId), work);
+}
+
+QFuture<Result<void>> LocalMessageService::deleteAllMessages(const DeleteAllRequest &request)
+{
+    return m_runner.job(u"Message Delete Thread"_s,
+                        channelAudit(u"Remove all messages"_s, request.channelId),
+                        [this, request](const JobControl &) { return m_jobs.deleteAll(request); });
+}
+
+QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest &request)
+{
+    const auto work = [this, request](const JobControl &control) {
+        return m_files.exportMessages(request, control);
+    };
+    return m_runner.job(u"Message Export Thread"_s,
+                        channelAudit(u"Export messages"_s, request.messages.query.channelId), work);
+}
+
+QFuture<Result<JobOutcome>> LocalMessageService::importMessages(const ChannelId &id,
+                                                                const QStringList &files)
+{
+    const auto work = [this, id, files](const JobControl &control) {
+        return m_files.importMessages(id, files, control);
+    };
+    return m_runner.job(u"Message Import Thread"_s, channelAudit(u"Import messages"_s, id), work);
+}
+
+QFuture<Result<void>> LocalMessageService::clearStatistics(const ClearStatisticsRequest &request)
+{
+    return m_runner.change(u"statistics"_s, channelAudit(u"Clear statistics"_s, request.channelId),
+                           [this, request] { return m_store.clearStatistics(request); });
+}
+
+QFuture<Result<PrunerSettings>> LocalMessageService::prunerSettings()
+{
+    return m_runner.run([this] { return m_pruner.settings(); });
+}
+
+QFuture<Result<void>> LocalMessageService::setPrunerSettings(const PrunerSettings &settings)
+{
+    return m_runner.change(u"pruner"_s, {u"Set Data Pruner settings"_s},
+                           [this, settings] { return m_pruner.setSettings(settings); });
+}
+
+QFuture<Result<std::vector<PruneReport>>> LocalMessageService::prune()
+{
+    return m_runner.job(u"Data Pruner Thread"_s, {u"Start Data Pruner"_s},
+                        [this](const JobControl &) { return m_pruner.run(); });
+}
+
+void LocalMessageService::haltPruner()
+{
+    m_pruner.halt();
+}
+
+} // namespace millrace

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/message_service.h"
+
+namespace millrace {
+
+class ChannelRepository;
+class MessageFiles;
+class MessageJobs;
+class MessageRouter;
+class MessageStore;
+class PruneScheduler;
+class ReaderThread;
+class RequestRunner;
+
+/// Implements MessageService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalMessageService final : public MessageService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalMessageService(RequestRunner &runner, ReaderThread &reader,
+                        const ChannelRepository &repository, MessageRouter &router,
+                        MessageJobs &jobs, MessageFiles &files, PruneScheduler &pruner,
+                        MessageStore &store);
+
+    QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override;
+    QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override;
+    QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override;
+    QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
+                                           const QString &attachmentId) override;
+    QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
+                                                       int limit) override;
+    QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
+    QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;
+    QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override;
+    QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override;
+    QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
+                                               const QStringList &files) override;
+    QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) override;
+    QFuture<Result<PrunerSettings>> prunerSettings() override;
+    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) override;
+    QFuture<Result<std::vector<PruneReport>>> prune() override;
+    void haltPruner() override;
+
+private:
+    RequestRunner &m_runner;
+    ReaderThread &m_reader;
+    const ChannelRepository &m_repository;
+    MessageRouter &m_router;
+    MessageJobs &m_jobs;
+    MessageFiles &m_files;
+    PruneScheduler &m_pruner;
+    MessageStore &m_store;
+};
+
+} // namespace millrace

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_monitor_service.h"
+
+#include "engine/base/literals.h"
+#include "engine/script/script_context.h"
+#include "engine/services/channel_deployer.h"
+#include "engine/services/connection_log.h"
+#include "engine/services/reader_thread.h"
+#include "engine/services/request_runner.h"
+#include "engine/services/status_reporter.h"
+
+namespace millrace {
+
+namespace {
+
+Result<std::vector<QueueState>> readQueues(MessageReader &reader,
+                                           const std::vector<ChannelSnapshot> &channels)
+{
+    std::vector<QueueState> queues;
+    for (const ChannelSnapshot &channel : channels) {
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            QueueState queue{channel.id, connector.metaDataId, connector.statistics.current.queued};
+            if (queue.count == 0)
+                continue;
+            ConnectorMessageQuery query;
+            query.channelId = channel.id;
+            query.metaDataId = connector.metaDataId;
+            query.status = connector.metaDataId == sourceMetaDataId ? MessageStatus::Received
+                                                                    : MessageStatus::Queued;
+            query.limit = 1;
+            const auto head = reader.connectorMessages(query);
+            // NotFound only means that the channel is being removed.
+            if (!head && head.error().code != ErrorCode::NotFound)
+                return Error{head.error().code,
+                             u"The queues of channel \"%1\" can't be read. %2"_s.arg(
+                                 channel.name, head.error().message)};
+            if (head && !head->empty()) {
+                queue.oldest = head->front().messageId;
+                queue.received = head->front().receivedDate;
+            }
+            queues.push_back(queue);
+        }
+    }
+    return queues;
+}
+
+// Returns whether `value` changed. Containers without script objects stay shared, which lets the
+// caller recognize them as unchanged.
+bool snapshotScriptObjects(Value &value)
+{
+    bool changed = false;
+    if (const auto *object = value.get<std::shared_ptr<const ScriptObject>>()) {
+        value = Value(std::make_shared<const ScriptObjectSnapshot>((*object)->text()));
+        changed = true;
+    } else if (const ValueList *list = value.list()) {
+        ValueList items = *list;
+        for (Value &item : items)
+            changed |= snapshotScriptObjects(item);
+        if (changed)
+            value = std::move(items);
+    } else if (const auto *record = value.get<std::shared_ptr<const ValueObject>>()) {
+        ValueObject members = **record;
+        for (auto &member : members)
+            changed |= snapshotScriptObjects(member.second);
+        if (changed)
+            value = std::move(members);
+    }
+    return changed;
+}
+
+} // namespace
+
+LocalMonitorService::LocalMonitorService(RequestRunner &runner, ReaderThread &reader,
+                                         const StatusReporter &status,
+                                         const ChannelDeployer &deployer,
+                                         const SharedMap &globalMap,
+                                         const ConnectionLog &connections, EventStore &events)
+    : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
+      m_globalMap(globalMap), m_connections(connections), m_events(events)
+{}
+
+QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
+{
+    return m_reader.read([channels = m_status.snapshots()](MessageReader &reader) {
+        return readQueues(reader, channels);
+    });
+}
+
+QFuture<Result<std::vector<SharedMapState>>> LocalMonitorService::sharedMaps()
+{
+    return m_runner.run([this]() -> Result<std::vector<SharedMapState>> {
+        std::vector<SharedMapState> maps = m_deployer.globalChannelMaps();
+        maps.insert(maps.begin(), SharedMapState{{}, m_globalMap.snapshot()});
+        for (SharedMapState &map : maps) {
+            for (Value &value : map.values)
+                snapshotScriptObjects(value);
+        }
+        return maps;
+    });
+}
+
+QFuture<Result<std::vector<QString>>> LocalMonitorService::threadNames()
+{
+    return readyFuture(Result(ThreadName::all()));
+}
+
+QFuture<Result<std::vector<ServerEvent>>> LocalMonitorService::serverEvents(const EventQuery &query)
+{
+    return m_runner.run([this, query] { return m_events.events(query); });
+}
+
+QFuture<Result<std::vector<ConnectionEvent>>> LocalMonitorService::connectionEvents(qint64 after)
+{
+    return readyFuture(Result(m_connections.events(after)));
+}
+
+QFuture<Result<std::vector<LogEntry>>> LocalMonitorService::logEntries(qint64 after)
+{
+    return readyFuture(Result(Log::after(after)));
+}
+
+void LocalMonitorService::setLogLevel(LogLevel level)
+{
+    Log::setLevel(level);
+}
+
+} // namespace millrace

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/monitor_service.h"
+
+namespace millrace {
+
+class ChannelDeployer;
+class ConnectionLog;
+class EventStore;
+class ReaderThread;
+class RequestRunner;
+class SharedMap;
+class StatusReporter;
+
+/// Implements MonitorService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalMonitorService final : public MonitorService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalMonitorService(RequestRunner &runner, ReaderThread &reader, const StatusReporter &status,
+                        const ChannelDeployer &deployer, const SharedMap &globalMap,
+                        const ConnectionLog &connections, EventStore &events);
+
+    QFuture<Result<std::vector<QueueState>>> queues() override;
+    QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
+    QFuture<Result<std::vector<QString>>> threadNames() override;
+    QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override;
+    QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override;
+    QFuture<Result<std::vector<LogEntry>>> logEntries(qint64 after) override;
+    void setLogLevel(LogLevel level) override;
+
+private:
+    RequestRunner &m_runner;
+    ReaderThread &m_reader;
+    const StatusReporter &m_status;
+    const ChannelDeployer &m_deployer;
+    const SharedMap &m_globalMap;
+    const ConnectionLog &m_connections;
+    EventStore &m_events;
+};
+
+} // namespace millrace

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_document.h"
+#include "engine/services/message_jobs.h"
+
+namespace millrace {
+
+class DeploymentRegistry;
+
+/// Exports stored messages to files and imports them again.
+///
+/// Methods block until they finish or `control` stops them. They fail with NotFound for an unknown
+/// channel, or with Io. Thread-safe.
+class MessageFiles
+{
+public:
+    /// The arguments must outlive this object.
+    MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
+                 MessageStore &store)
+        : m_channels(channels), m_deployments(deployments), m_store(store)
+    {}
+
+    /// Returns the number of messages written. Fails with Stopped if the job is canceled.
+    Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
+    /// Stores the messages of export files under new IDs, recording each line that is malformed.
+    /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
+    Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,
+                                      const JobControl &control);
+
+private:
+    Result<void> importFile(const ChannelConfig &channel, const QString &path, JobOutcome &outcome,
+                            const JobControl &control);
+
+    const ChannelRepository &m_channels;
+    const DeploymentRegistry &m_deployments;
+    MessageStore &m_store;
+};
+
+/// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
+Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
+                                     MessageId messageId);
+
+} // namespace millrace

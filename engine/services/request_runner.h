@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/literals.h"
+#include "engine/base/ordered_tasks.h"
+#include "engine/base/shared_promise.h"
+#include "engine/base/thread_name.h"
+#include "engine/base/worker_pool.h"
+#include "engine/services/event_log.h"
+#include "engine/services/message_jobs.h"
+
+#include <type_traits>
+
+namespace millrace {
+
+/// Runs the blocking part of service calls on background threads and returns futures.
+///
+/// If no thread is available, or after shutDown(), the work is not run and its Result is an Io
+/// error. Thread-safe.
+class RequestRunner
+{
+public:
+    /// Describes a request in the event log.
+    struct Audit
+    {
+        QString name;
+        QMap<QString, QString> attributes = {};
+    };
+
+    /// `afterChange` runs after each change() and before its future finishes, to update derived
+    /// state. `events` must outlive this object.
+    RequestRunner(EventBus &events, std::function<void()> afterChange)
+        : m_events(events), m_afterChange(std::move(afterChange))
+    {}
+
+    /// Runs `work` concurrently with other requests. The result is `rejected` if it cannot run.
+    template<typename Work, typename T = std::invoke_result_t<Work>>
+    QFuture<T> run(Work work, std::type_identity_t<T> rejected = noThread())
+    {
+        const SharedPromise<T> promise;
+        if (!m_pool.run([work, promise] { promise(work()); }).valid())
+            promise(std::move(rejected));
+        return promise.future();
+    }
+
+    /// Runs `work` after all earlier changes with the same `key`, and logs its outcome.
+    template<typename Work, typename T = std::invoke_result_t<Work>>
+    QFuture<T> change(const QString &key, const Audit &audit, Work work)
+    {
+        const SharedPromise<T> promise;
+        const auto task = [this, audit, work, promise] {
+            T outcome = work();
+            m_afterChange();
+            record(audit, outcome);
+            promise(std::move(outcome));
+        };
+        m_changes.run(key, task, [promise] { promise(noThread()); });
+        return promise.future();
+    }
+
+    /// Runs `work` with a JobControl that is tied to the future, and logs its outcome.
+    template<typename Work, typename T = std::invoke_result_t<Work, JobControl>>
+    QFuture<T> job(const QString &threadName, const Audit &audit, Work work)
+    {
+        const SharedPromise<T> promise;
+        const auto task = [this, threadName, audit, work, promise] {
+            const ThreadName name(threadName);
+            std::stop_source stop;
+            const std::stop_callback onShutdown(shutdownToken(), [&stop] { stop.request_stop(); });
+            const auto report = [&stop, &promise](qint64 done, qint64 total) {
+                promise.setProgress(done, total);
+                if (promise.isCanceled())
+                    stop.request_stop();
+            };
+            T outcome = work(JobControl{stop.get_token(), report});
+            record(audit, outcome);
+            promise(std::move(outcome));
+        };
+        if (!m_pool.run(task).valid())
+            promise(noThread());
+        return promise.future();
+    }
+
+    /// Writes the outcome of a request to the event log.
+    template<typename T>
+    void record(const Audit &audit, const Result<T> &outcome)
+    {
+        m_events.publish(
+            auditEvent(audit.name, outcome ? Result<void>() : outcome.error(), audit.attributes));
+    }
+
+    /// Returns a token that shutDown() triggers.
+    std::stop_token shutdownToken() const { return m_shutdown.get_token(); }
+
+    /// Cancels jobs and waits for all requests.
+    void shutDown()
+    {
+        m_shutdown.request_stop();
+        m_pool.shutDown();
+    }
+
+private:
+    static Error noThread() { return {ErrorCode::Io, u"The system allows no more threads"_s}; }
+
+    EventBus &m_events;
+    const std::function<void()> m_afterChange;
+    std::stop_source m_shutdown;
+    OrderedTasks m_changes{m_pool};
+    WorkerPool m_pool; ///< Declared last because its threads use the other members.
+};
+
+} // namespace millrace

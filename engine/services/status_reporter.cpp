@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/status_reporter.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/channel.h"
+#include "engine/services/channel_repository.h"
+#include "engine/services/connection_log.h"
+#include "engine/services/deployment_registry.h"
+#include "engine/store/message_store.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// Adds the details that only a deployed channel knows.
+void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
+{
+    snapshot.deployedRevision = channel.config().revision;
+    snapshot.lastMessageDate = channel.lastMessageDate();
+
+    ConnectorSnapshot &source = snapshot.connectors.front();
+    source.endpoint = channel.parts().source->endpoint();
+    source.connectionCount = std::max(0, channel.parts().source->connectionCount());
+    // The store cannot count these: a RECEIVED message is queued only if the source queue is on.
+    const qint64 queued = channel.sourceQueueSize();
+    source.statistics.current.queued += queued;
+    snapshot.statistics.current.queued += queued;
+
+    const bool isRunning = snapshot.state == ChannelState::Started
+        || snapshot.state == ChannelState::Paused;
+    for (const auto &destination : channel.parts().destinations) {
+        const auto connector = std::ranges::find(
+            snapshot.connectors, destination->place().metaDataId, &ConnectorSnapshot::metaDataId);
+        connector->endpoint = destination->connector().endpoint();
+        if (isRunning)
+            connector->state = destination->isStarted() ? ChannelState::Started
+                                                        : ChannelState::Stopped;
+    }
+}
+
+} // namespace
+
+ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
+{
+    const DeploymentRegistry::Entry entry = m_deployments.entry(saved.id);
+    const Channel *channel = entry.deployment.channel.get();
+    ChannelSnapshot result;
+    result.id = saved.id;
+    result.name = saved.name;
+    result.description = saved.description;
+    result.revision = saved.revision;
+    result.enabled = saved.enabled;
+    result.storageMode = saved.storageMode;
+    result.problem = entry.problem;
+    result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
+    result.deployedDate = entry.deployment.date;
+    result.changedCode = entry.deployment.changedCode;
+    ChannelStatistics statistics = m_store.statistics(saved.id);
+    result.statistics = statistics.channel;
+
+    const ChannelConfig &active = channel ? channel->config() : saved;
+    const ConnectionLog::States connections = m_connections.states(saved.id);
+    std::map<MetaDataId, ChainPosition> positions;
+    for (const auto &chain : destinationChains(active)) {
+        for (const ChainPosition &position : chain)
+            positions[position.metaDataId] = position;
+    }
+    const auto addConnector = [&](const ConnectorConfig &config) {
+        ConnectorSnapshot &connector = result.connectors.emplace_back();
+        connector.metaDataId = config.metaDataId;
+        connector.name = config.isSource() ? u"Source"_s : config.name;
+        connector.transportName = config.transportName;
+        connector.enabled = config.enabled;
+        connector.state = result.state;
+        connector.chainId = positions[config.metaDataId].chainId;
+        connector.orderId = positions[config.metaDataId].orderId;
+        connector.statistics = statistics.connectors[config.metaDataId];
+        if (!channel)
+            connector.endpoint = m_connectors.fixedEndpoint(config);
+        if (const auto found = connections.find(config.metaDataId); found != connections.end())
+            connector.connection = found->second;
+    };
+    addConnector(active.source);
+    for (const ConnectorConfig &destination : active.destinations)
+        addConnector(destination);
+    if (channel)
+        addRuntimeState(result, *channel);
+    return result;
+}
+
+std::vector<ChannelSnapshot> StatusReporter::snapshots() const
+{
+    std::vector<ChannelSnapshot> result;
+    for (const auto &config : m_repository.all())
+        result.push_back(snapshot(*config));
+    std::sort(result.begin(), result.end(),
+              [](const auto &a, const auto &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    return result;
+}
+
+} // namespace millrace

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/channel_state.h"
+
+namespace millrace {
+
+class ChannelRepository;
+class ConnectionLog;
+class ConnectorRegistry;
+class DeploymentRegistry;
+class MessageStore;
+
+/// Combines the saved configuration, deployment state, connection states and statistics of
+/// channels into snapshots. Reads only from memory and cannot fail. Thread-safe.
+class StatusReporter
+{
+public:
+    /// The arguments must outlive this object.
+    StatusReporter(const ChannelRepository &repository, const DeploymentRegistry &deployments,
+                   const ConnectionLog &connections, const ConnectorRegistry &connectors,
+                   MessageStore &store)
+        : m_repository(repository), m_deployments(deployments), m_connections(connections),
+          m_connectors(connectors), m_store(store)
+    {}
+
+    /// Returns a snapshot of each channel, sorted by name.
+    std::vector<ChannelSnapshot> snapshots() const;
+
+private:
+    ChannelSnapshot snapshot(const ChannelConfig &saved) const;
+
+    const ChannelRepository &m_repository;
+    const DeploymentRegistry &m_deployments;
+    const ConnectionLog &m_connections;
+    const ConnectorRegistry &m_connectors;
+    MessageStore &m_store;
+};
+
+} // namespace millrace

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/channel_service.h"
+
+namespace millrace {
+
+class AlertManager;
+class ChannelRepository;
+class GlobalScripts;
+class PruneScheduler;
+class WorkspaceRepository;
+
+struct ImportFile;
+
+/// Imports and exports channels and configuration in OIE's XML formats.
+///
+/// Methods block and are thread-safe. Exports fail with NotFound for an unknown ID.
+class WorkspaceFiles
+{
+public:
+    /// The arguments must outlive this object.
+    WorkspaceFiles(ChannelRepository &channels, WorkspaceRepository &workspace,
+                   GlobalScripts &globalScripts, AlertManager &alerts, PruneScheduler &pruner)
+        : m_channels(channels), m_workspace(workspace), m_globalScripts(globalScripts),
+          m_alerts(alerts), m_pruner(pruner)
+    {}
+
+    /// Stores each item of the file, and returns a warning for each one that is rejected. Fails
+    /// with Invalid if the file is malformed, or with the last error if nothing could be stored.
+    Result<ImportOutcome> importXml(const QByteArray &xml);
+
+    Result<QByteArray> exportChannel(const ChannelId &id) const;
+    Result<QByteArray> exportGroup(const QString &id) const;
+    Result<QByteArray> exportLibrary(const QString &id) const;
+    Result<QByteArray> exportAlert(const QString &id) const;
+    /// Returns a backup of all channels and configuration. Fails with Io.
+    Result<QByteArray> exportWorkspace() const;
+
+private:
+    Result<void> importSettings(const ImportFile &file);
+    PropertyTree bundle(const ChannelConfig &config) const;
+
+    ChannelRepository &m_channels;
+    WorkspaceRepository &m_workspace;
+    GlobalScripts &m_globalScripts;
+    AlertManager &m_alerts;
+    PruneScheduler &m_pruner;
+};
+
+} // namespace millrace
