@@ -7405,6 +7405,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::SamplePane</name>
     <message>
+        <source>The template is malformed.</source>
+        <translation>Die Vorlage ist fehlerhaft.</translation>
+    </message>
+    <message>
+        <source>The tree is incomplete.</source>
+        <translation>Der Baum ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>The template is too large or too deeply nested.</source>
+        <translation>Die Vorlage ist zu groß oder zu tief verschachtelt.</translation>
+    </message>
+    <message>
         <source>Inbound</source>
         <translation>Eingehend</translation>
     </message>

@@ -12,5 +12,8 @@ millrace_add_module(millrace_authoring
         connector_types.cpp
         data_types.cpp
         documents.cpp
+        indentation.cpp
+        outline.cpp
         scripts.cpp
+        syntax_spans.cpp
 )

@@ -2,6 +2,7 @@
 #include "engine/authoring/scripts.h"
 
 #include "engine/script/host/runtime_code.h"
+#include "engine/script/name_uses.h"
 #include "engine/script/script_check.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
@@ -31,6 +32,11 @@ const std::vector<ScriptMember> &scriptMembers()
 const QStringList &javaClassNames()
 {
     return millrace::javaClassNames();
+}
+
+ScriptSymbols scriptSymbols(const QByteArray &script)
+{
+    return symbolsIn(script);
 }
 
 } // namespace millrace::authoring

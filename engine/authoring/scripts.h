@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/script_reference.h"
+#include "engine/model/script_symbols.h"
 
 /// \file
 /// Syntax checks, code generation and completion data for script editors. The functions are
@@ -27,5 +28,9 @@ const std::vector<ScriptMember> &scriptMembers();
 
 /// Returns the sorted, fully qualified names of the built-in Java classes.
 const QStringList &javaClassNames();
+
+/// Returns the map keys and functions that `script` names, without running it. Comments and
+/// literals are not searched, and lines with lexical errors are skipped.
+ScriptSymbols scriptSymbols(const QByteArray &script);
 
 } // namespace millrace::authoring

@@ -34,6 +34,7 @@ millrace_add_module(millrace_datatype UNITY_PER_FOLDER
         hl7v2/hl7v2_batch.cpp
         hl7v2/hl7v2_data_type.cpp
         hl7v2/hl7v2_header.cpp
+        hl7v2/hl7v2_outline.cpp
         hl7v2/hl7v2_properties.cpp
         hl7v2/response_validator.cpp
         hl7v3/hl7v3_data_type.cpp
@@ -42,9 +43,11 @@ millrace_add_module(millrace_datatype UNITY_PER_FOLDER
         ncpdp/ncpdp_reader.cpp
         ncpdp/ncpdp_vocabulary.cpp
         ncpdp/ncpdp_writer.cpp
+        outline_builder.cpp
         raw/raw_data_type.cpp
         xml/xml_batch.cpp
         xml/xml_batch_reader.cpp
         xml/xml_data_type.cpp
+        xml/xml_outline.cpp
         xml_text_writer.cpp
 )

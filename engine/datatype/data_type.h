@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/message.h"
+#include "engine/model/outline.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
@@ -58,6 +59,11 @@ public:
     virtual Result<QByteArray> serialize(const QByteArray &content) const = 0;
     /// Converts serialized content to outbound content. Fails with Invalid if it cannot be parsed.
     virtual Result<QByteArray> deserialize(const QByteArray &serialized) const = 0;
+
+    /// Returns the structure of `content` for viewers, with at most `maxNodes` nodes. Malformed
+    /// content gives a partial outline. The default implementation returns only a root.
+    virtual Outline outline(const QByteArray &content, ContentDirection direction,
+                            size_t maxNodes) const;
     /// Applies cheap adjustments, such as line break conversion, to a message that is not
     /// serialized. Returns nullopt if the content is to be used unchanged.
     virtual std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,

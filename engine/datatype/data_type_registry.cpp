@@ -32,6 +32,11 @@ Result<std::optional<Response>> DataType::acknowledge(const QByteArray &, Messag
     return std::optional(std::move(response));
 }
 
+Outline DataType::outline(const QByteArray &, ContentDirection, size_t) const
+{
+    return {};
+}
+
 DataTypeRegistry::DataTypeRegistry()
     : m_types{Hl7v2DataType::info(), Hl7v3DataType::info(),     XmlDataType::info(),
               JsonDataType::info(),  DelimitedDataType::info(), EdiDataType::info(),

@@ -80,4 +80,30 @@ private:
     bool m_done = false;
 };
 
+/// Splits a text into its non-empty segments. Each character of `delimiters` ends a segment. Both
+/// views must outlive the reader.
+class SegmentReader
+{
+public:
+    SegmentReader(QByteArrayView text, QByteArrayView delimiters)
+        : m_rest(text), m_delimiters(delimiters)
+    {}
+
+    /// Stores the next segment in `segment`, or returns false if there is none.
+    bool next(QByteArrayView &segment)
+    {
+        while (!m_rest.isEmpty()) {
+            segment = m_rest.first(findAnyOf(m_rest, m_delimiters));
+            m_rest = m_rest.sliced(segment.size() + characterAt(m_rest, segment.size()).size());
+            if (!segment.isEmpty())
+                return true;
+        }
+        return false;
+    }
+
+private:
+    QByteArrayView m_rest;
+    QByteArrayView m_delimiters;
+};
+
 } // namespace millrace

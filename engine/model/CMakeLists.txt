@@ -17,6 +17,7 @@ millrace_add_module(millrace_model
         message_document.cpp
         message_json.cpp
         message_status.cpp
+        outline.cpp
         property_tree.cpp
         response.cpp
         script_elements.cpp

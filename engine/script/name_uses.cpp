@@ -34,19 +34,21 @@ class Tokens
 public:
     explicit Tokens(const QByteArray &script) : m_lexer(script)
     {
-        for (qsizetype at = 0;;) {
-            e4x::Token token = m_lexer.next(at);
-            if (token.kind == e4x::TokenKind::End)
-                break;
-            if (const std::optional<qsizetype> end = literalEnd(token)) {
-                token.kind = e4x::TokenKind::String;
-                token.end = *end;
-                token.text = m_lexer.source().sliced(token.start, token.end - token.start);
+        // An unclosed literal is scanned to the end, so unlimited retries would take quadratic
+        // time.
+        constexpr int maxErrors = 20;
+        for (qsizetype at = 0; at >= 0 && m_errorCount < maxErrors;) {
+            try {
+                readFrom(at);
+                return;
+            } catch (const e4x::ScriptSyntaxError &error) {
+                ++m_errorCount;
+                at = script.indexOf('\n', std::max(at + 1, error.position));
             }
-            at = token.end;
-            m_tokens.push_back(token);
         }
     }
+
+    bool hasErrors() const { return m_errorCount > 0; }
 
     size_t size() const { return m_tokens.size(); }
     const e4x::Token &operator[](size_t i) const
@@ -80,6 +82,20 @@ public:
     }
 
 private:
+    void readFrom(qsizetype &at)
+    {
+        for (e4x::Token token = m_lexer.next(at); token.kind != e4x::TokenKind::End;
+             token = m_lexer.next(at)) {
+            if (const std::optional<qsizetype> end = literalEnd(token)) {
+                token.kind = e4x::TokenKind::String;
+                token.end = *end;
+                token.text = m_lexer.source().sliced(token.start, token.end - token.start);
+            }
+            at = token.end;
+            m_tokens.push_back(token);
+        }
+    }
+
     // Whether a value may begin here, which decides what `/` and `<` are.
     bool isOperandPosition() const
     {
@@ -205,6 +221,7 @@ private:
     mutable e4x::Lexer m_lexer;
     std::vector<e4x::Token> m_tokens;
     const e4x::Token m_end;
+    int m_errorCount = 0;
 };
 
 using In = NameUse::In;
@@ -423,6 +440,56 @@ private:
     size_t m_filterEnd = 0;
 };
 
+// Recognizes `$c('key'` and `someMap.get('key'` at the name token `i`.
+void addMapKey(const Tokens &tokens, size_t i, ScriptSymbols &symbols)
+{
+    constexpr std::array methods{"get",    "put",          "containsKey",
+                                 "remove", "getOrDefault", "putIfAbsent"};
+    const QByteArrayView name = tokens[i].text;
+    const bool isMethod = name.endsWith("Map") && tokens.is(i + 1, ".")
+        && std::ranges::any_of(methods,
+                               [&](const char *method) { return tokens.is(i + 2, method); });
+    if (!isMethod && !mapNamed(mapFunctions, name))
+        return;
+    const size_t open = isMethod ? i + 3 : i + 1;
+    const std::optional<QString> key = tokens.text(open + 1);
+    if (!tokens.is(open, "(") || !key)
+        return;
+    symbols.mapKeys.insert(*key);
+    const bool canAssign = isMethod
+        ? mapNamed(mapObjects, name) && tokens[i + 2].text.startsWith("put")
+        : name != "$";
+    if (canAssign && tokens.is(open + 2, ","))
+        symbols.assignedMapKeys.insert(*key);
+}
+
+// Recognizes `function name(parameters)` at the keyword token `i`.
+void addDeclaredFunction(QByteArrayView script, const Tokens &tokens, size_t i,
+                         ScriptSymbols &symbols)
+{
+    if (tokens[i + 1].kind != e4x::TokenKind::Name || !tokens.is(i + 2, "("))
+        return;
+    const auto textBetween = [&](qsizetype start, size_t token) {
+        return QString::fromUtf8(script.sliced(start, tokens[token].start - start));
+    };
+    ScriptSymbols::Function function;
+    function.name = QString::fromUtf8(tokens[i + 1].text);
+    const QString gap = textBetween(i == 0 ? 0 : tokens[i - 1].end, i).trimmed();
+    if (gap.endsWith(u"*/"))
+        function.comment = gap.mid(gap.lastIndexOf(u"/*"));
+    size_t separator = i + 2;
+    for (size_t at = separator + 1; at < tokens.size() && !tokens.is(at, "function"); ++at) {
+        if (!tokens.is(at, ",") && !tokens.is(at, ")"))
+            continue;
+        if (at > separator + 1)
+            function.parameters += textBetween(tokens[separator].end, at).simplified();
+        separator = at;
+        if (tokens.is(at, ")"))
+            break;
+    }
+    symbols.functions.push_back(std::move(function));
+}
+
 } // namespace
 
 void NameUses::add(const NameUses &other)
@@ -435,14 +502,25 @@ void NameUses::add(const NameUses &other)
 
 NameUses namesIn(const QByteArray &script)
 {
-    try {
-        const Tokens tokens(script);
+    const Tokens tokens(script);
+    if (!tokens.hasErrors())
         return NameFinder(script, tokens).find();
-    } catch (const e4x::ScriptSyntaxError &) {
-        NameUses unknown;
-        unknown.mayPutAnything = unknown.mayDefineAnything = true;
-        return unknown;
+    NameUses unknown;
+    unknown.mayPutAnything = unknown.mayDefineAnything = true;
+    return unknown;
+}
+
+ScriptSymbols symbolsIn(const QByteArray &script)
+{
+    const Tokens tokens(script);
+    ScriptSymbols symbols;
+    for (size_t i = 0; i < tokens.size(); ++i) {
+        if (tokens.is(i, "function"))
+            addDeclaredFunction(script, tokens, i, symbols);
+        else if (tokens[i].kind == e4x::TokenKind::Name)
+            addMapKey(tokens, i, symbols);
     }
+    return symbols;
 }
 
 bool isKnownFunction(const QString &name)

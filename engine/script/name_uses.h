@@ -5,6 +5,8 @@
 /// Finds the map variables, destinations and functions that a script refers to, from its tokens
 /// alone, so that validation can warn about undefined names. Thread-safe.
 
+#include "engine/model/script_symbols.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -44,5 +46,9 @@ NameUses namesIn(const QByteArray &script);
 
 /// Returns true if `name` is a built-in function.
 bool isKnownFunction(const QString &name);
+
+/// Returns the map keys and functions of `script`. A line that cannot be tokenized is skipped from
+/// the error on, because scripts are often incomplete while they are edited.
+ScriptSymbols symbolsIn(const QByteArray &script);
 
 } // namespace millrace

@@ -164,6 +164,8 @@ QString systemIncludeBreach(const Module &module, const QString &from, const QSt
     }
     if (from.startsWith("engine/") && qtThreading.match(header).hasMatch())
         return "engine threads use std primitives only";
+    if (from.startsWith("ui/") && header.contains("QXmlStream", Qt::CaseInsensitive))
+        return "the UI reads XML through engine/authoring, which accepts control characters";
     const QString qtModule = qtModuleOf(header);
     if (!qtModule.isEmpty() && !module.qtModules.contains(qtModule))
         return module.path + " may not use " + qtModule;

@@ -167,6 +167,8 @@ void IncludesTest::checkerTellsBreaches_data()
     row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>",
         "may not use QtNetwork");
     row("mutex of Qt", "engine/store/a.cpp", "#include <QMutex>", "std primitives only");
+    row("XML parser in the UI", "ui/steps/a.cpp", "#include <QXmlStreamReader>",
+        "through engine/authoring");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
     row("connector and pipeline", "engine/connectors/tcp/a.cpp",
         "#include \"engine/channel/spi/source_connector.h\"", "");

@@ -30,6 +30,19 @@ class TestNameUses : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void findsSymbolsInIncompleteScripts()
+    {
+        const ScriptSymbols symbols = symbolsIn("// $c('comment', 1); function no() {}\n"
+                                                "$g('read'); var text = 'unclosed\n"
+                                                "channelMap . put('set', \"$c('quoted', 1)\");\n"
+                                                "/** Adds. */ function add(a,  b) {");
+        QVERIFY(symbols.mapKeys == (std::set{u"read"_s, u"set"_s}));
+        QVERIFY(symbols.assignedMapKeys == std::set{u"set"_s});
+        QCOMPARE(symbols.functions.size(), 1u);
+        QCOMPARE(symbols.functions[0].parameters, (QStringList{u"a"_s, u"b"_s}));
+        QCOMPARE(symbols.functions[0].comment, u"/** Adds. */"_s);
+    }
+
     void uses_data();
     void uses();
     void puts_data();

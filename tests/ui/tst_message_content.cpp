@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What panes show, as values: display texts, field places, colours, Sent properties, reasons for
 // what is not there.
+#include "engine/authoring/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/viewer/code_spans.h"
@@ -93,7 +94,7 @@ void tst_MessageContent::kinds()
 {
     QFETCH(QByteArray, data);
     QFETCH(QString, dataType);
-    QTEST(int(textKindOf(data, dataType)), "kind");
+    QTEST(int(authoring::textKindOf(data, dataType)), "kind");
 }
 
 void tst_MessageContent::readableText()
@@ -152,15 +153,16 @@ void tst_MessageContent::indentsXml_data()
 void tst_MessageContent::indentsXml()
 {
     QFETCH(QString, in);
-    QTEST(indentXml(in), "out");
+    QTEST(QString::fromUtf8(authoring::indentXml(in.toUtf8())), "out");
 }
 
 void tst_MessageContent::indentsJson()
 {
-    QCOMPARE(indentJson(u"{\"b\":[1,2],\"a\":{\"x\":\"{,}\\\"\",\"e\":[]},\"n\":null}"_s),
+    QCOMPARE(QString::fromUtf8(authoring::indentJson(
+                 "{\"b\":[1,2],\"a\":{\"x\":\"{,}\\\"\",\"e\":[]},\"n\":null}")),
              u"{\n  \"b\": [\n    1,\n    2\n  ],\n  \"a\": {\n    \"x\": \"{,}\\\"\",\n    \"e\": "
              "[]\n  },\n  \"n\": null\n}"_s);
-    QCOMPARE(indentJson(u"[\"cut"_s), u"[\n  \"cut"_s);
+    QCOMPARE(QString::fromUtf8(authoring::indentJson("[\"cut")), u"[\n  \"cut"_s);
 }
 
 void tst_MessageContent::hl7Fields()
@@ -419,30 +421,32 @@ void tst_MessageContent::levelsThatAreOpened()
 
 void tst_MessageContent::colours()
 {
-    std::vector<CodeSpan> spans;
-    codeSpans(u"PID|1^2"_s, TextKind::Hl7, LineState::Normal, {}, &spans);
+    std::vector<SyntaxSpan> spans;
+    authoring::syntaxSpans(u"PID|1^2"_s, TextKind::Hl7, LineState::Normal, {}, &spans);
     QCOMPARE(spans.size(), size_t(3));
     QCOMPARE(spans[0].length, 3);
-    QCOMPARE(int(spans[0].ink), int(Token::CodeKeyword));
-    QCOMPARE(int(spans[1].ink), int(Token::Text2));
+    QCOMPARE(int(spanColor(spans[0])), int(Token::CodeKeyword));
+    QCOMPARE(int(spanColor(spans[1])), int(Token::Text2));
     QCOMPARE(spans[2].start, 5);
     spans.clear();
-    codeSpans(u"PID|1"_s, TextKind::Hl7, LineState::Continued, {}, &spans);
+    authoring::syntaxSpans(u"PID|1"_s, TextKind::Hl7, LineState::Continued, {}, &spans);
     QCOMPARE(spans.size(), size_t(1));
     // A comment and a tag over several lines.
-    QCOMPARE(codeSpans(u"<a> <!-- x"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
+    QCOMPARE(authoring::syntaxSpans(u"<a> <!-- x"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
              LineState::XmlComment);
-    QCOMPARE(codeSpans(u"y --> <b c='1'"_s, TextKind::Xml, LineState::XmlComment, {}, nullptr),
+    QCOMPARE(authoring::syntaxSpans(u"y --> <b c='1'"_s, TextKind::Xml, LineState::XmlComment, {},
+                                    nullptr),
              LineState::XmlTag);
-    QCOMPARE(codeSpans(u"d='2'>"_s, TextKind::Xml, LineState::XmlTag, {}, nullptr),
+    QCOMPARE(authoring::syntaxSpans(u"d='2'>"_s, TextKind::Xml, LineState::XmlTag, {}, nullptr),
              LineState::Normal);
-    QCOMPARE(codeSpans(u"<![CDATA[ z"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
-             LineState::XmlCData);
+    QCOMPARE(
+        authoring::syntaxSpans(u"<![CDATA[ z"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
+        LineState::XmlCData);
 }
 
 void tst_MessageContent::xmlTextIsReadable()
 {
-    QCOMPARE(plainXmlText(u"a &amp;&lt;&gt;&quot;&apos;&#65;&#x42; &no; & z"_s),
+    QCOMPARE(authoring::plainXmlText(u"a &amp;&lt;&gt;&quot;&apos;&#65;&#x42; &no; & z"_s),
              u"a &<>\"'AB &no; & z"_s);
 }
 

@@ -777,6 +777,21 @@ private Q_SLOTS:
                      qPrintable(find<QLabel>("sampleState")->text()));
     }
 
+    void warnsAboutMalformedTemplate()
+    {
+        const auto setTemplate = [this](const QByteArray &xml) {
+            return m_document->edit(u"Set up"_s, [&](PropertyTree &tree) {
+                tree.set("sourceConnector/transformer/inboundDataType", "XML");
+                setMessageTemplate(tree, sourceTransformer, TemplateSide::Inbound, xml);
+            });
+        };
+        const MessageBar *warning = find<MessageBar>("sampleTreeWarning");
+        QVERIFY(setTemplate("<a><b>1</c></a>").ok());
+        QTRY_VERIFY(!warning->isHidden() && warning->text().contains(u"Line 1, column 8"));
+        QVERIFY(setTemplate("<a><b>1</b></a>").ok());
+        QTRY_VERIFY(warning->isHidden());
+    }
+
     void aStoredMessageIsTakenAsTheSample()
     {
         QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, m_id)).ok());

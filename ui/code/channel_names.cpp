@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/channel_names.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
 
@@ -27,17 +28,14 @@ void collectTexts(const PropertyTree &element, MapKeySources &found)
         found.texts << element.text;
 }
 
-void collectKeys(const QString &text, QSet<QString> &keys)
+// A channel's text may be a script or a template, so it is searched as both.
+void collectKeys(const QByteArray &text, QSet<QString> &keys)
 {
-    static const QRegularExpression used(
-        u"(?:\\$(?:s|co|c|r|gc|g|cfg)?|\\b\\w+Map\\s*\\.\\s*(?:get|put|containsKey|remove|"
-        "getOrDefault|putIfAbsent))\\s*\\(\\s*(?:'([^'\\n]+)'|\"([^\"\\n]+)\")"_s);
-    static const QRegularExpression reference(u"\\$!?\\{([A-Za-z_]\\w*)\\}"_s);
-    for (auto matches = used.globalMatch(text); matches.hasNext();) {
-        const QRegularExpressionMatch match = matches.next();
-        keys.insert(match.hasCaptured(1) ? match.captured(1) : match.captured(2));
-    }
-    for (auto matches = reference.globalMatch(text); matches.hasNext();)
+    const ScriptSymbols symbols = authoring::scriptSymbols(text);
+    for (const QString &key : symbols.mapKeys)
+        keys.insert(key);
+    static const QRegularExpression reference(uR"(\$!?\{([A-Za-z_]\w*)\})"_s);
+    for (auto matches = reference.globalMatch(QString::fromUtf8(text)); matches.hasNext();)
         keys.insert(matches.next().captured(1));
 }
 
@@ -76,7 +74,7 @@ QStringList variablesOf(const MapKeySources &texts)
     for (const QByteArray &key : texts.keys)
         keys.insert(QString::fromUtf8(key).trimmed());
     for (const QByteArray &text : texts.texts)
-        collectKeys(QString::fromUtf8(text), keys);
+        collectKeys(text, keys);
     keys.remove(QString());
     QStringList sorted(keys.begin(), keys.end());
     sorted.sort(Qt::CaseInsensitive);
@@ -85,19 +83,10 @@ QStringList variablesOf(const MapKeySources &texts)
 
 std::vector<ScriptFunction> declaredFunctions(const QString &code)
 {
-    static const QRegularExpression declaration(
-        u"(/\\*(?:(?!\\*/).)*\\*/)?\\s*\\bfunction\\s+([A-Za-z_$][\\w$]*)\\s*\\(([^)]*)\\)"_s,
-        QRegularExpression::DotMatchesEverythingOption);
+    const ScriptSymbols symbols = authoring::scriptSymbols(code.toUtf8());
     std::vector<ScriptFunction> functions;
-    for (auto matches = declaration.globalMatch(code); matches.hasNext();) {
-        const QRegularExpressionMatch match = matches.next();
-        QStringList arguments = match.captured(3).split(QLatin1Char(','), Qt::SkipEmptyParts);
-        for (QString &argument : arguments)
-            argument = argument.simplified();
-        functions.push_back({match.captured(2),
-                             QLatin1Char('(') + arguments.join(u", "_s) + QLatin1Char(')'),
-                             firstLine(match.captured(1))});
-    }
+    for (const auto &[name, parameters, comment] : symbols.functions)
+        functions.push_back({name, u"(%1)"_s.arg(parameters.join(u", ")), firstLine(comment)});
     return functions;
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/template_variables.h"
 
+#include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 #include <numeric>
 #include <set>
@@ -17,15 +17,6 @@ struct TemplateVariablesTr
 {
     Q_DECLARE_TR_FUNCTIONS(TemplateVariables)
 };
-
-// channelMap.put('mrn', …), $c("mrn", …) and their like.
-void collectFromScript(const QString &script, std::set<QString> &names)
-{
-    static const QRegularExpression put(QStringLiteral(
-        R"((?:(?:channel|connector|source|response|global|globalChannel)Map\.put\(|\$(?:c|co|s|r|g|gc)\()\s*['"]([^'"]+)['"]\s*,)"));
-    for (auto match = put.globalMatch(script); match.hasNext();)
-        names.insert(match.next().captured(1));
-}
 
 void collectFromElements(const std::vector<ScriptElement> &elements, VariableSources &found)
 {
@@ -68,7 +59,7 @@ std::vector<TemplateVariable> templateVariables(const VariableSources &texts)
     for (const QByteArray &variable : texts.variables)
         names.insert(QString::fromUtf8(variable).trimmed());
     for (const QByteArray &script : texts.scripts)
-        collectFromScript(QString::fromUtf8(script), names);
+        names.merge(authoring::scriptSymbols(script).assignedMapKeys);
     names.erase(QString());
 
     std::vector<TemplateVariable> variables;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/hl7/hl7_names.h"
 
+#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 
@@ -156,26 +157,13 @@ Hl7Names::Hl7Names(const QString &version)
 
 Hl7Names Hl7Names::ofMessage(QStringView text)
 {
-    text = text.first(std::min<qsizetype>(text.size(), 4096));
-    QStringView version;
-    const qsizetype header = text.indexOf(QLatin1String("MSH"));
-    if (header >= 0 && header + 4 < text.size() && text[header + 3] != QLatin1Char('>')) {
-        const QChar separator = text[header + 3];
-        QStringView segment = text.sliced(header);
-        const auto end = std::find_if(segment.begin(), segment.end(), [](QChar c) {
-            return c == QLatin1Char('\r') || c == QLatin1Char('\n');
-        });
-        const auto fields = segment.first(end - segment.begin()).split(separator);
-        version = fields.size() > 11 ? fields[11] : QStringView();
-        const auto digits = std::find_if(version.begin(), version.end(), [](QChar c) {
-            return !c.isDigit() && c != QLatin1Char('.');
-        });
-        version = version.first(digits - version.begin());
-    } else if (const qsizetype tag = text.indexOf(QLatin1String("<MSH.12.1>")); tag >= 0) {
-        const QStringView rest = text.sliced(tag + 10);
-        version = rest.first(std::max<qsizetype>(0, rest.indexOf(QLatin1Char('<'))));
+    const QByteArray start = text.left(4096).toUtf8();
+    for (const FieldRange &field :
+         authoring::hl7Fields(start, authoring::textKindOf(start, u"HL7V2"_s))) {
+        if (field.path.field == 12 && field.path.segment == u"MSH")
+            return Hl7Names(QString::fromUtf8(start.mid(field.start, field.end - field.start)));
     }
-    return Hl7Names(version.toString());
+    return Hl7Names();
 }
 
 QString Hl7Names::version() const

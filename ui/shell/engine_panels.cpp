@@ -170,7 +170,7 @@ void MapsPanel::showValue()
 {
     const StateRow *row = current();
     const QByteArray utf8 = row ? row->whole.toUtf8() : QByteArray();
-    const TextKind kind = textKindOf(utf8, {});
+    const TextKind kind = authoring::textKindOf(utf8, {});
     const QString text = displayText(utf8, kind, Indent::On).text;
     if (text != m_value->toPlainText()) // else the caret would jump each second
         m_value->setPlainText(text);

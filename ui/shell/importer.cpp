@@ -2,14 +2,15 @@
 #include "ui/shell/importer.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_maker.h"
 
 #include <QFile>
 #include <QFileInfo>
+#include <QStringDecoder>
 #include <QUuid>
-#include <QXmlStreamReader>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -83,8 +84,13 @@ void renumber(PropertyTree &element, const NewChannels &channels, const QByteArr
 
 FileKind fileKind(const QByteArray &content)
 {
-    QXmlStreamReader reader(content);
-    if (!reader.readNextStartElement())
+    QByteArray utf8 = content;
+    if (const auto encoding = QStringConverter::encodingForData(content, u'<'))
+        utf8 = QString(QStringDecoder(*encoding).decode(content)).toUtf8();
+    if (authoring::textKindOf(utf8, {}) != TextKind::Xml)
+        return FileKind::Message;
+    const Outline outline = authoring::outline(utf8, TextKind::Xml, 2);
+    if (outline.nodes.size() < 2)
         return content.trimmed().startsWith("<?xml") || content.trimmed().startsWith("<channel")
             ? FileKind::ChannelFile
             : FileKind::Message;
@@ -94,7 +100,7 @@ FileKind fileKind(const QByteArray &content)
                                    u"serverConfiguration"_s,
                                    u"codeTemplateLibrary"_s,
                                    u"codeTemplate"_s};
-    return roots.contains(reader.name().toString()) ? FileKind::ChannelFile : FileKind::Message;
+    return roots.contains(outline.nodes[1].name) ? FileKind::ChannelFile : FileKind::Message;
 }
 
 Importer::Importer(ChannelService &channelService, QObject *parent)

@@ -61,13 +61,14 @@ public:
 protected:
     void highlightBlock(const QString &line) override
     {
-        std::vector<CodeSpan> spans;
+        std::vector<SyntaxSpan> spans;
         const LineState before = previousBlockState() < 0 ? LineState::Normal
                                                           : LineState(previousBlockState());
-        setCurrentBlockState(int(codeSpans(line, m_kind, before, m_delimiters, &spans)));
+        setCurrentBlockState(
+            int(authoring::syntaxSpans(line, m_kind, before, m_delimiters, &spans)));
         const Tokens &tokens = Tokens::of(m_text.palette());
-        for (const CodeSpan &span : spans)
-            setFormat(span.start, span.length, tokens[span.ink]);
+        for (const SyntaxSpan &span : spans)
+            setFormat(span.start, span.length, tokens[spanColor(span)]);
     }
 
 private:
@@ -114,7 +115,7 @@ SamplePane::SamplePane(MessageService &messageService, ChannelDocument &document
     : QWidget(parent), m_messageService(messageService), m_document(document),
       m_model(new SampleTreeModel(this)), m_proxy(new QSortFilterProxyModel(this)),
       m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)),
-      m_notice(new MessageBar(this))
+      m_notice(new MessageBar(this)), m_treeWarning(new MessageBar(this))
 {
     m_pool.setMaxThreadCount(1);
     m_text->setObjectName(u"sampleText"_s);
@@ -148,6 +149,8 @@ SamplePane::SamplePane(MessageService &messageService, ChannelDocument &document
     layout->addWidget(makeHeader());
     layout->addWidget(m_splitter, 1);
     layout->addWidget(m_notice);
+    layout->addWidget(m_treeWarning);
+    m_treeWarning->setObjectName(u"sampleTreeWarning"_s);
     m_notice->setObjectName(u"sampleNotice"_s);
 
     m_textTimer.setSingleShot(true);
@@ -331,7 +334,7 @@ void SamplePane::refresh()
     m_isReading = true;
     if (m_text->toPlainText() != text)
         m_text->setPlainText(text);
-    m_highlighter->setKind(textKindOf(bytes, type), text.left(200));
+    m_highlighter->setKind(authoring::textKindOf(bytes, type), text.left(200));
     m_isReading = false;
     const QString by = type + QLatin1Char('/') + QString::number(int(m_side))
         + QString::fromUtf8(writeProperties(
@@ -419,6 +422,7 @@ void SamplePane::parse()
     const QByteArray bytes = content();
     const int round = ++m_round;
     if (bytes.trimmed().isEmpty()) {
+        m_treeWarning->dismiss();
         const QString script = m_side == TemplateSide::Inbound
             ? QString()
             : tr(" Without one, tmp is undefined and msg is the output.");
@@ -448,13 +452,21 @@ void SamplePane::parse()
 
 void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
 {
+    if (!tree.error.isEmpty())
+        m_treeWarning->show(MessageBar::Kind::Warning, tr("The template is malformed."),
+                            tree.error);
+    else if (tree.isCut)
+        m_treeWarning->show(MessageBar::Kind::Warning, tr("The tree is incomplete."),
+                            tr("The template is too large or too deeply nested."));
+    else
+        m_treeWarning->dismiss();
     if (!serialized) {
         showState(tr("The template can't be read: %1").arg(serialized.error().message));
         return;
     }
     if (tree.nodes.size() < 2) {
-        const bool isText = !serialized->trimmed().startsWith('<')
-            && !serialized->trimmed().startsWith('{') && !serialized->trimmed().startsWith('[');
+        const TextKind kind = authoring::textKindOf(*serialized, u"JSON"_s);
+        const bool isText = kind != TextKind::Xml && kind != TextKind::Json;
         showState(
             isText ? tr("Scripts see messages of this data type as strings; they have no fields.")
                    : tr("There are no fields in the template."));

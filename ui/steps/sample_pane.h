@@ -105,6 +105,7 @@ private:
     SampleHighlighter *m_highlighter = nullptr;
     QSplitter *m_splitter;
     MessageBar *m_notice;
+    MessageBar *m_treeWarning;
     QTimer m_textTimer;
     QTimer m_parseTimer;
     bool m_isReading = false;

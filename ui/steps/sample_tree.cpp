@@ -11,13 +11,10 @@
 #include <QMimeData>
 #include <QPainter>
 #include <QRegularExpression>
-#include <QXmlStreamReader>
 
 namespace millrace::ui {
 
 namespace {
-
-constexpr int deepest = 200; // levels; as the engine reads
 
 QString quotedKey(QString name)
 {
@@ -37,66 +34,48 @@ QString memberOf(QStringView name, bool isInNamespace, bool isAttribute)
         mark, plain.match(name).hasMatch() ? name.toString() : quotedKey(name.toString()));
 }
 
-class XmlTreeReader
+int addSampleNode(SampleTree &tree, int parent, const QString &name, const QString &value,
+                  const QString &path)
 {
-public:
-    explicit XmlTreeReader(const QByteArray &xml) : m_reader(xml) {}
+    const int index = int(tree.nodes.size());
+    std::vector<int> &siblings = tree.nodes[size_t(parent)].children;
+    ContentNode node;
+    node.name = name;
+    node.value = value;
+    node.parent = parent;
+    node.row = int(siblings.size());
+    siblings.push_back(index);
+    tree.nodes.push_back(std::move(node));
+    tree.paths.push_back(path);
+    return index;
+}
 
-    SampleTree read()
-    {
-        std::vector<int> open;
-        while (!m_reader.atEnd() && !isFull()) {
-            switch (m_reader.readNext()) {
-            case QXmlStreamReader::StartElement:
-                open.push_back(open.empty() ? 0 : addElement(open.back()));
-                addAttributes(open.back());
-                break;
-            case QXmlStreamReader::EndElement: open.pop_back(); break;
-            case QXmlStreamReader::Characters:
-                if (!open.empty() && !m_reader.isWhitespace())
-                    m_tree.nodes[size_t(open.back())].value += m_reader.text();
-                break;
-            default: break;
-            }
-            if (open.size() > deepest)
-                break;
+// Each path holds only the node's own accessor until completePaths() runs.
+void addXmlNodes(SampleTree &tree, const Outline &outline)
+{
+    const auto add = [&tree](int parent, const QString &name, const QString &value,
+                             const QString &member) {
+        if (tree.nodes.size() < maxSampleNodes)
+            return addSampleNode(tree, parent, name, value, member);
+        tree.isCut = true;
+        return 0;
+    };
+    const auto localName = [](const QString &name) { return name.mid(name.indexOf(u':') + 1); };
+    std::vector<int> indexes(outline.nodes.size()); // The document element is the tree's root.
+    for (size_t i = 1; i < outline.nodes.size(); ++i) {
+        const OutlineNode &element = outline.nodes[i];
+        if (element.parent > 0) {
+            const QString name = localName(element.name);
+            indexes[i] = add(indexes[size_t(element.parent)], name, element.value,
+                             memberOf(name, element.hasNamespace, false));
         }
-        m_tree.isCut = isFull();
-        return std::move(m_tree);
-    }
-
-private:
-    bool isFull() const { return m_tree.nodes.size() >= maxSampleNodes; }
-    int add(int parent, const QString &name, const QString &member)
-    {
-        ContentNode node;
-        node.name = name;
-        node.parent = parent;
-        node.row = int(m_tree.nodes[size_t(parent)].children.size());
-        const int at = int(m_tree.nodes.size());
-        m_tree.nodes[size_t(parent)].children.push_back(at);
-        m_tree.nodes.push_back(std::move(node));
-        m_tree.paths.push_back(member); // the whole path when all siblings are known
-        return at;
-    }
-    int addElement(int parent)
-    {
-        return add(parent, m_reader.name().toString(),
-                   memberOf(m_reader.name(), !m_reader.namespaceUri().isEmpty(), false));
-    }
-    void addAttributes(int element)
-    {
-        for (const QXmlStreamAttribute &attribute : m_reader.attributes()) {
-            const int at = add(
-                element, QLatin1Char('@') + attribute.qualifiedName().toString(),
-                memberOf(attribute.name(), !attribute.namespaceUri().isEmpty(), true));
-            m_tree.nodes[size_t(at)].value = attribute.value().toString();
+        for (const auto &[name, value] : element.attributes) {
+            if (name != u"xmlns" && !name.startsWith(u"xmlns:"))
+                add(indexes[i], u'@' + name, value,
+                    memberOf(localName(name), name.contains(u':'), true));
         }
     }
-
-    QXmlStreamReader m_reader;
-    SampleTree m_tree;
-};
+}
 
 // Turns each node's accessor into a full path, adding an index to repeated names.
 void completePaths(SampleTree &tree)
@@ -110,8 +89,8 @@ void completePaths(SampleTree &tree)
             ContentNode &node = tree.nodes[size_t(child)];
             QString index;
             if (counts.value(node.name) > 1) {
-                const int place = seen[node.name]++;
-                index = u"[%1]"_s.arg(place);
+                const int number = seen[node.name]++;
+                index = u"[%1]"_s.arg(number);
                 node.label = index; // HL7 names are appended later.
             }
             tree.paths[size_t(child)] = tree.paths[at] + tree.paths[size_t(child)] + index;
@@ -176,45 +155,41 @@ void nameHl7(SampleTree &tree, const QString &xml)
     }
 }
 
-SampleTree jsonTree(const QByteArray &json)
+void addJsonNodes(SampleTree &tree, const Outline &outline)
 {
-    SampleTree tree;
-    tree.isXml = false;
-    const DisplayText text = displayText(json, TextKind::Json, Indent::Off);
-    tree.nodes = contentNodes(text, TextKind::Json, FieldMap());
-    tree.isCut = tree.nodes.size() > maxSampleNodes;
-    tree.paths.assign(tree.nodes.size(), {});
-    for (size_t at = 0; at < tree.nodes.size(); ++at) {
-        const ContentNode &node = tree.nodes[at];
-        const bool isArray = at == 0 ? json.trimmed().startsWith('[')
-                                     : text.text.mid(node.start, 1) == QLatin1String("[");
-        for (const int child : node.children) {
-            ContentNode &member = tree.nodes[size_t(child)];
-            if (isArray)
-                member.name = u"[%1]"_s.arg(member.row);
-            // Keys stand as the JSON has them, with escapes that JavaScript knows too.
-            tree.paths[size_t(child)] = tree.paths[at]
-                + (isArray
-                       ? member.name
-                       : u"['%1']"_s.arg(QString(member.name)
-                                             .replace(QLatin1Char('\''), QLatin1String("\\'"))));
-        }
+    for (size_t i = 1; i < outline.nodes.size(); ++i) {
+        const OutlineNode &node = outline.nodes[i];
+        const auto parent = size_t(node.parent);
+        QString name = node.name;
+        // Keys keep their JSON escapes, which are also valid in JavaScript.
+        QString member = u"['%1']"_s.arg(QString(name).replace(u'\'', u"\\'"_s));
+        if (outline.nodes[parent].isArray)
+            name = member = u"[%1]"_s.arg(tree.nodes[parent].children.size());
+        addSampleNode(tree, node.parent, name, node.value, tree.paths[parent] + member);
     }
-    return tree;
 }
 
 } // namespace
 
 SampleTree sampleTree(const QByteArray &serialized)
 {
-    const QByteArray start = serialized.left(1000).trimmed();
-    if (start.startsWith('{') || start.startsWith('['))
-        return jsonTree(serialized);
-    if (!start.startsWith('<'))
+    const TextKind kind = authoring::textKindOf(serialized, u"JSON"_s);
+    if (kind != TextKind::Xml && kind != TextKind::Json)
         return {};
-    SampleTree tree = XmlTreeReader(serialized).read();
+    SampleTree tree;
+    tree.isXml = kind == TextKind::Xml;
+    const Outline outline = authoring::outline(serialized, kind,
+                                               tree.isXml ? maxSampleNodes + 1 : maxContentNodes);
+    tree.isCut = outline.isTruncated;
+    if (outline.error)
+        tree.error = outline.error->message;
+    if (!tree.isXml) {
+        addJsonNodes(tree, outline);
+        return tree;
+    }
+    addXmlNodes(tree, outline);
     completePaths(tree);
-    if (start.contains("<HL7Message"))
+    if (serialized.left(1000).contains("<HL7Message"))
         nameHl7(tree, QString::fromUtf8(serialized));
     return tree;
 }
@@ -229,7 +204,7 @@ void SampleTreeModel::setTree(SampleTree tree, TemplateSide side)
 
 FieldDrag SampleTreeModel::field(const QModelIndex &index) const
 {
-    static const QRegularExpression place(QStringLiteral(R"re(^\[\d+\] ?)re"));
+    static const QRegularExpression indexPrefix(QStringLiteral(R"re(^\[\d+\] ?)re"));
     FieldDrag drag;
     const ContentNode *at = node(index);
     drag.side = m_side;
@@ -237,7 +212,7 @@ FieldDrag SampleTreeModel::field(const QModelIndex &index) const
         + (at ? m_paths[size_t(index.internalId())] : QString());
     drag.isXml = m_isXml;
     drag.isText = at && at->children.empty();
-    drag.label = at ? QString(at->label).remove(place) : QString();
+    drag.label = at ? QString(at->label).remove(indexPrefix) : QString();
     return drag;
 }
 

@@ -17,6 +17,7 @@ struct SampleTree
     std::vector<QString> paths = std::vector<QString>(1);
     bool isXml = true; ///< False for JSON.
     bool isCut = false; ///< Whether nodes were omitted because of a limit.
+    QString error; ///< The first syntax error with its position; empty if there is none.
 };
 
 /// The size at which an XML tree is cut off.

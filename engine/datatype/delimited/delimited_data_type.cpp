@@ -44,4 +44,15 @@ MessageMetaData DelimitedDataType::describe(const QByteArray &) const
     return meta;
 }
 
+Outline DelimitedDataType::outline(const QByteArray &content, ContentDirection direction,
+                                   size_t maxNodes) const
+{
+    DelimitedReadOptions options = m_properties.reading;
+    if (direction == ContentDirection::Outbound) {
+        options.format = m_properties.writing;
+        options.ignoresCr = false;
+    }
+    return delimitedOutline(content, options, maxNodes);
+}
+
 } // namespace millrace

@@ -28,6 +28,8 @@ public:
     Result<QByteArray> serialize(const QByteArray &content) const override;
     Result<QByteArray> deserialize(const QByteArray &serialized) const override;
     MessageMetaData describe(const QByteArray &content) const override;
+    Outline outline(const QByteArray &content, ContentDirection direction,
+                    size_t maxNodes) const override;
 
 private:
     const DelimitedProperties m_properties;

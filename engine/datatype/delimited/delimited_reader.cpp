@@ -2,6 +2,7 @@
 #include "engine/datatype/delimited/delimited_reader.h"
 
 #include "engine/datatype/delimiter.h"
+#include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
 
 #include <cstring>
@@ -29,6 +30,7 @@ bool DelimitedReader::nextColumn(QByteArrayView &value)
         skipToDelimiter();
         value = m_text.sliced(begin, m_at - begin);
     }
+    m_columnEnd = m_at;
     return endColumn();
 }
 
@@ -103,6 +105,7 @@ bool DelimitedReader::nextFixedColumn(QByteArrayView &value)
     // If the text ends right after this column, the next column is still read, as empty.
     const bool cut = taken < width && m_at == m_text.size();
     value = m_text.sliced(begin, m_at - begin);
+    m_columnEnd = m_at;
     while (!value.isEmpty() && isBlank(value.back()))
         value.chop(1);
     if (!cut && !isAt(m_format.recordDelimiter) && ++m_column < m_format.columnWidths.size())
@@ -149,6 +152,38 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
     }
     xml.raw("</delimited>");
     return xml.take();
+}
+
+Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &options,
+                         size_t maxNodes)
+{
+    const QByteArray text = options.ignoresCr ? withoutCr(message) : message;
+    // Converts ascending offsets of `text` to offsets of `message`.
+    auto original = [&, kept = qsizetype(0), at = qsizetype(0)](qsizetype offset) mutable {
+        for (; kept < offset; ++at) {
+            if (message[at] == text[kept])
+                ++kept;
+        }
+        return at;
+    };
+    OutlineBuilder builder(message, maxNodes);
+    DelimitedReader reader(text, options.format);
+    for (qint64 record = 1; !reader.atEnd() && !builder.isFull(); ++record) {
+        const QByteArray row = "row" + (options.numbersRows ? QByteArray::number(record) : "");
+        builder.open(row, original(reader.position()));
+        bool hasMore = true;
+        for (qsizetype column = 0; hasMore && !builder.isFull(); ++column) {
+            const QByteArray defaultName = "column" + QByteArray::number(column + 1);
+            builder.open(options.columnNames.value(column, defaultName),
+                         original(reader.position()));
+            QByteArrayView value;
+            hasMore = reader.nextColumn(value);
+            builder.current().value = QString::fromUtf8(value);
+            builder.close(original(reader.columnEnd()));
+        }
+        builder.close(original(reader.columnEnd()));
+    }
+    return builder.take();
 }
 
 } // namespace millrace

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/datatype/delimited/delimited_properties.h"
+#include "engine/model/outline.h"
 
 #include <algorithm>
 
@@ -29,6 +30,8 @@ public:
     /// Reads the next column into `value`, which is valid until the next call. Returns false if it
     /// was the last column of its record; the record delimiter is then consumed too.
     bool nextColumn(QByteArrayView &value);
+    /// Returns the offset just past the last column read, including its quotes or padding.
+    qsizetype columnEnd() const { return m_columnEnd; }
 
 private:
     bool isAt(QByteArrayView token) const { return m_text.sliced(m_at).startsWith(token); }
@@ -46,6 +49,7 @@ private:
     const QByteArrayView m_text;
     const DelimitedFormat &m_format;
     qsizetype m_at = 0;
+    qsizetype m_columnEnd = 0;
     size_t m_column = 0; ///< The next column of a fixed-width record.
     QByteArray m_value; ///< Storage for a quoted value.
 };
@@ -65,5 +69,9 @@ QByteArray withoutCr(const QByteArray &text);
 QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions &options);
 /// Converts XML to delimited text. Fails with Invalid, giving line and column, for malformed XML.
 Result<QByteArray> xmlToDelimited(const QByteArray &xml, const DelimitedFormat &format);
+
+/// Returns the rows and columns, named as in delimitedToXml(). Accepts any text.
+Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &options,
+                         size_t maxNodes);
 
 } // namespace millrace

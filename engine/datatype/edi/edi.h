@@ -6,6 +6,7 @@
 /// functions are thread-safe.
 
 #include "engine/base/result.h"
+#include "engine/model/outline.h"
 
 #include <QByteArray>
 
@@ -30,5 +31,9 @@ Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &deli
 /// Converts XML to EDI, using the delimiters in the root element's attributes. Fails with Invalid,
 /// giving line and column, for malformed XML or an element number above 9999.
 Result<QByteArray> xmlToEdi(const QByteArray &xml);
+
+/// Returns the segments with their non-empty elements and subelements, named as in ediToXml().
+/// Accepts any text.
+Outline ediOutline(QByteArrayView message, const EdiDelimiters &delimiters, size_t maxNodes);
 
 } // namespace millrace

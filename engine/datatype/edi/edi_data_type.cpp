@@ -99,4 +99,9 @@ MessageMetaData EdiDataType::metaData(const QByteArray &content) const
     return meta;
 }
 
+Outline EdiDataType::outline(const QByteArray &content, ContentDirection, size_t maxNodes) const
+{
+    return ediOutline(content, delimitersOf(content), maxNodes);
+}
+
 } // namespace millrace

@@ -32,6 +32,8 @@ public:
         return xmlToEdi(serialized);
     }
     MessageMetaData metaData(const QByteArray &content) const override;
+    Outline outline(const QByteArray &content, ContentDirection direction,
+                    size_t maxNodes) const override;
 
 private:
     EdiDelimiters delimitersOf(const QByteArray &content) const;

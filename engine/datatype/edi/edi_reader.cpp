@@ -3,6 +3,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"
+#include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
 
 namespace millrace {
@@ -36,19 +37,15 @@ QByteArray EdiReader::read()
 {
     m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
     QByteArrayView root;
-    for (qsizetype begin = 0; begin < m_message.size();) {
-        const qsizetype end = begin + findAnyOf(m_message.sliced(begin), m_delimiters.segment);
-        if (end > begin) {
-            const QByteArrayView segment = m_message.sliced(begin, end - begin);
-            if (root.isEmpty()) {
-                QByteArrayView id;
-                PieceReader(segment, m_delimiters.element).next(id);
-                root = trimmed(id) == "ISA" ? "X12Transaction" : "EDIMessage";
-                openRoot(root);
-            }
-            readSegment(segment);
+    SegmentReader segments(m_message, m_delimiters.segment);
+    for (QByteArrayView segment; segments.next(segment);) {
+        if (root.isEmpty()) {
+            QByteArrayView id;
+            PieceReader(segment, m_delimiters.element).next(id);
+            root = trimmed(id) == "ISA" ? "X12Transaction" : "EDIMessage";
+            openRoot(root);
         }
-        begin = end + characterAt(m_message, end).size();
+        readSegment(segment);
     }
     if (root.isEmpty()) { // made of segment delimiters only
         root = "EDIMessage";
@@ -102,6 +99,21 @@ void EdiReader::readElement(QByteArrayView element)
     }
 }
 
+void outlineEdiElement(OutlineBuilder &builder, ElementPath &path, QByteArrayView element,
+                       QByteArrayView delimiter)
+{
+    builder.open(path, builder.offsetOf(element));
+    builder.current().value = QString::fromUtf8(element);
+    PieceReader subelements(element, delimiter);
+    QByteArrayView subelement;
+    for (int number = 1; subelements.next(subelement); ++number) {
+        const ElementPath::Child child(path, number);
+        if (!subelement.isEmpty() && subelement.size() < element.size())
+            builder.addLeaf(path, subelement);
+    }
+    builder.close(builder.offsetOf(element) + element.size());
+}
+
 } // namespace
 
 EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
@@ -141,6 +153,30 @@ Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &deli
             ErrorCode::Invalid,
             u"Unable to parse message. It is NULL or too short. %1"_s.arg(QString::fromUtf8(text))};
     return EdiReader(text, delimiters).read();
+}
+
+Outline ediOutline(QByteArrayView message, const EdiDelimiters &delimiters, size_t maxNodes)
+{
+    OutlineBuilder builder(message, maxNodes);
+    QByteArray segmentEnds = delimiters.segment;
+    if (segmentEnds.contains('\n'))
+        segmentEnds += '\r'; // ediToXml() converts line breaks, which would shift the offsets.
+    SegmentReader segments(trimmed(message), segmentEnds);
+    ElementPath path;
+    for (QByteArrayView segment; !builder.isFull() && segments.next(segment);) {
+        PieceReader elements(segment, delimiters.element);
+        QByteArrayView element;
+        elements.next(element);
+        path.begin(trimmed(element));
+        builder.open(path, builder.offsetOf(trimmed(element)));
+        for (int number = 1; elements.next(element); ++number) {
+            const ElementPath::Child child(path, number, 2);
+            if (!element.isEmpty())
+                outlineEdiElement(builder, path, element, delimiters.subelement);
+        }
+        builder.close(builder.offsetOf(segment) + segment.size());
+    }
+    return builder.take();
 }
 
 } // namespace millrace

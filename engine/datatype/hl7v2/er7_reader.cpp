@@ -44,13 +44,11 @@ private:
 Result<QByteArray> Er7Reader::read()
 {
     m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?><HL7Message>");
-    for (qsizetype begin = 0; begin < m_message.size();) {
-        const qsizetype end = begin
-            + findAnyOf(m_message.sliced(begin), m_options.segmentDelimiter);
-        if (end > begin && !readSegment(m_message.sliced(begin, end - begin)))
+    SegmentReader segments(m_message, m_options.segmentDelimiter);
+    for (QByteArrayView segment; segments.next(segment);) {
+        if (!readSegment(segment))
             return Error{ErrorCode::Invalid,
                          u"Unable to parse message. A segment consists of separators only."_s};
-        begin = end + characterAt(m_message, end).size();
     }
     m_xml.raw("</HL7Message>");
     return m_xml.take();

@@ -6,6 +6,7 @@
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 
 #include <chrono>
@@ -147,6 +148,15 @@ Response Hl7v2DataType::validateResponse(Response response, const QByteArray &en
     };
     return validateHl7v2Response(std::move(response), m_properties.reading, properties, controlId,
                                  replace);
+}
+
+Outline Hl7v2DataType::outline(const QByteArray &content, ContentDirection direction, size_t) const
+{
+    const bool isInbound = direction == ContentDirection::Inbound;
+    Outline result;
+    result.fields = er7Fields(
+        content, isInbound ? m_properties.reading.segmentDelimiter : m_properties.writtenDelimiter);
+    return result;
 }
 
 } // namespace millrace

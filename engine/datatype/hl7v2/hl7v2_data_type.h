@@ -27,6 +27,8 @@ public:
     std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,
                                                        const DataType &outbound) const override;
     MessageMetaData metaData(const QByteArray &content) const override;
+    Outline outline(const QByteArray &content, ContentDirection direction,
+                    size_t maxNodes) const override;
     Result<std::optional<Response>> acknowledge(const QByteArray &content, MessageStatus status,
                                                 const TemplateReplacer &replace) const override;
     Response validateResponse(Response response, const QByteArray &encoded,

@@ -2,7 +2,11 @@
 #include "engine/datatype/json/json_data_type.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/outline_builder.h"
 #include "engine/datatype/property_specs.h"
+#include "engine/text/json_tokenizer.h"
+
+#include <QJsonDocument>
 
 namespace millrace {
 
@@ -25,6 +29,41 @@ MessageMetaData JsonDataType::describe(const QByteArray &) const
     MessageMetaData meta;
     meta.type = u"JSON"_s;
     return meta;
+}
+
+Outline JsonDataType::outline(const QByteArray &content, ContentDirection, size_t maxNodes) const
+{
+    using Kind = JsonTokenizer::Token;
+    OutlineBuilder builder(content, maxNodes);
+    JsonTokenizer tokens(content);
+    if (tokens.next() != Kind::Open)
+        return builder.take();
+    builder.current().isArray = tokens.text() == "[";
+    std::optional<QByteArrayView> key;
+    while (tokens.end() < content.size() && !builder.isFull()) {
+        const Kind kind = tokens.next();
+        if (kind == Kind::Close) {
+            builder.close(tokens.end());
+            key.reset();
+        } else if (kind == Kind::Open) {
+            builder.open(key.value_or(QByteArrayView()), tokens.begin());
+            builder.current().isArray = tokens.text() == "[";
+            key.reset();
+        } else if (kind != Kind::String && kind != Kind::Literal) {
+            continue;
+        } else if (!key && !builder.current().isArray) {
+            key = tokens.content();
+        } else {
+            builder.open(key.value_or(QByteArrayView()), tokens.begin());
+            builder.current().value = QString::fromUtf8(tokens.content());
+            builder.close(tokens.end());
+            key.reset();
+        }
+    }
+    QJsonParseError error;
+    if (!builder.isFull() && QJsonDocument::fromJson(content, &error).isNull())
+        builder.reportError(error.offset, error.errorString());
+    return builder.take();
 }
 
 } // namespace millrace

@@ -22,6 +22,8 @@ public:
         return serialized;
     }
     MessageMetaData describe(const QByteArray &content) const override;
+    Outline outline(const QByteArray &content, ContentDirection direction,
+                    size_t maxNodes) const override;
 };
 
 } // namespace millrace

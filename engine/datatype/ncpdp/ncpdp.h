@@ -6,6 +6,7 @@
 /// All text is UTF-8. The functions are thread-safe.
 
 #include "engine/base/result.h"
+#include "engine/model/outline.h"
 
 #include <QByteArray>
 
@@ -58,5 +59,9 @@ constexpr NcpdpHeaderField ncpdpResponseHeader[] = {
     {"ServiceProviderId", 15},
     {"DateOfService", 8},
 };
+
+/// Returns the header and the segments with their fields, named as in ncpdpToXml() but not grouped
+/// by transaction or counter. Accepts any text; incomplete fields are omitted.
+Outline ncpdpOutline(QByteArrayView message, const NcpdpDelimiters &delimiters, size_t maxNodes);
 
 } // namespace millrace

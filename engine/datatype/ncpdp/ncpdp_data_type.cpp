@@ -124,4 +124,11 @@ MessageMetaData NcpdpDataType::describe(const QByteArray &content) const
     return meta;
 }
 
+Outline NcpdpDataType::outline(const QByteArray &content, ContentDirection direction,
+                               size_t maxNodes) const
+{
+    const bool isInbound = direction == ContentDirection::Inbound;
+    return ncpdpOutline(content, isInbound ? m_read : m_written, maxNodes);
+}
+
 } // namespace millrace

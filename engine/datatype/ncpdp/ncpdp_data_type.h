@@ -35,6 +35,8 @@ public:
     std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,
                                                        const DataType &outbound) const override;
     MessageMetaData metaData(const QByteArray &content) const override;
+    Outline outline(const QByteArray &content, ContentDirection direction,
+                    size_t maxNodes) const override;
     MessageMetaData describe(const QByteArray &content) const override;
 
 private:

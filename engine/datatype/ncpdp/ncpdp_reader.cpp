@@ -3,6 +3,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
+#include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
 
 #include <span>
@@ -28,6 +29,51 @@ qsizetype sizeOfCharacters(QByteArrayView text, qsizetype count)
         at += size;
     }
     return at;
+}
+
+// The fixed-width header. If it is too short, there are fewer values than fields.
+struct NcpdpHeader
+{
+    explicit NcpdpHeader(QByteArrayView text)
+        : isRequest(utf16Length(text) > ncpdpLongestResponseHeader)
+    {
+        if (isRequest)
+            fields = ncpdpRequestHeader;
+        for (const NcpdpHeaderField &field : fields) {
+            const qsizetype size = sizeOfCharacters(text, field.width);
+            if (size < 0)
+                break;
+            // The last field takes any excess, so that nothing is lost.
+            values.push_back(&field == &fields.back() ? text : text.first(size));
+            text = text.sliced(size);
+        }
+    }
+
+    QByteArray kind() const { return isRequest ? "Request" : "Response"; }
+    NcpdpVersion version() const
+    {
+        const size_t at = isRequest ? 1 : 0;
+        return at < values.size() && values[at] == "D0" ? NcpdpVersion::D0 : NcpdpVersion::V51;
+    }
+
+    bool isRequest;
+    std::span<const NcpdpHeaderField> fields = ncpdpResponseHeader;
+    std::vector<QByteArrayView> values;
+};
+
+void outlineNcpdpSegment(OutlineBuilder &builder, QByteArrayView segment, QByteArrayView delimiter,
+                         NcpdpVersion version)
+{
+    PieceReader fields(segment.sliced(segment.startsWith(delimiter) ? delimiter.size() : 0),
+                       delimiter);
+    QByteArrayView field;
+    fields.next(field);
+    builder.open(ncpdpSegmentName(field, version), builder.offsetOf(segment));
+    while (fields.next(field)) {
+        if (const qsizetype idSize = sizeOfCharacters(field, 2); idSize >= 0)
+            builder.addLeaf(ncpdpFieldName(field.first(idSize), version), field.sliced(idSize));
+    }
+    builder.close(builder.offsetOf(segment) + segment.size());
 }
 
 class NcpdpReader
@@ -83,23 +129,15 @@ Result<QByteArray> NcpdpReader::read()
 
 Result<void> NcpdpReader::readHeader(QByteArrayView header)
 {
-    const bool isRequest = utf16Length(header) > ncpdpLongestResponseHeader;
-    const std::span<const NcpdpHeaderField> fields = isRequest
-        ? std::span<const NcpdpHeaderField>(ncpdpRequestHeader)
-        : std::span<const NcpdpHeaderField>(ncpdpResponseHeader);
-    const QByteArray kind = isRequest ? "Request" : "Response";
-    std::vector<QByteArrayView> values;
-    for (const NcpdpHeaderField &field : fields) {
-        const qsizetype size = sizeOfCharacters(header, field.width);
-        if (size < 0)
-            return invalid(u"its header ends before %1"_s.arg(QLatin1String(field.name)));
-        // Excess characters are added to the last field so that nothing is lost.
-        values.push_back(&field == &fields.back() ? header : header.first(size));
-        header = header.sliced(size);
-    }
+    const NcpdpHeader parsed(header);
+    const auto &[isRequest, fields, values] = parsed;
+    if (values.size() < fields.size())
+        return invalid(
+            u"its header ends before %1"_s.arg(QLatin1String(fields[values.size()].name)));
+    const QByteArray kind = parsed.kind();
     const QByteArrayView version = values[isRequest ? 1 : 0];
     const QByteArrayView code = values[isRequest ? 2 : 1];
-    m_version = version == "D0" ? NcpdpVersion::D0 : NcpdpVersion::V51;
+    m_version = parsed.version();
     m_root = "NCPDP_" + version.toByteArray() + '_' + ncpdpTransactionName(code).toByteArray() + '_'
         + kind;
     m_xml.open(m_root);
@@ -225,6 +263,29 @@ Result<QByteArray> ncpdpToXml(const QByteArray &message, const NcpdpDelimiters &
 {
     const QByteArrayView text = trimmed(message);
     return NcpdpReader(text, delimiters).read();
+}
+
+Outline ncpdpOutline(QByteArrayView message, const NcpdpDelimiters &delimiters, size_t maxNodes)
+{
+    OutlineBuilder builder(message, maxNodes);
+    std::optional<NcpdpHeader> header;
+    PieceReader groups(trimmed(message), delimiters.group);
+    for (QByteArrayView group; groups.next(group);) {
+        PieceReader segments(group, delimiters.segment);
+        for (QByteArrayView segment; !builder.isFull() && segments.next(segment);) {
+            if (!header) {
+                header.emplace(segment);
+                builder.open(QByteArray("TransactionHeader" + header->kind()),
+                             builder.offsetOf(segment));
+                for (size_t i = 0; i < header->values.size(); ++i)
+                    builder.addLeaf(header->fields[i].name, header->values[i]);
+                builder.close(builder.offsetOf(segment) + segment.size());
+            } else if (!trimmed(segment).isEmpty()) {
+                outlineNcpdpSegment(builder, segment, delimiters.field, header->version());
+            }
+        }
+    }
+    return builder.take();
 }
 
 } // namespace millrace

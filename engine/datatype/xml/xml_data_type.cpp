@@ -5,6 +5,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
 #include "engine/datatype/xml/xml_batch.h"
+#include "engine/datatype/xml/xml_outline.h"
 
 namespace millrace {
 
@@ -113,6 +114,11 @@ QByteArray stripNamespaces(const QByteArray &xml)
                          end >= 0 ? kept : equals + 1); // what lies between has the same '='
     }
     return kept == 0 ? xml : out + QByteArrayView(xml).sliced(kept).toByteArray();
+}
+
+Outline XmlDataType::outline(const QByteArray &content, ContentDirection, size_t maxNodes) const
+{
+    return xmlOutline(content, maxNodes);
 }
 
 } // namespace millrace

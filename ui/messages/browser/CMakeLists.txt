@@ -14,7 +14,6 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         job_panel.cpp
         message_actions.cpp
         message_browser.cpp
-        message_table_cells.cpp
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp

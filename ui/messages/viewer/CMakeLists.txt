@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_ui_messages_viewer AUTOMOC
     DEPENDS
+        millrace_authoring
         millrace_base
         millrace_model
         millrace_ui_theme

@@ -195,7 +195,7 @@ void AttachmentsPage::showText()
         m_bar->show(MessageBar::Kind::Info,
                     tr("First %1 of %2 shown").arg(byteSize(shown.bytes.size()), byteSize(all)));
     }
-    const TextKind kind = textKindOf(shown.bytes, {});
+    const TextKind kind = authoring::textKindOf(shown.bytes, {});
     if (shown.bytes.size() > maxInlineBytes)
         showNotice(tr("Reading…"));
     runInlineOrAsync(

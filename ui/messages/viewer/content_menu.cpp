@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_menu.h"
 
+#include "engine/authoring/indentation.h"
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
@@ -104,11 +105,13 @@ void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
         add(ContentMenuTr::tr("Text"),
             [](const QByteArray &bytes) { return QString::fromUtf8(bytes); });
         if (content.kind == TextKind::Xml)
-            add(ContentMenuTr::tr("Indented text"),
-                [](const QByteArray &bytes) { return indentXml(QString::fromUtf8(bytes)); });
+            add(ContentMenuTr::tr("Indented text"), [](const QByteArray &bytes) {
+                return QString::fromUtf8(authoring::indentXml(bytes));
+            });
         if (content.kind == TextKind::Json)
-            add(ContentMenuTr::tr("Indented text"),
-                [](const QByteArray &bytes) { return indentJson(QString::fromUtf8(bytes)); });
+            add(ContentMenuTr::tr("Indented text"), [](const QByteArray &bytes) {
+                return QString::fromUtf8(authoring::indentJson(bytes));
+            });
         addOtherForm(*copies, context, content);
         add(ContentMenuTr::tr("JSON string"), jsonString);
     }
@@ -140,7 +143,7 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
     if (value.isEmpty() && field)
         value = text.content().text.mid(field->start, field->end - field->start);
     if (text.kind() == TextKind::Xml)
-        value = plainXmlText(value);
+        value = authoring::plainXmlText(value);
     value = value.section(QChar::ParagraphSeparator, 0, 0).trimmed();
     if (value.isEmpty())
         return;

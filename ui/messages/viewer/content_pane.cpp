@@ -278,11 +278,17 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
-    m_kind = m_isText ? textKindOf(bytes, dataType) : TextKind::Plain;
-    const QString shown = m_kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s : dataType;
+    m_format = m_isText ? authoring::textKindOf(bytes, dataType) : TextKind::Plain;
+    // The channel's data type may have changed since the message was stored.
+    const bool hasSettings = m_messageType && m_messageType->name == dataType;
+    m_format.dataType = hasSettings ? *m_messageType : DataTypeConfig{dataType, {}};
+    if (m_stage.type == ContentType::Encoded || m_stage.type == ContentType::ProcessedResponse)
+        m_format.direction = ContentDirection::Outbound;
+    const QString shown = m_format.kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s
+                                                                               : dataType;
     m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), byteCount(bytes.size()));
     m_header->views()->segment(0)->setEnabled(m_isText);
-    m_header->views()->segment(1)->setEnabled(m_isText && m_kind != TextKind::Plain);
+    m_header->views()->segment(1)->setEnabled(m_isText && m_format.kind != TextKind::Plain);
     if (m_isText) {
         showText();
     } else {
@@ -290,7 +296,7 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
         findHits();
     }
     View view = View(m_header->views()->current());
-    if (!m_isText || (view == View::Tree && m_kind == TextKind::Plain))
+    if (!m_isText || (view == View::Tree && m_format.kind == TextKind::Plain))
         view = m_isText ? View::Text : View::Hex;
     if (bytes.isEmpty())
         showEmpty();
@@ -327,8 +333,8 @@ void ContentPane::showText()
         m_text->setEmpty();
     runInlineOrAsync(
         this, m_shown,
-        [shown, kind = m_kind, indent = m_indent, mask = m_mask] {
-            return PreparedText::of(shownText(shown, kind, indent, mask.get()), kind);
+        [shown, format = m_format, indent = m_indent, mask = m_mask] {
+            return PreparedText::of(shownText(shown, format.kind, indent, mask.get()), format);
         },
         [this, isLater, generation = ++m_textGeneration](const PreparedText &text) {
             if (generation != m_textGeneration)
@@ -443,8 +449,8 @@ void ContentPane::fillTree()
         return;
     runInlineOrAsync(
         this, m_text->content().text.size(),
-        [text = m_text->content(), kind = m_kind, fields = m_text->sharedFields()] {
-            return shareWithAsyncDelete(contentNodes(text, kind, *fields));
+        [text = m_text->content(), format = m_format, fields = m_text->sharedFields()] {
+            return shareWithAsyncDelete(contentNodes(text, format, *fields));
         },
         [this, generation = m_textGeneration](const std::shared_ptr<const ContentNodes> &nodes) {
             if (generation != m_textGeneration)
@@ -459,9 +465,9 @@ void ContentPane::fillTree()
 void ContentPane::markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark)
 {
     m_text->markField(path, mark);
-    const FieldRange *place = path && view() == View::Tree ? m_text->fields().find(*path) : nullptr;
-    if (place)
-        showInTree(place->start);
+    const FieldRange *range = path && view() == View::Tree ? m_text->fields().find(*path) : nullptr;
+    if (range)
+        showInTree(range->start);
 }
 
 void ContentPane::showInTree(int position)
@@ -522,7 +528,7 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
         addFilterTerms(menu, *m_text, m_stage,
                        [this](const QString &terms) { Q_EMIT filterRequested(terms); });
     addCopyAsMenu(menu, this,
-                  {m_bytes, m_isText, m_kind, m_mask, m_messageType, m_isSerialized,
+                  {m_bytes, m_isText, m_format.kind, m_mask, m_messageType, m_isSerialized,
                    m_conversions ? *m_conversions : Conversions(),
                    [this](const QString &lead, const QString &reason) {
                        m_bar->setDismissable(true);

@@ -128,7 +128,7 @@ private:
     QByteArray m_sentXml; ///< The complete Sent content.
     QByteArray m_payload; ///< The payload within m_sentXml.
     QString m_dataType;
-    TextKind m_kind = TextKind::Plain;
+    TextFormat m_format;
     Indent m_indent = Indent::On;
     std::shared_ptr<const PatientMask> m_mask;
     const Conversions *m_conversions = nullptr;

@@ -124,17 +124,17 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
     });
 }
 
-PreparedText PreparedText::of(DisplayText text, TextKind kind)
+PreparedText PreparedText::of(DisplayText text, const TextFormat &format)
 {
-    auto fields = shareWithAsyncDelete(FieldMap(text, kind));
-    std::vector<LineState> states = lineStates(text, kind);
-    return {std::move(text), kind, std::move(fields), std::move(states)};
+    auto fields = shareWithAsyncDelete(FieldMap(text, format));
+    std::vector<LineState> states = lineStates(text, format.kind);
+    return {std::move(text), format, std::move(fields), std::move(states)};
 }
 
 void ContentText::setContent(PreparedText text)
 {
     m_content = std::move(text.text);
-    m_kind = text.kind;
+    m_format = std::move(text.format);
     m_fields = std::move(text.fields);
     m_states = std::move(text.states);
     m_delimiters = Hl7Delimiters::of(
@@ -203,27 +203,27 @@ const FieldRange *ContentText::fieldAtCaret() const
     return fields().at(textCursor().position());
 }
 
-Hl7Element ContentText::elementAt(const FieldRange &place) const
+Hl7Element ContentText::elementAt(const FieldRange &range) const
 {
-    const FieldPath &path = place.path;
+    const FieldPath &path = range.path;
     const bool isTyped = path.segment == QLatin1String("OBX") && path.field == 5; // by OBX-2
     const FieldRange *type = isTyped ? fields().find({path.segment, path.occurrence, 2}) : nullptr;
     const QString valueType = type ? m_content.text.mid(type->start, type->end - type->start)
                                    : QString();
     return Hl7Names::ofMessage(m_content.text)
-        .element(path.segment, path.field, place.hasComponents ? path.component : 0,
-                 place.hasSubcomponents ? path.subcomponent : 0, valueType);
+        .element(path.segment, path.field, range.hasComponents ? path.component : 0,
+                 range.hasSubcomponents ? path.subcomponent : 0, valueType);
 }
 
 void ContentText::markField(const std::optional<FieldPath> &path, FieldMark mark)
 {
-    const FieldRange *place = path ? fields().find(*path) : nullptr;
-    m_markStart = place ? place->start : -1;
-    m_markEnd = place ? place->end : -1;
+    const FieldRange *range = path ? fields().find(*path) : nullptr;
+    m_markStart = range ? range->start : -1;
+    m_markEnd = range ? range->end : -1;
     m_mark = mark;
     updateSelections();
-    if (place && mark == FieldMark::Linked)
-        bringIntoView(place->start);
+    if (range && mark == FieldMark::Linked)
+        bringIntoView(range->start);
     viewport()->update();
 }
 
@@ -272,7 +272,7 @@ void ContentText::updateSelections()
 
 void ContentText::highlightVisibleLines()
 {
-    if (m_kind == TextKind::Plain || m_isFilling)
+    if (kind() == TextKind::Plain || m_isFilling)
         return;
     const Tokens &tokens = Tokens::of(palette());
     for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
@@ -282,16 +282,16 @@ void ContentText::highlightVisibleLines()
         if (number >= m_highlighted.size() || m_highlighted[number])
             continue;
         m_highlighted[number] = true;
-        std::vector<CodeSpan> spans;
-        codeSpans(block.text(), m_kind, m_states[number], m_delimiters, &spans);
+        std::vector<SyntaxSpan> spans;
+        authoring::syntaxSpans(block.text(), kind(), m_states[number], m_delimiters, &spans);
         QList<QTextLayout::FormatRange> formats;
         formats.reserve(qsizetype(spans.size()));
-        for (const CodeSpan &span : spans) {
+        for (const SyntaxSpan &span : spans) {
             QTextLayout::FormatRange range{span.start, span.length, {}};
-            range.format.setForeground(tokens[span.ink]);
-            if (span.ink == Token::CodeKeyword)
+            range.format.setForeground(tokens[spanColor(span)]);
+            if (spanColor(span) == Token::CodeKeyword)
                 range.format.setFontWeight(QFont::DemiBold);
-            if (span.ink == Token::CodeComment)
+            if (spanColor(span) == Token::CodeComment)
                 range.format.setFontItalic(true);
             formats.append(range);
         }
@@ -555,13 +555,13 @@ bool ContentText::viewportEvent(QEvent *event)
     const QTextCursor under = cursorForPosition(help->pos());
     const QRect character = cursorRect(under).adjusted(-fontMetrics().maxWidth(), 0,
                                                        fontMetrics().maxWidth(), 0);
-    const FieldRange *place = character.contains(help->pos()) ? fields().at(under.position())
+    const FieldRange *range = character.contains(help->pos()) ? fields().at(under.position())
                                                               : nullptr;
-    const QString description = place ? elementAt(*place).description() : QString();
+    const QString description = range ? elementAt(*range).description() : QString();
     if (description.isEmpty())
         QToolTip::hideText();
     else
-        QToolTip::showText(help->globalPos(), place->name() + u"  "_s + description, viewport());
+        QToolTip::showText(help->globalPos(), range->name() + u"  "_s + description, viewport());
     return true;
 }
 

@@ -17,11 +17,11 @@ namespace millrace::ui {
 struct PreparedText
 {
     DisplayText text;
-    TextKind kind = TextKind::Plain;
+    TextFormat format;
     std::shared_ptr<const FieldMap> fields = std::make_shared<const FieldMap>();
     std::vector<LineState> states;
 
-    static PreparedText of(DisplayText text, TextKind kind);
+    static PreparedText of(DisplayText text, const TextFormat &format);
 };
 
 /// A read-only text view for message content, with line numbers, syntax highlighting, optional line
@@ -46,7 +46,8 @@ public:
     void setContent(PreparedText text);
     void setEmpty() { setContent(PreparedText::of({{}, {LineEnd::None}}, TextKind::Plain)); }
     const DisplayText &content() const { return m_content; }
-    TextKind kind() const { return m_kind; }
+    const TextFormat &format() const { return m_format; }
+    TextKind kind() const { return m_format.kind; }
     void setLineEnds(LineEnds lineEnds);
     /// Returns false while slices of a large text remain to be inserted.
     bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
@@ -57,7 +58,7 @@ public:
     /// Returns the HL7 field at the caret, or null. The pointer is valid until setContent().
     const FieldRange *fieldAtCaret() const;
     /// Returns the field's definition in the message's HL7 version.
-    Hl7Element elementAt(const FieldRange &place) const;
+    Hl7Element elementAt(const FieldRange &range) const;
     /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
     void markField(const std::optional<FieldPath> &path, FieldMark mark);
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
@@ -112,7 +113,7 @@ private:
     std::optional<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
 
     DisplayText m_content;
-    TextKind m_kind = TextKind::Plain;
+    TextFormat m_format;
     Hl7Delimiters m_delimiters;
     LineEnds m_lineEnds = LineEnds::Hidden;
     std::vector<LineState> m_states;

@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
-#include "ui/messages/viewer/field_differences.h"
 
 #include <algorithm>
 #include <map>
@@ -91,10 +90,10 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
     NodeBuilder nodes;
     PartNames names(Hl7Names::ofMessage(text.text));
     const auto addPart = [&nodes](int parent, const QString &name, const PartNames::Name &part,
-                                  const FieldRange &place) {
+                                  const FieldRange &range) {
         return nodes.add(
             parent,
-            {name, part.label, {}, place.outerStart, place.outerEnd, 0, 0, {}, part.description});
+            {name, part.label, {}, range.outerStart, range.outerEnd, 0, 0, {}, part.description});
     };
     QString valueType; // OBX-2: the type of the segment's OBX-5
     QString segment;
@@ -103,14 +102,14 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
     int fieldNode = 0;
     int componentNode = 0;
     FieldPath last;
-    for (const FieldRange &place : fields.places()) {
+    for (const FieldRange &range : fields.ranges()) {
         if (nodes.isFull())
             break;
-        const FieldPath &path = place.path;
+        const FieldPath &path = range.path;
         QString value =
-            text.text.mid(place.start, place.end - place.start).remove(QLatin1Char('\n'));
+            text.text.mid(range.start, range.end - range.start).remove(QLatin1Char('\n'));
         if (kind == TextKind::Xml)
-            value = plainXmlText(value);
+            value = authoring::plainXmlText(value);
         const bool newSegment = path.segment != segment || path.occurrence != occurrence;
         if (newSegment) {
             segment = path.segment;
@@ -119,7 +118,7 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
                                                 : segment;
             segmentNode = nodes.add(
                 0,
-                {name, names.segment(segment), {}, place.outerStart, place.outerEnd, 0, 0, {}, {}});
+                {name, names.segment(segment), {}, range.outerStart, range.outerEnd, 0, 0, {}, {}});
             valueType.clear();
         }
         if (path.field == 2 && segment == QLatin1String("OBX"))
@@ -128,169 +127,65 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
             || path.repetition != last.repetition;
         const bool newComponent = newField || path.component != last.component;
         last = path;
-        if (value.isEmpty() && !place.hasComponents)
+        if (value.isEmpty() && !range.hasComponents)
             continue; // an empty field is not worth a row
         const QString prefix = path.repetition > 1
             ? u"%1-%2[%3]"_s.arg(segment).arg(path.field).arg(path.repetition)
             : u"%1-%2"_s.arg(segment).arg(path.field);
         if (newField)
-            fieldNode = addPart(segmentNode, prefix, names.of(path, 0, 0, valueType), place);
-        if (!place.hasComponents && !place.hasSubcomponents) {
+            fieldNode = addPart(segmentNode, prefix, names.of(path, 0, 0, valueType), range);
+        if (!range.hasComponents && !range.hasSubcomponents) {
             nodes[fieldNode].value = value;
         } else if (!value.isEmpty()) {
             if (newComponent || componentNode == 0 || nodes[componentNode].parent != fieldNode)
                 componentNode = addPart(fieldNode, prefix + u".%1"_s.arg(path.component),
-                                        names.of(path, path.component, 0, valueType), place);
-            const int valueNode = place.hasSubcomponents
-                ? addPart(componentNode, place.name(),
-                          names.of(path, path.component, path.subcomponent, valueType), place)
+                                        names.of(path, path.component, 0, valueType), range);
+            const int valueNode = range.hasSubcomponents
+                ? addPart(componentNode, range.name(),
+                          names.of(path, path.component, path.subcomponent, valueType), range)
                 : componentNode;
             nodes[valueNode].value = value;
             if (nodes[fieldNode].value.isEmpty())
                 nodes[fieldNode].value = value;
         }
         for (const int at : {segmentNode, fieldNode, componentNode})
-            nodes[at].end = std::max(nodes[at].end, nodes[at].parent < 0 ? 0 : place.outerEnd);
+            nodes[at].end = std::max(nodes[at].end, nodes[at].parent < 0 ? 0 : range.outerEnd);
     }
     ContentNodes tree = nodes.take();
     foldSingles(tree);
     return tree;
 }
 
-ContentNodes xmlNodes(const QString &text)
+ContentNodes outlineNodes(const DisplayText &text, const TextFormat &format)
 {
+    const OutlineSource source(text, format.kind);
+    const Outline outline = authoring::outline(source.bytes(), format, maxContentNodes);
     NodeBuilder nodes;
-    std::vector<int> open{0};
-    for (qsizetype at = text.indexOf(QLatin1Char('<')); at >= 0 && !nodes.isFull();
-         at = text.indexOf(QLatin1Char('<'), at)) {
-        const bool isCData = QStringView(text).sliced(at).startsWith(QLatin1String("<![CDATA["));
-        const qsizetype close = isCData ? text.indexOf(QLatin1String("]]>"), at) + 2
-                                        : text.indexOf(QLatin1Char('>'), at);
-        if (close < at)
-            break;
-        const QStringView tag = QStringView(text).sliced(at + 1, close - at - 1);
-        if (isCData) {
-            nodes[open.back()].value += tag.sliced(8).chopped(2).toString();
-        } else if (tag.startsWith(QLatin1Char('/'))) {
-            nodes[open.back()].end = int(close) + 1;
-            if (open.size() > 1)
-                open.pop_back();
-        } else if (!tag.startsWith(QLatin1Char('!')) && !tag.startsWith(QLatin1Char('?'))) {
-            const bool isEmpty = tag.endsWith(QLatin1Char('/'));
-            qsizetype length = 0;
-            while (length < tag.size() && !tag[length].isSpace() && tag[length] != QLatin1Char('/'))
-                ++length;
-            const QStringView attributes =
-                tag.sliced(length, tag.size() - length - (isEmpty ? 1 : 0)).trimmed();
-            const int node = nodes.add(open.back(),
-                                       {tag.first(length).toString(),
-                                        attributes.toString(),
-                                        {},
-                                        int(at),
-                                        int(close) + 1,
-                                        0,
-                                        0,
-                                        {},
-                                        {}});
-            if (!isEmpty)
-                open.push_back(node);
-        }
-        at = close + 1;
-        const qsizetype next = text.indexOf(QLatin1Char('<'), at);
-        const QStringView content =
-            QStringView(text).sliced(at, (next < 0 ? text.size() : next) - at).trimmed();
-        if (!content.isEmpty() && open.size() > 1)
-            nodes[open.back()].value += plainXmlText(content.toString());
+    for (size_t i = 1; i < outline.nodes.size(); ++i) {
+        const OutlineNode &part = outline.nodes[i];
+        QStringList attributes;
+        for (const OutlineAttribute &attribute : part.attributes)
+            attributes += u"%1=\"%2\""_s.arg(attribute.name, attribute.value);
+        ContentNode node;
+        node.name = part.name;
+        if (outline.nodes[size_t(part.parent)].isArray)
+            node.name = u"[%1]"_s.arg(nodes[part.parent].children.size() + 1);
+        node.label = attributes.join(u' ');
+        node.value = format.kind == TextKind::Xml ? part.value.trimmed() : part.value;
+        node.start = source.positionOf(part.start);
+        node.end = source.positionOf(part.end);
+        nodes.add(part.parent, std::move(node));
     }
     return nodes.take();
 }
 
-class JsonReader
-{
-public:
-    explicit JsonReader(const QString &text) : m_text(text) {}
-    ContentNodes read()
-    {
-        value(0, {}, 0);
-        return m_nodes.take();
-    }
-
-private:
-    void skip()
-    {
-        while (m_at < m_text.size()
-               && (m_text[m_at].isSpace() || m_text[m_at] == QLatin1Char(',')
-                   || m_text[m_at] == QLatin1Char(':')))
-            ++m_at;
-    }
-    QString string()
-    {
-        const qsizetype start = ++m_at;
-        while (m_at < m_text.size() && m_text[m_at] != QLatin1Char('"'))
-            m_at += m_text[m_at] == QLatin1Char('\\') ? 2 : 1;
-        const QString text = m_text.mid(start, m_at - start);
-        ++m_at;
-        return text;
-    }
-    void value(int parent, const QString &name, int depth)
-    {
-        skip();
-        if (m_at >= m_text.size() || m_nodes.isFull() || depth > 500)
-            return;
-        const qsizetype start = m_at;
-        const int node = name.isNull()
-            ? 0
-            : m_nodes.add(parent, {name, {}, {}, int(start), int(start), 0, 0, {}, {}});
-        const QChar c = m_text[m_at];
-        if (c == QLatin1Char('{') || c == QLatin1Char('[')) {
-            members(node, c == QLatin1Char('{') ? QLatin1Char('}') : QLatin1Char(']'), depth);
-        } else if (c == QLatin1Char('"')) {
-            m_nodes[node].value = string();
-        } else {
-            while (m_at < m_text.size() && !m_text[m_at].isSpace()
-                   && !u",]}"_s.contains(m_text[m_at]))
-                ++m_at;
-            m_nodes[node].value = m_text.mid(start, m_at - start);
-            if (m_at == start)
-                ++m_at; // a stray bracket
-        }
-        m_nodes[node].end = int(std::min(m_at, m_text.size()));
-    }
-    void members(int node, QChar close, int depth)
-    {
-        ++m_at;
-        for (int count = 1;; ++count) {
-            skip();
-            if (m_at >= m_text.size() || m_nodes.isFull())
-                return;
-            if (m_text[m_at] == close) {
-                ++m_at;
-                return;
-            }
-            const bool named = close == QLatin1Char('}') && m_text[m_at] == QLatin1Char('"');
-            const QString name = named ? string() : u"[%1]"_s.arg(count);
-            value(node, name.isNull() ? u""_s : name, depth + 1);
-        }
-    }
-
-    const QString &m_text;
-    qsizetype m_at = 0;
-    NodeBuilder m_nodes;
-};
-
 } // namespace
 
-ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap &fields)
+ContentNodes contentNodes(const DisplayText &text, const TextFormat &format, const FieldMap &fields)
 {
-    if (!fields.places().empty())
-        return fieldNodes(text, kind, fields);
-    switch (kind) {
-    case TextKind::Xml: return xmlNodes(text.text);
-    case TextKind::Json: return JsonReader(text.text).read();
-    case TextKind::Hl7:
-    case TextKind::Plain: break;
-    }
-    return ContentNodes(1);
+    if (!fields.ranges().empty())
+        return fieldNodes(text, format.kind, fields);
+    return format.kind == TextKind::Plain ? ContentNodes(1) : outlineNodes(text, format);
 }
 
 ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
@@ -310,20 +205,20 @@ ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
             isKept[size_t(nodes[at].parent)] = true;
     }
     NodeBuilder found;
-    std::vector<int> places(nodes.size());
+    std::vector<int> newIndexes(nodes.size());
     for (size_t at = 1; at < nodes.size(); ++at) {
         if (!isKept[at])
             continue;
         ContentNode node = nodes[at];
         node.children.clear();
-        places[at] = found.add(places[size_t(nodes[at].parent)], std::move(node));
+        newIndexes[at] = found.add(newIndexes[size_t(nodes[at].parent)], std::move(node));
     }
     return found.take();
 }
 
 int levelsToExpand(const ContentNodes &nodes, int atMost)
 {
-    constexpr int mostOpened = 100; // rows
+    constexpr int maxExpanded = 100; // rows
     int opened = 0;
     int level = 0;
     for (std::vector<int> rows = nodes.front().children; level < atMost && !rows.empty(); ++level) {
@@ -331,7 +226,7 @@ int levelsToExpand(const ContentNodes &nodes, int atMost)
         for (const int row : rows) {
             const std::vector<int> &children = nodes[size_t(row)].children;
             opened += children.empty() ? 0 : 1;
-            if (opened > mostOpened)
+            if (opened > maxExpanded)
                 return level;
             below.insert(below.end(), children.begin(), children.end());
         }

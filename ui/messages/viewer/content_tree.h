@@ -35,7 +35,8 @@ using ContentNodes = std::vector<ContentNode>;
 inline constexpr size_t maxContentNodes = 200000;
 /// Returns the tree of `text`, built from `fields` if it has any. Malformed content gives the parts
 /// that can be recognized, and plain text only the root.
-ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap &fields);
+ContentNodes contentNodes(const DisplayText &text, const TextFormat &format,
+                          const FieldMap &fields);
 /// Returns the nodes whose name or value contains `text`, ignoring case, with their ancestors and
 /// descendants.
 ContentNodes filterNodes(const ContentNodes &nodes, const QString &text);

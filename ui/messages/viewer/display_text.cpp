@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/display_text.h"
 
+#include "engine/authoring/indentation.h"
+
 #include <QStringDecoder>
 
 #include <algorithm>
@@ -15,38 +17,6 @@ bool isTextControl(char c)
 {
     // Tab, line ends, form feed; 0x0b 0x1c 0x1d 0x1e: MLLP, NCPDP and old HL7 batches.
     return (c >= '\t' && c <= '\r') || (c >= 0x1c && c <= 0x1e);
-}
-
-// Where the tag, comment, CDATA section or instruction that begins at `at` ends (after its last
-// character).
-qsizetype markupEnd(const QString &xml, qsizetype at)
-{
-    const QStringView rest = QStringView(xml).sliced(at);
-    const auto after = [&](QLatin1String mark) {
-        const qsizetype found = xml.indexOf(mark, at);
-        return found < 0 ? xml.size() : found + mark.size();
-    };
-    if (rest.startsWith(QLatin1String("<!--")))
-        return after(QLatin1String("-->"));
-    if (rest.startsWith(QLatin1String("<![CDATA[")))
-        return after(QLatin1String("]]>"));
-    if (rest.startsWith(QLatin1String("<?")))
-        return after(QLatin1String("?>"));
-    QChar quote;
-    for (qsizetype i = at + 1; i < xml.size(); ++i) {
-        if (!quote.isNull())
-            quote = xml[i] == quote ? QChar() : quote;
-        else if (xml[i] == QLatin1Char('"') || xml[i] == QLatin1Char('\''))
-            quote = xml[i];
-        else if (xml[i] == QLatin1Char('>'))
-            return i + 1;
-    }
-    return xml.size();
-}
-
-bool isBlank(QStringView text)
-{
-    return std::all_of(text.begin(), text.end(), [](QChar c) { return c.isSpace(); });
 }
 
 void appendLine(DisplayText &out, QStringView line, LineEnd end)
@@ -68,19 +38,36 @@ void appendLine(DisplayText &out, QStringView line, LineEnd end)
 
 } // namespace
 
-TextKind textKindOf(const QByteArray &data, const QString &dataType)
+QStringView DisplayText::lineFrom(qsizetype start) const
 {
-    const auto first = std::find_if(data.begin(), data.end(),
-                                    [](char c) { return c != ' ' && !isTextControl(c); });
-    const QByteArrayView start(first, data.end());
-    if (start.startsWith('<'))
-        return TextKind::Xml;
-    if (dataType == QLatin1String("HL7V2") || start.startsWith("MSH") || start.startsWith("FHS")
-        || start.startsWith("BHS"))
-        return TextKind::Hl7;
-    if (start.startsWith('{') || (start.startsWith('[') && dataType == QLatin1String("JSON")))
-        return TextKind::Json;
-    return TextKind::Plain;
+    const qsizetype end = text.indexOf(u'\n', start);
+    return QStringView(text).mid(start, end < 0 ? -1 : end - start);
+}
+
+OutlineSource::OutlineSource(const DisplayText &text, TextKind kind)
+{
+    DisplayText source = text;
+    if (kind == TextKind::Records) {
+        // The commas in a placeholder must not split its column.
+        for (const TextFold &fold : text.folds)
+            std::replace(source.text.begin() + fold.start, source.text.begin() + fold.end,
+                         QChar(u','), QChar(u' '));
+    }
+    m_bytes.reserve(text.text.size());
+    m_positions.reserve(size_t(text.text.size()) + text.ends.size());
+    int position = 0;
+    for (const LineEnd end : text.ends) {
+        const QByteArray line = source.lineFrom(position).toUtf8();
+        for (const char byte : line) {
+            m_positions.push_back(position);
+            if ((uchar(byte) & 0xc0) != 0x80)
+                position += uchar(byte) >= 0xf0 ? 2 : 1;
+        }
+        const QLatin1String ending = originalLineEnd(end);
+        m_bytes.append(line).append(ending.data(), ending.size());
+        m_positions.resize(size_t(m_bytes.size()), position++);
+    }
+    m_positions.push_back(int(text.text.size()));
 }
 
 bool isReadableText(QByteArrayView data)
@@ -103,10 +90,9 @@ QByteArrayView startOfText(QByteArrayView data, qsizetype limit)
 
 DisplayText displayText(QByteArrayView utf8, TextKind kind, Indent indent)
 {
-    QString source = QString::fromUtf8(utf8);
     const bool laidOut = indent == Indent::On && (kind == TextKind::Xml || kind == TextKind::Json);
-    if (laidOut)
-        source = kind == TextKind::Xml ? indentXml(source) : indentJson(source);
+    const auto indented = kind == TextKind::Xml ? authoring::indentXml : authoring::indentJson;
+    const QString source = laidOut ? QString::fromUtf8(indented(utf8)) : QString::fromUtf8(utf8);
     DisplayText out;
     out.text.reserve(source.size() + source.size() / longestLine + 1);
     qsizetype start = 0;
@@ -173,102 +159,6 @@ QString originalText(const DisplayText &content, qsizetype start, qsizetype end)
         if (lineEnd < end)
             out += originalLineEnd(content.ends[line]);
         at = lineEnd + 1;
-    }
-    return out;
-}
-
-QString indentXml(const QString &xml)
-{
-    QString out;
-    out.reserve(xml.size() * 2);
-    int depth = 0;
-    bool wasOpening = false; // the last thing written is a start tag: its text stays beside it
-    const auto newLine = [&] {
-        if (!out.isEmpty())
-            out += QLatin1Char('\n');
-        out += QString(std::max(0, depth) * 2, QLatin1Char(' '));
-    };
-    for (qsizetype at = 0; at < xml.size();) {
-        if (xml[at] != QLatin1Char('<')) {
-            qsizetype end = xml.indexOf(QLatin1Char('<'), at);
-            end = end < 0 ? xml.size() : end;
-            const QStringView text = QStringView(xml).sliced(at, end - at);
-            at = end;
-            if (isBlank(text)
-                && !(wasOpening && QStringView(xml).sliced(end).startsWith(QLatin1String("</"))))
-                continue;
-            out +=
-                text; // text is content: nothing may be added to it, not even beside mixed content
-            const bool beforeEnd = QStringView(xml).sliced(at).startsWith(QLatin1String("</"));
-            wasOpening = beforeEnd || wasOpening;
-            continue;
-        }
-        const qsizetype end = markupEnd(xml, at);
-        const QStringView tag = QStringView(xml).sliced(at, end - at);
-        at = end;
-        const bool closing = tag.startsWith(QLatin1String("</"));
-        const bool other = tag.startsWith(QLatin1String("<!"))
-            || tag.startsWith(QLatin1String("<?"));
-        const bool empty = tag.endsWith(QLatin1String("/>"));
-        if (tag.startsWith(QLatin1String("<![CDATA["))) {
-            out += tag;
-            wasOpening = true;
-            continue;
-        }
-        if (closing)
-            --depth;
-        if (!closing || !wasOpening)
-            newLine();
-        out += tag;
-        wasOpening = !closing && !other && !empty;
-        if (wasOpening)
-            ++depth;
-    }
-    return out;
-}
-
-QString indentJson(const QString &json)
-{
-    QString out;
-    out.reserve(json.size() * 2);
-    int depth = 0;
-    const auto newLine = [&] {
-        out += QLatin1Char('\n') + QString(std::max(0, depth) * 2, QLatin1Char(' '));
-    };
-    for (qsizetype at = 0; at < json.size(); ++at) {
-        const QChar c = json[at];
-        if (c == QLatin1Char('"')) {
-            const qsizetype start = at;
-            for (++at; at < json.size() && json[at] != QLatin1Char('"'); ++at)
-                at += json[at] == QLatin1Char('\\') ? 1 : 0;
-            out += QStringView(json).sliced(start, std::min(at + 1, json.size()) - start);
-        } else if (c.isSpace()) {
-            continue;
-        } else if (c == QLatin1Char('{') || c == QLatin1Char('[')) {
-            out += c;
-            qsizetype next = at + 1;
-            while (next < json.size() && json[next].isSpace())
-                ++next;
-            const QChar close = c == QLatin1Char('{') ? QLatin1Char('}') : QLatin1Char(']');
-            if (next < json.size() && json[next] == close) {
-                out += close;
-                at = next;
-            } else {
-                ++depth;
-                newLine();
-            }
-        } else if (c == QLatin1Char('}') || c == QLatin1Char(']')) {
-            --depth;
-            newLine();
-            out += c;
-        } else if (c == QLatin1Char(',')) {
-            out += c;
-            newLine();
-        } else if (c == QLatin1Char(':')) {
-            out += QLatin1String(": ");
-        } else {
-            out += c;
-        }
     }
     return out;
 }

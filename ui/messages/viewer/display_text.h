@@ -1,65 +1,77 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A content as the text pane shows it: decoded, one line a segment, XML and JSON indented when
-// asked, very long lines broken so that they can be drawn. Each line remembers how it really ended,
-// so copying gives the true characters. Pure functions; any thread.
+/// \file
+/// Lays out message content for display and maps between displayed and original text. The functions
+/// accept any bytes, cannot fail and are thread-safe.
 
+#include "engine/authoring/outline.h"
 #include "ui/messages/viewer/base64_fold.h"
-
-#include <QByteArray>
-#include <QString>
-
-#include <vector>
 
 namespace millrace::ui {
 
-enum class TextKind { Plain, Hl7, Xml, Json };
+/// Whether XML and JSON are indented.
 enum class Indent { Off, On };
 
+/// How a displayed line ends in the content.
 enum class LineEnd : char {
-    None, // the end of the text
+    None, ///< The end of the text.
     Cr,
     Lf,
     CrLf,
-    Broken, // the line goes on in the next one: only the view breaks it
-    Layout, // the line end was put there by indenting
+    Broken, ///< The line continues; it was wrapped because it is too long to draw.
+    Layout, ///< A line feed in indented text.
 };
 
-// A sign that stands for a run of base64 (base64_fold.h).
+/// The placeholder of a folded Base64 run.
 struct TextFold
 {
-    int start = 0; // of the sign, in the text
+    int start = 0; ///< In DisplayText::text.
     int end = 0;
-    QByteArray hidden;
+    QByteArray hidden; ///< The text that the placeholder replaces.
 };
 
+/// Decoded content with uniform line breaks, and the information needed to restore the original.
 struct DisplayText
 {
-    QString text; // lines separated by '\n'
-    std::vector<LineEnd> ends;
-    std::vector<TextFold> folds = {}; // ascending
+    QString text; ///< Lines are separated by '\n'.
+    std::vector<LineEnd> ends; ///< One per line.
+    std::vector<TextFold> folds = {}; ///< In text order.
+
+    /// Returns the text from `start` to the end of its line.
+    QStringView lineFrom(qsizetype start) const;
 };
 
-// What the bytes look like; the data type's name decides where both could be.
-TextKind textKindOf(const QByteArray &data, const QString &dataType);
+/// A DisplayText as input for the engine's outline functions: UTF-8 with the original line endings.
+/// Masking, indentation and folding stay applied, so an outline reveals no more than the text.
+class OutlineSource
+{
+public:
+    OutlineSource(const DisplayText &text, TextKind kind);
 
-// Whether a person can read the bytes as text: valid UTF-8 without control characters other than
-// white space and the separators MLLP and HL7 use.
+    const QByteArray &bytes() const { return m_bytes; }
+    /// Converts `offset`, which must be in [0, bytes().size()], to a position in the display text.
+    int positionOf(int offset) const { return m_positions[size_t(offset)]; }
+
+private:
+    QByteArray m_bytes;
+    std::vector<int> m_positions;
+};
+
+/// Returns whether `data` is valid UTF-8 without control characters other than whitespace and the
+/// separators of MLLP and NCPDP.
 bool isReadableText(QByteArrayView data);
-// The longest start of at most `limit` bytes that does not cut a character.
+/// Returns the longest prefix of at most `limit` bytes that does not split a character.
 QByteArrayView startOfText(QByteArrayView data, qsizetype limit);
 
+/// Lays out `utf8`. Invalid sequences become U+FFFD.
 DisplayText displayText(QByteArrayView utf8, TextKind kind, Indent indent);
+/// Lays out folded content and records the positions of its placeholders.
 DisplayText displayText(const FoldedContent &content, TextKind kind, Indent indent);
+/// Returns the characters that `end` represents.
 QLatin1String originalLineEnd(LineEnd end);
-// The characters from `start` to below `end` as they really are: with their line ends, and what
-// folds stand for.
+/// Returns [start, end), which must be within the text, with the original line endings and with
+/// folds expanded.
 QString originalText(const DisplayText &content, qsizetype start, qsizetype end);
-
-// Indents by two blanks an element or a level. Takes unfinished or wrong input as it comes; changes
-// nothing but white space between tags (XML) or outside strings (JSON).
-QString indentXml(const QString &xml);
-QString indentJson(const QString &json);
 
 } // namespace millrace::ui

@@ -23,8 +23,6 @@ struct TextRange
     bool operator==(const TextRange &) const = default;
 };
 
-size_t qHash(const FieldPath &path, size_t seed = 0);
-
 /// The non-empty values of a message.
 using FieldValues = QHash<FieldPath, QString>;
 /// Returns the decoded values of `fields`, which must have been built from `text`.
@@ -42,8 +40,5 @@ struct ComparedText
 };
 /// Returns each text's differences from the first. All are empty if the first has no fields.
 std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<ComparedText> &texts);
-
-// Text of an XML element with the five predefined entities and character references replaced.
-QString plainXmlText(const QString &text);
 
 } // namespace millrace::ui

@@ -126,7 +126,7 @@ void MapsPage::showValue()
     const QTreeWidgetItem *item = m_tree->currentItem();
     const QString value = item && item->parent() ? fullValue(item, 2) : QString();
     const QByteArray utf8 = value.left(maxShownCharacters).toUtf8();
-    const TextKind kind = textKindOf(utf8, {});
+    const TextKind kind = authoring::textKindOf(utf8, {});
     const bool isLong = kind != TextKind::Plain || value.size() > 40
         || value.contains(QLatin1Char('\n'));
     m_cut->setVisible(value.size() > maxShownCharacters);

@@ -407,8 +407,8 @@ void MessagePanes::updateTree()
                                       : tr("The content of pane %1 has no fields.").arg(m_active);
     runInlineOrAsync(
         this, text->content().text.size(),
-        [content = text->content(), kind = text->kind(), fields = text->sharedFields()] {
-            return shareWithAsyncDelete(contentNodes(content, kind, *fields));
+        [content = text->content(), format = text->format(), fields = text->sharedFields()] {
+            return shareWithAsyncDelete(contentNodes(content, format, *fields));
         },
         [this, notice, generation](const std::shared_ptr<const ContentNodes> &nodes) {
             if (generation != m_treeGeneration)
@@ -486,7 +486,7 @@ void MessagePanes::updateDifferences()
     qsizetype size = 0;
     for (size_t i = 0; i < m_panes.size() && m_tools->isOn(PaneTools::Toggle::Differences); ++i) {
         const ContentText *text = m_panes[i]->text();
-        if (!isTheMessage(m_panes[i]) || text->fields().places().size() > maxComparedFields)
+        if (!isTheMessage(m_panes[i]) || text->fields().ranges().size() > maxComparedFields)
             continue;
         texts[i] = {text->content(), text->kind(), text->sharedFields()};
         size += text->content().text.size();

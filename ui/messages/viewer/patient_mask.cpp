@@ -2,7 +2,6 @@
 #include "ui/messages/viewer/patient_mask.h"
 
 #include "ui/hl7/hl7_names.h"
-#include "ui/messages/viewer/field_differences.h"
 #include "ui/messages/viewer/sent_properties.h"
 
 #include <QSet>
@@ -69,8 +68,12 @@ PatientMask::PatientMask(const Message &message)
                 learn((*content)->data, (*content)->dataType);
         }
         if (connector.sent) {
-            if (const auto sent = readSentProperties(connector.sent->data))
+            if (const auto sent = readSentProperties(connector.sent->data)) {
                 learn(sent->payload, {});
+                // The payload of an unknown connector is among its properties.
+                for (const SentProperty &property : sent->all)
+                    learn(property.value.toUtf8(), {});
+            }
         }
     }
     std::sort(m_values.begin(), m_values.end(),
@@ -82,27 +85,31 @@ PatientMask::PatientMask(const Message &message)
 void PatientMask::learn(const QByteArray &content, const QString &dataType)
 {
     const QByteArray start = startOfText(content, maxScannedBytes).toByteArray();
-    const TextKind kind = textKindOf(start, dataType);
+    const TextKind kind = authoring::textKindOf(start, dataType);
     if (kind != TextKind::Hl7 && kind != TextKind::Xml)
         return;
-    const DisplayText text = displayText(start, kind, Indent::Off);
     QSet<QString> known(m_values.begin(), m_values.end());
-    const Hl7Names names = Hl7Names::ofMessage(text.text);
-    const FieldMap fields(text, kind);
-    for (const FieldRange &place : fields.places()) {
-        if (!isPatientField(place.path.segment, place.path.field))
+    const Hl7Names names = Hl7Names::ofMessage(QString::fromUtf8(start));
+    for (const FieldRange &range : authoring::hl7Fields(start, kind)) {
+        if (!isPatientField(range.path.segment, range.path.field))
             continue;
         // The later components of an identifier (authority, type) are not specific to the patient.
-        const QString type = names.element(place.path.segment, place.path.field).dataType;
-        if (place.path.component > 1
+        const QString type = names.element(range.path.segment, range.path.field).dataType;
+        if (range.path.component > 1
             && (type == QLatin1String("CX") || type == QLatin1String("CK")))
             continue;
-        QString value = text.text.mid(place.start, place.end - place.start);
-        if (kind == TextKind::Xml)
-            value = plainXmlText(value);
-        if (value.size() >= shortestValue && !known.contains(value)) {
-            known.insert(value);
-            m_values += value;
+        const QString written = QString::fromUtf8(start.mid(range.start, range.end - range.start));
+        // Senders use '&' between subcomponents even if the header does not declare it. In XML, a
+        // value can span lines, whose endings differ between the content and the display.
+        const QString whole = kind == TextKind::Xml ? authoring::plainXmlText(written) : written;
+        const QStringList parts = kind == TextKind::Xml
+            ? QStringList{displayText(whole.toUtf8(), kind, Indent::Off).text}
+            : whole.split(u'&');
+        for (const QString &value : QStringList{whole} + parts) {
+            if (value.size() >= shortestValue && !known.contains(value)) {
+                known.insert(value);
+                m_values += value;
+            }
         }
     }
 }
@@ -110,10 +117,10 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
 void PatientMask::hide(DisplayText &text, TextKind kind) const
 {
     const FieldMap fields(text, kind);
-    for (const FieldRange &place : fields.places()) {
-        if (!isPatientField(place.path.segment, place.path.field))
+    for (const FieldRange &range : fields.ranges()) {
+        if (!isPatientField(range.path.segment, range.path.field))
             continue;
-        for (int at = place.start; at < place.end; ++at) {
+        for (int at = range.start; at < range.end; ++at) {
             if (!text.text[at].isSpace())
                 text.text[at] = maskCharacter;
         }

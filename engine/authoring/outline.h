@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Describes the structure of message content for viewers, with the tokenizers and delimiter rules
+/// of the engine's data types.
+///
+/// Content is UTF-8 and may be malformed or cut off. The functions are thread-safe and take linear
+/// time, so large content belongs on a worker thread.
+
+#include "engine/model/channel_config.h"
+#include "engine/model/outline.h"
+
+namespace millrace {
+
+/// The syntax of a text.
+enum class TextKind {
+    Plain,
+    Hl7, ///< HL7 v2 in ER7 encoding.
+    Xml,
+    Json,
+    Records, ///< EDI/X12, NCPDP or delimited text, as TextFormat::dataType says.
+};
+
+/// The syntax of a text together with the settings that define its delimiters.
+struct TextFormat
+{
+    /// Converts implicitly from TextKind, because only Records needs a data type.
+    TextFormat(TextKind textKind = TextKind::Plain) : kind(textKind) {}
+
+    TextKind kind;
+    DataTypeConfig dataType; ///< Used for Records, and for the segment delimiter of Hl7.
+    ContentDirection direction = ContentDirection::Inbound;
+};
+
+namespace authoring {
+
+/// Detects the syntax from the start of `content`. The data type's name, which may be empty,
+/// decides only where the content does not.
+TextKind textKindOf(const QByteArray &content, const QString &dataType);
+
+/// Returns the structure of `content` with at most `maxNodes` nodes. Plain text has only a root.
+/// Syntax errors and invalid settings for Records are reported in Outline::error.
+Outline outline(const QByteArray &content, const TextFormat &format, size_t maxNodes);
+
+/// Returns all HL7 v2 values of ER7 or XML content in document order, with byte ranges. Other
+/// content has none.
+std::vector<FieldRange> hl7Fields(const QByteArray &content, const TextFormat &format);
+
+/// Returns XML character data with its references replaced. Malformed ones are kept as written.
+QString plainXmlText(const QString &text);
+
+} // namespace authoring
+} // namespace millrace
