@@ -107,8 +107,9 @@ struct Engine::Components
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
-    LocalChannelService channelService{runner,   repository,     status,    compiler,
-                                       deployer, workspaceFiles, connectors};
+    LocalChannelService channelService{
+        runner,   repository,     status,     compiler,
+        deployer, workspaceFiles, connectors, options.lowestSuggestedPort};
     LocalDeploymentService deploymentService{deployer, operations, workspace};
     LocalMessageService messageService{runner, reader,       repository, router,
                                        jobs,   messageFiles, pruner,     *store};
@@ -175,6 +176,11 @@ const EngineServices &Engine::services() const
 void Engine::flushNotifications()
 {
     d->notifier.flush();
+}
+
+void Engine::flushEvents()
+{
+    d->events.flush();
 }
 
 QString Engine::databaseVersion()

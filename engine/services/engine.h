@@ -21,6 +21,8 @@ struct EngineOptions
     /// database and a new one uses SQLite.
     QString database = {};
     int maxFrameBytes = 128 << 20; ///< The size limit of a TCP frame or HTTP response.
+    /// ChannelService::findFreePort() suggests no port below this one.
+    int lowestSuggestedPort = 0;
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.
@@ -49,6 +51,8 @@ public:
     /// Emits the signals for all changes made so far, instead of waiting for the next batch. Call
     /// it on the engine's thread. Needs no event loop.
     void flushNotifications();
+    /// Blocks until the events published so far are in the event log and their alerts are sent.
+    void flushEvents();
 
     /// Returns the version of the SQLite library.
     static QString databaseVersion();

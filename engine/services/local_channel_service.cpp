@@ -45,9 +45,11 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
 LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
                                          const StatusReporter &status,
                                          const ChannelCompiler &compiler, ChannelDeployer &deployer,
-                                         WorkspaceFiles &files, const ConnectorRegistry &connectors)
+                                         WorkspaceFiles &files, const ConnectorRegistry &connectors,
+                                         int lowestSuggestedPort)
     : m_runner(runner), m_repository(repository), m_status(status), m_compiler(compiler),
-      m_deployer(deployer), m_files(files), m_connectors(connectors)
+      m_deployer(deployer), m_files(files), m_connectors(connectors),
+      m_lowestSuggestedPort(lowestSuggestedPort)
 {}
 
 std::vector<ChannelSnapshot> LocalChannelService::snapshots() const
@@ -113,7 +115,7 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkDestinations(
 
 QFuture<int> LocalChannelService::findFreePort(int first)
 {
-    int port = first;
+    int port = std::max(first, m_lowestSuggestedPort);
     while (port < 65535 && !Socket::listenOn(u"127.0.0.1"_s, quint16(port)))
         ++port;
     return readyFuture(port);

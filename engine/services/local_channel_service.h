@@ -23,7 +23,7 @@ public:
     LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
                         const StatusReporter &status, const ChannelCompiler &compiler,
                         ChannelDeployer &deployer, WorkspaceFiles &files,
-                        const ConnectorRegistry &connectors);
+                        const ConnectorRegistry &connectors, int lowestSuggestedPort);
 
     std::vector<ChannelSnapshot> snapshots() const override;
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
@@ -46,6 +46,7 @@ private:
     ChannelDeployer &m_deployer;
     WorkspaceFiles &m_files;
     const ConnectorRegistry &m_connectors;
+    const int m_lowestSuggestedPort;
 };
 
 } // namespace millrace

@@ -15,6 +15,7 @@
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "tests/bench/stall_meter.h"
+#include "tests/support/free_port.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
@@ -231,7 +232,7 @@ void fillWithChannels(const QString &folder, int count)
 {
     const auto engine = openEngine(folder);
     for (int number = 0; number < count; ++number) {
-        QByteArray xml = exampleChannel(20000 + number);
+        QByteArray xml = exampleChannel(testing::freePort());
         xml.replace(exampleChannelId().toUtf8(),
                     u"5b1a7f0e-0000-4000-8000-%1"_s.arg(number, 12, 10, QLatin1Char('0')).toUtf8());
         xml.replace("ADT example", QByteArray("ADT example ") + QByteArray::number(number));
@@ -344,7 +345,7 @@ QByteArray largeMessage(qsizetype size)
 
 ChannelId importExample(Engine &engine)
 {
-    const int port = engine.channels().findFreePort(46900).result();
+    const int port = testing::freePort();
     const ChannelId id =
         awaited(engine.channels().importXml(exampleChannel(port))).channels.front();
     auto deployed = engine.deployment().apply(ChannelAction::Deploy, id);

@@ -7,6 +7,7 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -149,7 +150,7 @@ void TestDiskTrouble::workGoesOnAfterwards()
     }
 
     QTRY_VERIFY_WITH_TIMEOUT(
-        offer("try" + QByteArray::number(acknowledged.size() + refused.size())), 30000);
+        offer("try" + QByteArray::number(acknowledged.size() + refused.size())), pollTimeoutMs);
     for (int n = 0; n < 5; ++n)
         QVERIFY(offer("after" + QByteArray::number(n)));
 
@@ -214,7 +215,7 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
                    return queue.metaDataId == 1 && queue.oldest == 1;
                });
     };
-    QTRY_VERIFY(queued());
+    QTRY_VERIFY_WITH_TIMEOUT(queued(), pollTimeoutMs);
 
     sqlite3 *database = nullptr;
     QCOMPARE(sqlite3_open((options.dataDir + u"/millrace.db"_s).toUtf8().constData(), &database),
@@ -230,7 +231,7 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
     QVERIFY(!queues);
     QVERIFY2(queues.error().message.contains((*engine)->channels().snapshots().front().name),
              qPrintable(queues.error().message));
-    QTRY_VERIFY(queued());
+    QTRY_VERIFY_WITH_TIMEOUT(queued(), pollTimeoutMs);
 }
 
 MILLRACE_TEST(TestDiskTrouble)

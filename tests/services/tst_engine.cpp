@@ -289,10 +289,12 @@ void TestEngine::signalsTellOfChannelsAndMessages()
     QSignalSpy list(&m_engine->channels(), &ChannelService::channelListChanged);
     QSignalSpy messages(&m_engine->messages(), &MessageService::messagesChanged);
     const ChannelId id = importAdt();
-    QTRY_VERIFY(!list.isEmpty());
+    m_engine->flushNotifications();
+    QVERIFY(!list.isEmpty());
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
-    QTRY_VERIFY(!messages.isEmpty());
+    m_engine->flushNotifications();
+    QVERIFY(!messages.isEmpty());
     QCOMPARE(messages.first().first().toStringList(), QStringList{id});
 }
 

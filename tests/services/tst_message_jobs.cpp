@@ -5,6 +5,7 @@
 #include "engine/services/engine.h"
 #include "tests/store/test_database.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -12,6 +13,7 @@
 namespace tst_message_jobs {
 
 using namespace millrace;
+using namespace millrace::test;
 
 namespace {
 
@@ -242,7 +244,7 @@ void TestMessageJobs::reprocessesChosenDestinations()
     QCOMPARE(fresh.connectorMessages[1].metaDataId, 2);
 
     const Timestamp first = load(id).connectorMessages[1].receivedDate;
-    QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > first);
+    QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentMSecsSinceEpoch() > first, pollTimeoutMs);
     request.target = ReprocessRequest::Target::Overwrite;
     QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     const Message again = load(id);
@@ -302,10 +304,10 @@ void TestMessageJobs::aJobTellsItsProgressAndCanBeCancelled()
     for (int i = 0; i < count; ++i)
         QVERIFY(send("one") > 0);
     auto job = m_engine->messages().reprocess({matching({})});
-    QTRY_VERIFY_WITH_TIMEOUT(job.progressValue() > 0, 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(job.progressValue() > 0, pollTimeoutMs);
     QCOMPARE(job.progressMaximum(), 1000);
     job.cancel();
-    QTRY_VERIFY_WITH_TIMEOUT(job.isFinished(), 30000);
+    QVERIFY(waitForFinished(job));
     const size_t done = ids().size();
     QVERIFY2(done > count && done < 2 * count, qPrintable(QString::number(done)));
     QCOMPARE(m_engine->messages().reprocess({named({1})}).result()->done, 1);
@@ -349,14 +351,17 @@ void TestMessageJobs::reprocessesWhatIsQueued()
     const MessageId other = send("two");
     QCOMPARE(load(id).connectorMessages[1].status, MessageStatus::Queued);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 2, 0, 2}));
-    QTRY_VERIFY(load(id).connectorMessages[1].sendAttempts > 0); // a queue thread has it in hand
+    QTRY_VERIFY_WITH_TIMEOUT(load(id).connectorMessages[1].sendAttempts > 0,
+                             pollTimeoutMs); // a queue thread has it in hand
     ReprocessRequest request{named({id})};
     request.target = ReprocessRequest::Target::Overwrite;
     QCOMPARE(m_engine->messages().reprocess(request).result()->done, 1);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 2, 0, 2}));
     bringTarget();
-    QTRY_COMPARE(load(id).connectorMessages[1].status, MessageStatus::Sent);
-    QTRY_COMPARE(load(other).connectorMessages[1].status, MessageStatus::Sent);
+    QTRY_COMPARE_WITH_TIMEOUT(load(id).connectorMessages[1].status, MessageStatus::Sent,
+                              pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(load(other).connectorMessages[1].status, MessageStatus::Sent,
+                              pollTimeoutMs);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 4, 0, 0}));
     QCOMPARE(m_engine->messages().messageIds(u"target"_s, 0, 100).result()->size(),
              2u); // each once
@@ -367,14 +372,16 @@ void TestMessageJobs::deletesWhatIsQueued()
     useQueue();
     for (const char *content : {"one", "two", "three"})
         send(content);
-    QTRY_VERIFY(load(1).connectorMessages[1].sendAttempts > 0);
+    QTRY_VERIFY_WITH_TIMEOUT(load(1).connectorMessages[1].sendAttempts > 0, pollTimeoutMs);
     QCOMPARE(*m_engine->messages().deleteMessages({named({1, 3})}).result(), 2);
     QCOMPARE(snapshot().statistics.current.queued, 1);
     QCOMPARE(snapshot().statistics.current.received, 3);
     bringTarget();
-    QTRY_COMPARE(load(2).connectorMessages[1].status, MessageStatus::Sent);
+    QTRY_COMPARE_WITH_TIMEOUT(load(2).connectorMessages[1].status, MessageStatus::Sent,
+                              pollTimeoutMs);
     QCOMPARE(send("four"), 4);
-    QTRY_COMPARE(load(4).connectorMessages[1].status, MessageStatus::Sent);
+    QTRY_COMPARE_WITH_TIMEOUT(load(4).connectorMessages[1].status, MessageStatus::Sent,
+                              pollTimeoutMs);
     QCOMPARE(m_engine->messages().messageIds(u"target"_s, 0, 100).result()->size(), 2u);
     QCOMPARE(snapshot().statistics.current.queued, 0);
 }

@@ -5,6 +5,7 @@
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -13,6 +14,7 @@
 namespace tst_operations {
 
 using namespace millrace;
+using namespace millrace::test;
 
 namespace {
 
@@ -330,7 +332,8 @@ void tst_Operations::aGlobalScriptThatFailsStopsNothing()
     make({.name = u"a"_s, .needs = {}});
     QVERIFY(import(globalScriptsXml("throw 'global no';", {})).warnings.isEmpty());
     QVERIFY(m_engine->deployment().deployAll().result().empty());
-    QTRY_COMPARE(events(u"Error executing deploy script"_s).size(), size_t(1));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Error executing deploy script"_s).size(), size_t(1));
     QVERIFY(events(u"Error executing deploy script"_s)[0].attributes[u"error"_s].contains(
         u"global no"_s));
 
@@ -371,8 +374,8 @@ void tst_Operations::undeployingAllCutsADeploymentShort()
     make({.name = u"late"_s, .needs = {u"slow"_s}});
     const auto deploying = m_engine->deployment().deployAll();
     QString heard;
-    QTRY_VERIFY((heard += said()).contains(u"slow begins"_s));
-    QTRY_COMPARE(snapshot(u"gate"_s).state, ChannelState::Started);
+    QTRY_VERIFY_WITH_TIMEOUT((heard += said()).contains(u"slow begins"_s), pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(snapshot(u"gate"_s).state, ChannelState::Started, pollTimeoutMs);
     const auto undeploying = m_engine->deployment().undeployAll();
     QVERIFY(send(u"gate"_s)); // opens it
     QVERIFY(undeploying.result());
@@ -416,8 +419,9 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
     QVERIFY(m_engine->monitor().sharedMaps().result().value().front().values.contains(
         u"was"_s)); // it is also that of what goes on
     QCOMPARE(said(), u"down other, up other"_s);
-    QTRY_COMPARE(events(u"Deploy channel"_s).size(),
-                 size_t(7)); // two, and refused three times beside "other"
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Deploy channel"_s).size(),
+             size_t(7)); // two, and refused three times beside "other"
 
     make({.name = broken, .needs = {}});
     QVERIFY(m_engine->deployment().redeployAll().result().empty());
@@ -449,7 +453,8 @@ void tst_Operations::anAlertIsSentToAChannel()
     QVERIFY(imported.warnings.isEmpty());
     QVERIFY(m_engine->deployment().deployAll().result().empty());
     QCOMPARE(send(u"a"_s)->status, MessageStatus::Error);
-    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
     const auto message = m_engine->messages().loadMessage(u"Alarms"_s, 1).result();
     QVERIFY(message);
     const QStringList parts =
@@ -484,9 +489,11 @@ void tst_Operations::anAlertDoesNotAnswerItself()
     import(alertXml("loop", "Channel", "Alarms", "${errorMessage}"));
     QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(send(u"a"_s));
-    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
     QVERIFY(send(u"a"_s)); // had the first one been answered again, that would come before this
-    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
     QVERIFY(m_engine->messages().loadMessage(u"Alarms"_s, 2).result());
     QVERIFY(!m_engine->messages().loadMessage(u"Alarms"_s, 3).result());
 }
@@ -508,7 +515,8 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
     socket.write("\x0bMSH|");
     QVERIFY(socket.waitForBytesWritten());
     socket.close();
-    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
     QCOMPARE(events(u"Alert Dispatched"_s)[0].attributes[u"errorType"_s], u"SOURCE_CONNECTOR"_s);
     QVERIFY(m_engine->messages()
                 .loadMessage(u"Alarms"_s, 1)
@@ -526,7 +534,8 @@ void tst_Operations::whatAnAlertCannotDoIsSaid()
     import(alertXml("nowhere", "Channel", "gone", "t"));
     QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(send(u"a"_s));
-    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
+    m_engine->flushEvents();
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
     for (const ServerEvent &event : events(u"Alert Dispatched"_s)) {
         QCOMPARE(event.outcome, EventOutcome::Failure);
         QCOMPARE(event.attributes[u"errorType"_s], u"USER_DEFINED_TRANSFORMER"_s);

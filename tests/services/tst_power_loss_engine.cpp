@@ -7,6 +7,7 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -77,6 +78,7 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
     const auto deployed = (*engine)->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 
+    Waitable<size_t> acknowledgedCount;
     std::mutex mutex;
     std::vector<QByteArray> acknowledged; // control ids whose AA has arrived; guarded by mutex
     std::vector<std::jthread> senders; // ended by their stop tokens, also where a check fails
@@ -90,6 +92,7 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
                     return;
                 const std::lock_guard lock(mutex);
                 acknowledged.push_back(controlId);
+                ++acknowledgedCount;
             }
         });
     }
@@ -97,11 +100,7 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
     size_t least = 0;
     for (int cut = 0; cut < 6; ++cut) {
         least += 5 + random() % 30;
-        QTRY_VERIFY_WITH_TIMEOUT(([&] {
-                                     const std::lock_guard lock(mutex);
-                                     return acknowledged.size() >= least;
-                                 }()),
-                                 60000);
+        QVERIFY(acknowledgedCount.waitForAtLeast(least));
         std::vector<QByteArray> promised;
         {
             const std::lock_guard lock(mutex);

@@ -6,6 +6,7 @@
 #include "engine/services/engine.h"
 #include "tests/store/test_database.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QDir>
 #include <QFile>
@@ -15,6 +16,7 @@
 namespace tst_pruner {
 
 using namespace millrace;
+using namespace millrace::test;
 
 class TestPruner : public QObject
 {
@@ -99,7 +101,8 @@ void TestPruner::send(const ChannelId &id, const QByteArray &content)
     raw.content = content;
     QVERIFY(m_engine->messages().send(id, raw).result());
     const qint64 sent = QDateTime::currentMSecsSinceEpoch();
-    QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > sent); // so that it is in the past
+    QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentMSecsSinceEpoch() > sent,
+                             pollTimeoutMs); // so that it is in the past
 }
 
 void TestPruner::settingsAreKept()
@@ -260,7 +263,7 @@ void TestPruner::runsOnSchedule()
     settings.schedule = u"* * * * * ?"_s; // each second
     settings.enabled = true;
     QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
-    QTRY_VERIFY_WITH_TIMEOUT(ids(id).empty(), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(ids(id).empty(), pollTimeoutMs);
     settings.enabled = false;
     QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
 }
@@ -280,7 +283,8 @@ void TestPruner::bug20_eventHasTheFigures()
         }
         return found;
     };
-    QTRY_COMPARE(told().size(), 1u);
+    m_engine->flushEvents();
+    QCOMPARE(told().size(), 1u);
     const ServerEvent event = told().front();
     QCOMPARE(event.outcome, EventOutcome::Success);
     QCOMPARE(event.attributes.value(u"channelId"_s), id);
@@ -292,17 +296,24 @@ void TestPruner::bug20_eventHasTheFigures()
 void TestPruner::prunesOldEvents()
 {
     const auto count = [this] { return m_engine->monitor().serverEvents({}).result()->size(); };
-    QTRY_VERIFY(count() > 0);
+    m_engine->flushEvents();
+    QVERIFY(count() > 0);
     import("<pruneMetaDataDays>1</pruneMetaDataDays>");
-    QTRY_VERIFY(count() > 1);
+    m_engine->flushEvents();
+    QVERIFY(count() > 1);
     QVERIFY(m_engine->messages().prune().result());
-    QTRY_VERIFY(count() > 3); // nothing says that events go
+    m_engine->flushEvents();
+    QVERIFY(count() > 3); // nothing says that events go
+    // Only events from an earlier millisecond are pruned.
+    const qint64 logged = QDateTime::currentMSecsSinceEpoch();
+    QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentMSecsSinceEpoch() > logged, pollTimeoutMs);
     PrunerSettings settings;
     settings.eventDays = 0;
     QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
     QVERIFY(m_engine->messages().prune().result());
     const auto first = [this] { return m_engine->monitor().serverEvents({}).result()->front().id; };
-    QTRY_VERIFY(first() > 3);
+    m_engine->flushEvents();
+    QVERIFY(first() > 3);
     settings.eventDays = -1;
     QCOMPARE(m_engine->messages().setPrunerSettings(settings).result().error().code,
              ErrorCode::Invalid);

@@ -249,16 +249,13 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     QVERIFY(snapshot("one").isChangedSinceDeployed());
     QCOMPARE(snapshot("one").deployedRevision, snapshot("one").revision);
     QVERIFY2(!snapshot("two").isChangedSinceDeployed(), "it is off for this one");
-    QTRY_VERIFY_WITH_TIMEOUT(
-        std::any_of(
-            told.begin(), told.end(),
-            [](const QList<QVariant> &signal) {
-                const auto changed = signal.front().value<std::vector<ChannelSnapshot>>();
-                return std::any_of(changed.begin(), changed.end(), [](const ChannelSnapshot &shot) {
-                    return shot.id == QLatin1String("one") && shot.isChangedSinceDeployed();
-                });
-            }),
-        30000);
+    m_engine->flushNotifications();
+    QVERIFY(std::any_of(told.begin(), told.end(), [](const QList<QVariant> &signal) {
+        const auto changed = signal.front().value<std::vector<ChannelSnapshot>>();
+        return std::any_of(changed.begin(), changed.end(), [](const ChannelSnapshot &shot) {
+            return shot.id == QLatin1String("one") && shot.isChangedSinceDeployed();
+        });
+    }));
 
     // Put back it is no change; nor are another name and a snippet; a library that is off is one.
     dates.templates[0].code = "function f() { return 'first'; }";
@@ -678,9 +675,11 @@ void tst_WorkspaceParts::changesAreTold()
 {
     QSignalSpy changed(&m_engine->configuration(), &ConfigurationService::workspaceChanged);
     QVERIFY(m_engine->configuration().saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
-    QTRY_COMPARE(changed.count(), 1);
+    m_engine->flushNotifications();
+    QCOMPARE(changed.count(), 1);
     import("<channelTag><id>t</id><name>Tag</name></channelTag>");
-    QTRY_COMPARE(changed.count(), 2);
+    m_engine->flushNotifications();
+    QCOMPARE(changed.count(), 2);
 }
 
 void tst_WorkspaceParts::whatIsWrongIsRefused()

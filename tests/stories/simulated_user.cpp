@@ -2,6 +2,7 @@
 #include "tests/stories/simulated_user.h"
 
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/ui/drop.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/link_button.h"
@@ -21,11 +22,13 @@
 #include <QTimer>
 #include <QTreeView>
 
+using namespace millrace::test;
 namespace millrace::ui::test {
 
 namespace {
 
-constexpr int handMs = 20; // between looks at a menu, which may have an event loop of its own
+constexpr int menuIntervalMs =
+    20; // between looks at a menu, which may have an event loop of its own
 
 bool failed(const QString &what)
 {
@@ -65,7 +68,7 @@ SimulatedUser::SimulatedUser(Engine &engine)
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
-    if (!QTest::qWaitForWindowActive(m_window.get(), patienceMs))
+    if (!QTest::qWaitForWindowActive(m_window.get(), millrace::test::pollTimeoutMs))
         failed(u"the window does not come up"_s);
 }
 
@@ -82,9 +85,9 @@ bool SimulatedUser::leave()
     return !m_window->isVisible() || failed(u"the window stays"_s);
 }
 
-bool SimulatedUser::waitFor(const QString &what, const std::function<bool()> &isSo)
+bool SimulatedUser::expect(const QString &what, const std::function<bool()> &condition)
 {
-    return QTest::qWaitFor(isSo, patienceMs) || failed(u"waited in vain for: %1"_s.arg(what));
+    return (millrace::test::waitForIdle() && condition()) || failed(u"Expected: %1"_s.arg(what));
 }
 
 QModelIndex SimulatedUser::row(const QAbstractItemView *view, const QString &text,
@@ -154,7 +157,7 @@ bool SimulatedUser::clickLink(const QString &text)
         }
         return nullptr;
     };
-    return waitFor(text, [&] { return find() != nullptr; }) && click(find());
+    return expect(text, [&] { return find() != nullptr; }) && click(find());
 }
 
 bool SimulatedUser::clickSegment(const char *segments, const QString &text)
@@ -179,13 +182,13 @@ bool SimulatedUser::choose(const char *comboBox, const QString &text)
     QTest::mouseClick(box, Qt::LeftButton, {},
                       QPoint(box->width() - 8, box->height() / 2)); // its arrow
     QPointer<QAbstractItemView> list = box->view();
-    if (!waitFor(u"the list of %1"_s.arg(QLatin1String(comboBox)),
-                 [&] { return list->isVisible(); }))
+    if (!expect(u"the list of %1"_s.arg(QLatin1String(comboBox)),
+                [&] { return list->isVisible(); }))
         return false;
     while (list->currentIndex().row() != row)
         QTest::keyClick(list, list->currentIndex().row() < row ? Qt::Key_Down : Qt::Key_Up);
     QTest::keyClick(list, Qt::Key_Return);
-    const bool isDone = waitFor(text, [&] { return !list || !list->isVisible(); });
+    const bool isDone = expect(text, [&] { return !list || !list->isVisible(); });
     comeBack();
     return isDone;
 }
@@ -196,11 +199,11 @@ bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
     if (!opener)
         return false;
     QStringList left = path;
-    int patience = patienceMs / handMs;
-    QTimer hand; // some menus have an event loop of their own
-    QObject::connect(&hand, &QTimer::timeout, &hand, [&] {
+    int attemptsLeft = millrace::test::pollTimeoutMs / menuIntervalMs;
+    QTimer menuTimer; // some menus have an event loop of their own
+    QObject::connect(&menuTimer, &QTimer::timeout, &menuTimer, [&] {
         auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-        if (menu && --patience == 0) {
+        if (menu && --attemptsLeft == 0) {
             menu->close();
             return;
         }
@@ -212,10 +215,12 @@ bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
             return;
         }
     });
-    hand.start(handMs);
+    menuTimer.start(menuIntervalMs);
     click(opener);
-    const bool isDone = waitFor(
-        path.join(u" > "_s), [&] { return left.isEmpty() && !QApplication::activePopupWidget(); });
+    const bool isDone = QTest::qWaitFor(
+                            [&] { return left.isEmpty() && !QApplication::activePopupWidget(); },
+                            millrace::test::pollTimeoutMs)
+        || failed(u"No menu entry %1"_s.arg(path.join(u" > "_s)));
     comeBack();
     return isDone;
 }
@@ -225,8 +230,7 @@ bool SimulatedUser::write(const char *field, const QString &text)
     QWidget *widget = see(field);
     if (!click(widget))
         return false;
-    if (!waitFor(u"the focus of %1"_s.arg(QLatin1String(field)),
-                 [&] { return widget->hasFocus(); }))
+    if (!expect(u"the focus of %1"_s.arg(QLatin1String(field)), [&] { return widget->hasFocus(); }))
         return false;
     press(Qt::Key_A, Qt::ControlModifier);
     type(text);

@@ -20,8 +20,6 @@ namespace millrace::ui::test {
 class SimulatedUser
 {
 public:
-    static constexpr int patienceMs = 60000;
-
     /// Opens a window on `engine`.
     explicit SimulatedUser(Engine &engine);
     ~SimulatedUser();
@@ -45,13 +43,14 @@ public:
     template<typename Widget = QWidget>
     Widget *see(const char *name) const
     {
-        const bool isThere = waitFor(QLatin1String(name), [&] {
+        const bool isThere = expect(QLatin1String(name), [&] {
             const Widget *widget = find<Widget>(name);
             return widget && widget->isEnabled();
         });
         return isThere ? find<Widget>(name) : nullptr;
     }
-    static bool waitFor(const QString &what, const std::function<bool()> &isSo);
+    /// Waits until the UI is idle and returns `condition()`. Logs `what` if that is false.
+    static bool expect(const QString &what, const std::function<bool()> &condition);
     /// Returns the row, at any depth, with `text` in its first column.
     static QModelIndex row(const QAbstractItemView *view, const QString &text,
                            Qt::MatchFlag match = Qt::MatchExactly);

@@ -4,6 +4,7 @@
 // the Message Browser. Issue 5, story 2.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -25,6 +26,7 @@
 namespace tst_build_a_channel {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 using millrace::test::MllpClient;
@@ -78,10 +80,10 @@ bool tst_BuildAChannel::dragField(const QString &name)
         return SimulatedUser::row(tree, name + QLatin1Char(' '), Qt::MatchStartsWith);
     }; // its description follows
     const int before = list->model()->rowCount();
-    return SimulatedUser::waitFor(name, [&] { return row().isValid(); })
+    return SimulatedUser::expect(name, [&] { return row().isValid(); })
         && m_person->drag(tree, row(), list->viewport(), QPoint(40, 200))
-        && SimulatedUser::waitFor(u"a step of %1"_s.arg(name),
-                                  [&] { return list->model()->rowCount() == before + 1; });
+        && SimulatedUser::expect(u"a step of %1"_s.arg(name),
+                                 [&] { return list->model()->rowCount() == before + 1; });
 }
 
 void tst_BuildAChannel::makeTheSource()
@@ -114,7 +116,7 @@ void tst_BuildAChannel::filterAdmissions()
     m_person->type(u"'A01'"_s);
     m_person->press(Qt::Key_Return);
     QVERIFY(
-        SimulatedUser::waitFor(u"the value"_s, [&] { return values->model()->rowCount() == 2; }));
+        SimulatedUser::expect(u"the value"_s, [&] { return values->model()->rowCount() == 2; }));
     m_person->keepScreen("build-5-filter");
 }
 
@@ -151,8 +153,9 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
         m_person->press(Qt::Key_F2);
         m_person->type(QLatin1String(name));
         m_person->press(Qt::Key_Return);
-        QTRY_COMPARE(table->model()->index(row, DestinationTableModel::Name).data().toString(),
-                     QLatin1String(name));
+        QVERIFY(waitForIdle());
+        QCOMPARE(table->model()->index(row, DestinationTableModel::Name).data().toString(),
+                 QLatin1String(name));
     }
     // A new one waits for the one before; the tick on the bracket lets it go, and takes it back.
     const auto waits = [table] {
@@ -165,8 +168,8 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
     QVERIFY(waits());
     m_person->keepScreen("build-8-chain");
     QVERIFY(m_person->click("saveAndDeploy"));
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->see<QLabel>("channelState")->text(), u"Started"_s,
-                              SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_person->see<QLabel>("channelState")->text(), u"Started"_s);
     QVERIFY(!m_person->page()->isModified());
     m_person->keepScreen("build-9-deployed");
 }
@@ -178,9 +181,10 @@ void tst_BuildAChannel::readWhatCameOfThem()
     const auto count = [&](const char *heading) {
         return m_person->cell("dashboardTree", name, QLatin1String(heading));
     };
-    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"3"_s, SimulatedUser::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Filtered"), u"1"_s, SimulatedUser::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"4"_s, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(count("Received"), u"3"_s);
+    QCOMPARE(count("Filtered"), u"1"_s);
+    QCOMPARE(count("Sent"), u"4"_s);
     QCOMPARE(count("Errors"), u"0"_s);
     m_person->keepScreen("build-10-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
@@ -189,7 +193,8 @@ void tst_BuildAChannel::readWhatCameOfThem()
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageTableView *table = messages->browser()->table();
-    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 3, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->model()->rowCount(), 3);
     const auto statuses = [table](int row) {
         std::vector<MessageStatus> found;
         for (const ConnectorSummary &connector :
@@ -199,13 +204,14 @@ void tst_BuildAChannel::readWhatCameOfThem()
     };
     using enum MessageStatus;
     const std::vector<MessageStatus> through{Transformed, Sent, Sent};
-    QTRY_COMPARE_WITH_TIMEOUT(statuses(0), through, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(statuses(0), through);
     QCOMPARE(statuses(1), std::vector<MessageStatus>{Filtered}); // the update
     QCOMPARE(statuses(2), through);
 
     QVERIFY(m_person->clickItem(table, table->model()->index(2, 0)));
-    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(1),
-                              SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(messages->browser()->shownMessage(), MessageId(1));
     MessagePanes *panes = messages->browser()->panes();
     const auto shown = [panes](const StageKey &stage) {
         for (int number = 1; number <= panes->paneCount(); ++number) {
@@ -214,16 +220,16 @@ void tst_BuildAChannel::readWhatCameOfThem()
         }
         return QString();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(shown({0, ContentType::Raw}).contains(u"Sampleson^Robin"_s),
-                             SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(shown({0, ContentType::Raw}).contains(u"Sampleson^Robin"_s));
     QVERIFY(shown({0, ContentType::Transformed}).contains(u"<PID.5.1>SAMPLESON</PID.5.1>"_s));
     QVERIFY(shown({0, ContentType::Encoded}).contains(u"SAMPLESON^Robin"_s));
     QVERIFY(m_person->clickTab("detailTabs", u"Maps"_s));
     QVERIFY(SimulatedUser::row(m_person->see<QTreeView>("maps"), u"family"_s).isValid());
     m_person->keepScreen("build-11-messages");
     QVERIFY(m_person->clickItem(table, table->model()->index(1, 0)));
-    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(2),
-                              SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(messages->browser()->shownMessage(), MessageId(2));
     m_person->keepScreen("build-12-filtered");
 }
 

@@ -5,6 +5,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/cut_texts.h"
@@ -20,6 +21,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 
+#include <QAbstractButton>
 #include <QDialog>
 #include <QDir>
 #include <QPainter>
@@ -27,6 +29,7 @@
 namespace tst_contact_sheet {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -81,6 +84,7 @@ private:
     void showMessages(const ChannelId &channel);
     void showPanels(const ChannelId &channel);
     void showDialogs(const ChannelId &channel);
+    void showEditorVariants();
     void look(const QString &screen);
     void closeDialog(const QString &screen);
 
@@ -126,6 +130,8 @@ void tst_ContactSheet::screens()
         look(u"dashboard-without-channels"_s);
     }
     goThrough(fill(state));
+    if (!folder().isEmpty() && state == u"typical"_s)
+        showEditorVariants();
     m_window.reset();
     m_workspace.reset();
     QVERIFY2(m_flaws.isEmpty(), qPrintable(QLatin1Char('\n') + m_flaws.join(QLatin1Char('\n'))));
@@ -360,7 +366,6 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
     };
     for (const auto &[screen, place] : places) {
         m_window->navigateTo(place);
-        QTest::qWait(300); // checks are back, models filled
         look(QLatin1String(screen));
     }
 }
@@ -370,11 +375,9 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
     m_window->navigateTo({u"messages"_s, channel, {}});
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
-    QTest::qWait(700);
     look(u"messages"_s);
     for (const PaneLayout layout : {PaneLayout::SourceStages, PaneLayout::Everything}) {
         page->browser()->panes()->setPaneLayout(layout);
-        QTest::qWait(200);
         look(layout == PaneLayout::SourceStages ? u"messages-source-story"_s
                                                 : u"messages-everything"_s);
     }
@@ -395,7 +398,6 @@ void tst_ContactSheet::showPanels(const ChannelId &channel)
     m_window->navigateTo({u"dashboard"_s, {}, {channel}});
     for (const char *panel : {"problems", "log", "connections", "queues", "maps", "threads"}) {
         m_window->registry()->run(u"view.panel."_s + QLatin1String(panel));
-        QTest::qWait(200);
         look(u"panel-"_s + QLatin1String(panel));
     }
 }
@@ -422,6 +424,52 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
     look(u"new-from-template"_s);
 }
 
+// The form of every destination type and step type, and editors in the middle of an edit.
+void tst_ContactSheet::showEditorVariants()
+{
+    const ChannelId id = import(fillTemplate(channelTemplates().back(), {u"All types"_s, 0, {}}));
+    std::vector<std::pair<QString, NavigationTarget>> screens;
+    change(id, [&](PropertyTree &document) {
+        for (const auto &type : authoring::connectorTypes()) {
+            if (type.mode != ConnectorMode::Destination)
+                continue;
+            const MetaDataId added = addDestination(document, type.transportName, type);
+            screens.push_back({u"destination "_s + type.transportName,
+                               {u"channel"_s, id, {u"destinations"_s, QString::number(added)}}});
+        }
+        int row = 0;
+        for (const StepKind kind : stepKinds(StepPart::Transformer, sourceMetaDataId)) {
+            insertSteps(document, {}, {row}, {newStep(kind, StepPart::Transformer)});
+            screens.push_back(
+                {u"step "_s + stepKindName(kind),
+                 {u"steps"_s, id, {u"0"_s, u"transformer"_s, QString::number(row++)}}});
+        }
+    });
+    screens.push_back({u"code template"_s, {u"codeTemplates"_s, {}, {u"c1"_s, u"3"_s}}});
+    for (const auto &[name, target] : screens) {
+        m_window->navigateTo(target);
+        look(name.toLower().replace(u' ', u'-'));
+    }
+
+    m_window->activateWindow();
+    m_window->navigateTo({u"globalScripts"_s, {}, {u"deploy"_s, u"1"_s}});
+    QVERIFY(waitForIdle());
+    QWidget *editor = m_window->focusWidget();
+    QVERIFY(editor);
+    QTest::keyClicks(editor, u"var x = ; "_s);
+    look(u"script-error"_s);
+    QTest::keyClick(editor, Qt::Key_H, Qt::ControlModifier);
+    look(u"script-replace"_s);
+
+    m_window->navigateTo({u"settings"_s, {}, {}});
+    QVERIFY(waitForIdle());
+    Page *settings = m_window->pages()->current();
+    settings->findChild<QAbstractButton *>(u"prunerEnabled"_s)->click();
+    settings->findChild<QLineEdit *>(u"prunerSchedule"_s)->setText(u"every day"_s);
+    settings->save();
+    look(u"settings-error"_s);
+}
+
 void tst_ContactSheet::closeDialog(const QString &screen)
 {
     const auto shown = [this]() -> QDialog * {
@@ -431,26 +479,25 @@ void tst_ContactSheet::closeDialog(const QString &screen)
         }
         return nullptr;
     };
-    QTRY_VERIFY2(shown(), qPrintable(screen));
+    QVERIFY(waitForIdle());
+    QVERIFY2(shown(), qPrintable(screen));
     look(screen);
     shown()->close();
-    QTRY_VERIFY(!shown());
+    QVERIFY(waitForIdle());
+    QVERIFY(!shown());
 }
 
 void tst_ContactSheet::look(const QString &screen)
 {
-    QCoreApplication::processEvents();
+    QVERIFY(waitForIdle());
     QDialog *dialog = nullptr;
     for (QDialog *each : m_window->findChildren<QDialog *>()) {
         if (each->isVisible())
             dialog = each;
     }
     QWidget *shown = dialog ? static_cast<QWidget *>(dialog) : m_window.get();
-    if (!QTest::qWaitFor([shown] { return cutTexts(*shown).isEmpty(); },
-                         30000)) { // layouts follow layouts
-        for (const QString &cut : cutTexts(*shown))
-            m_flaws << screen + QLatin1String(": ") + cut;
-    }
+    for (const QString &cut : cutTexts(*shown))
+        m_flaws << screen + u": "_s + cut;
     const QSize size = QSize(1440, 900) * m_scale / 100;
     if (m_window->size() != size)
         m_flaws << u"%1: the window grew to %2 × %3"_s.arg(screen)
@@ -462,7 +509,6 @@ void tst_ContactSheet::look(const QString &screen)
         return;
     if (!m_screens.contains(screen))
         m_screens << screen;
-    QTest::qWait(50);
     QPixmap picture = m_window->grab();
     if (dialog) {
         QPainter painter(&picture);

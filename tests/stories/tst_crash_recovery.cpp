@@ -4,6 +4,7 @@
 // that is killed. Issue 5, story 5.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -25,6 +26,7 @@
 namespace tst_crash_recovery {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 using millrace::test::MllpClient;
@@ -56,6 +58,8 @@ int edit(QApplication &application, const QString &folder)
 {
     Workspace::useSettings(QFileInfo(folder).path());
     const auto engine = Engine::open({.dataDir = folder});
+    if (engine)
+        trackEngine(**engine);
     if (!engine || !(*engine)->deployment().deployAll().result().empty())
         return 1;
     SimulatedUser user(**engine);
@@ -93,7 +97,7 @@ private:
     QString m_folder;
     ChannelId m_channel;
     quint16 m_port = 0;
-    std::atomic<int> m_acknowledged = 0;
+    Waitable<int> m_acknowledged = 0;
 };
 
 void tst_CrashRecovery::editAndKill()
@@ -104,10 +108,9 @@ void tst_CrashRecovery::editAndKill()
                     {u"tst_crash_recovery"_s, editOption, m_folder});
     QVERIFY(workbench.waitForStarted());
     QByteArray said;
-    QVERIFY(SimulatedUser::waitFor(u"the edit"_s, [&] {
+    while (!said.contains("edited") && workbench.waitForReadyRead(2 * pollTimeoutMs))
         said += workbench.readAllStandardOutput();
-        return said.contains("edited") || workbench.state() == QProcess::NotRunning;
-    }));
+    QVERIFY(said.contains("edited"));
     QCOMPARE(workbench.state(), QProcess::Running);
     // Messages come until it is dead, each when the one before was acknowledged.
     std::thread sender([this] {
@@ -123,8 +126,8 @@ void tst_CrashRecovery::editAndKill()
         QFile file(recoveryFile());
         return file.open(QIODevice::ReadOnly) && file.readAll().contains(sentence.toUtf8());
     };
-    const bool isReady = SimulatedUser::waitFor(u"the copy of the edits"_s, isCopied)
-        && SimulatedUser::waitFor(u"messages"_s, [this] { return m_acknowledged >= 20; });
+    const bool isReady = QTest::qWaitFor(isCopied, pollTimeoutMs)
+        && m_acknowledged.waitForAtLeast(20);
     workbench.kill(); // SIGKILL
     workbench.waitForFinished();
     sender.join();
@@ -152,7 +155,8 @@ void tst_CrashRecovery::recoverTheEdit()
     QCOMPARE(description(), sentence);
     QVERIFY(m_person->page()->isModified());
     m_person->press(Qt::Key_S, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_person->page()->isModified(), SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_person->page()->isModified());
     QCOMPARE(
         m_workspace->engine().channels().channelConfig(m_channel)->document.string("description"),
         sentence);
@@ -171,7 +175,7 @@ void tst_CrashRecovery::findAllMessages()
             && std::all_of(page->messages.begin(), page->messages.end(),
                            [](const MessageSummary &summary) { return summary.processed; });
     };
-    QVERIFY(SimulatedUser::waitFor(u"what was under way to be brought to its end"_s, isComplete));
+    QVERIFY(QTest::qWaitFor(isComplete, pollTimeoutMs));
     const auto page = m_workspace->engine().messages().findMessages(query).result();
     QVERIFY(page);
     std::set<int> stored;
@@ -205,7 +209,7 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
 
     m_workspace->reopen();
     const auto deployed = m_workspace->engine().deployment().deployAll();
-    QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), SimulatedUser::patienceMs);
+    QVERIFY(waitForFinished(deployed));
     QVERIFY(deployed.result().empty());
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     recoverTheEdit();

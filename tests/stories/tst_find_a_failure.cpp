@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/store_filler.h"
 #include "tests/support/test_main.h"
@@ -31,6 +32,7 @@
 namespace tst_find_a_failure {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 using millrace::test::MllpClient;
@@ -151,8 +153,8 @@ void tst_FindAFailure::findIt()
 {
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(m_person->clickSegment("dashboardPeriod", u"Lifetime"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardTree", channelName, u"Errors"_s), u"1"_s,
-                              SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_person->cell("dashboardTree", channelName, u"Errors"_s), u"1"_s);
     m_person->keepScreen("failure-1-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
     const QModelIndex number =
@@ -165,8 +167,9 @@ void tst_FindAFailure::findIt()
     QVERIFY(messages);
     MessageBrowser *browser = messages->browser();
     QCOMPARE(browser->filterText(), u"status:E"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(!browser->table()->messages()->isLoading(), SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->shownMessage(), m_failed);
+    QVERIFY(!browser->table()->messages()->isLoading());
     QCOMPARE(browser->table()->model()->rowCount(), 1);
     auto *tabs = m_person->see<QTabBar>("detailTabs");
     QVERIFY(m_person->clickTab("detailTabs", u"Errors"_s));
@@ -184,7 +187,8 @@ void tst_FindAFailure::mendTheScript()
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor);
     QCOMPARE(m_person->page()->place().page, u"steps"_s);
-    QTRY_COMPARE(editor->line(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(editor->line(), 2);
     QVERIFY(editor->focusProxy()->hasFocus());
     m_person->keepScreen("failure-3-step");
     m_person->press(Qt::Key_Home);
@@ -198,7 +202,7 @@ void tst_FindAFailure::mendTheScript()
     m_person->keepScreen("failure-4-mended");
     const int revision = m_workspace->engine().channels().snapshots().front().deployedRevision;
     QVERIFY(m_person->click("stepsDeploy"));
-    QVERIFY(SimulatedUser::waitFor(u"the new revision to run"_s, [&] {
+    QVERIFY(SimulatedUser::expect(u"the new revision to run"_s, [&] {
         const ChannelSnapshot channel = m_workspace->engine().channels().snapshots().front();
         return channel.deployedRevision > revision && channel.state == ChannelState::Started;
     }));
@@ -212,15 +216,16 @@ void tst_FindAFailure::reprocess()
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageBrowser *browser = messages->browser();
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->shownMessage(), m_failed);
     QVERIFY(m_person->clickItem(browser->table(), browser->table()->model()->index(0, 0)));
     QVERIFY(m_person->click("reprocess"));
     QVERIFY(m_person->click("how1")); // in their place
     m_person->keepScreen("failure-6-reprocess");
     QVERIFY(m_person->click("jobStart"));
     const MessageBar *bar = browser->messageActions()->bar();
-    QTRY_COMPARE_WITH_TIMEOUT(bar->text().trimmed(), u"1 message reprocessed."_s,
-                              SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(bar->text().trimmed(), u"1 message reprocessed."_s);
     m_person->keepScreen("failure-7-reprocessed");
     QVERIFY(m_person->write("filterLine", u"id:%1"_s.arg(m_failed)));
     m_person->press(Qt::Key_Return);
@@ -235,9 +240,10 @@ void tst_FindAFailure::reprocess()
         return found;
     };
     const std::vector<MessageStatus> sent{MessageStatus::Transformed, MessageStatus::Sent};
-    QTRY_COMPARE_WITH_TIMEOUT(statuses(), sent, SimulatedUser::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
-    QTRY_VERIFY(m_person->see<QTextBrowser>("errors")->toPlainText().contains(u"No errors."_s));
+    QVERIFY(waitForIdle());
+    QCOMPARE(statuses(), sent);
+    QCOMPARE(browser->shownMessage(), m_failed);
+    QVERIFY(m_person->see<QTextBrowser>("errors")->toPlainText().contains(u"No errors."_s));
     m_person->keepScreen("failure-8-sent");
 }
 

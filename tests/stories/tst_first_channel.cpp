@@ -3,6 +3,7 @@
 // read at every stage, with real clicks and keys, while another process sends by MLLP.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -28,6 +29,7 @@
 namespace tst_first_channel {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -83,7 +85,7 @@ void tst_FirstChannel::sendAHundred(int port)
     QProcess sender;
     sender.start(QStringLiteral(MILLRACE_MLLP_LOAD),
                  {u"127.0.0.1"_s, QString::number(port), u"100"_s, u"1"_s});
-    QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, SimulatedUser::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, pollTimeoutMs);
     const QJsonObject outcome = QJsonDocument::fromJson(sender.readAllStandardOutput()).object();
     QCOMPARE(outcome.value(QLatin1String("messages")).toInt(), 100);
     QCOMPARE(outcome.value(QLatin1String("not_aa")).toInt(), 0);
@@ -97,9 +99,11 @@ void tst_FirstChannel::readOne()
     QVERIFY(page);
     MessageBrowser *browser = page->browser();
     MessageTableView *table = browser->table();
-    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 100, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->model()->rowCount(), 100);
     QVERIFY(m_person->clickItem(table, table->model()->index(3, 1)));
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), qint64(97), SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->shownMessage(), qint64(97));
     MessagePanes *panes = browser->panes();
     QVERIFY(m_person->chooseFromMenu("layoutButton", {paneLayoutName(PaneLayout::Everything)}));
     const auto shown = [panes](StageKey key) -> QString {
@@ -114,13 +118,12 @@ void tst_FirstChannel::readOne()
     const auto holds = [&shown](StageKey key, const char *text) {
         return shown(key).contains(QLatin1String(text));
     };
-    QTRY_VERIFY_WITH_TIMEOUT(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"),
-                             SimulatedUser::patienceMs);
-    QTRY_VERIFY(holds({0, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
-    QTRY_VERIFY(holds({0, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
-    QTRY_VERIFY(
-        holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
-    QTRY_VERIFY(holds({1, ContentType::Response}, "MSA|AA|"));
+    QVERIFY(waitForIdle());
+    QVERIFY(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"));
+    QVERIFY(holds({0, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
+    QVERIFY(holds({0, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
+    QVERIFY(holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
+    QVERIFY(holds({1, ContentType::Response}, "MSA|AA|"));
     m_person->keepScreen("first-3-messages");
 }
 
@@ -135,21 +138,23 @@ void tst_FirstChannel::importStartSendAndRead()
     importWithTheDialog(m_workspace->file(u"adt.xml"_s, exampleChannel(port)));
     auto *notice = m_person->see<MessageBar>("notice");
     QVERIFY(notice);
-    QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains(u"Imported ADT example"_s),
-                             SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(notice->text().contains(u"Imported ADT example"_s));
     QVERIFY(m_person->clickLink(u"Deploy now"_s));
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier); // the dashboard
     const auto count = [this](const char *heading) {
         return m_person->cell("dashboardTree", channelName, QLatin1String(heading));
     };
-    QTRY_COMPARE_WITH_TIMEOUT(count("State"), u"Started"_s, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(count("State"), u"Started"_s);
     sendAHundred(port);
     if (QTest::currentTestFailed())
         return;
 
     // The counters arrive; Enter on the row opens its messages.
-    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"100"_s, SimulatedUser::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"300"_s, SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QCOMPARE(count("Received"), u"100"_s);
+    QCOMPARE(count("Sent"), u"300"_s);
     QCOMPARE(count("Errors"), u"0"_s);
     m_person->keepScreen("first-2-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");

@@ -3,6 +3,7 @@
 // the focus is, and made again to the same end. Issue 5, story 4.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
@@ -19,6 +20,7 @@
 namespace tst_forty_edits {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -48,8 +50,8 @@ private:
     bool isStep(bool isDone)
     {
         return isDone
-            && SimulatedUser::waitFor(u"step %1"_s.arg(m_edits + 1),
-                                      [this] { return m_stack->index() == m_edits + 1; })
+            && SimulatedUser::expect(u"step %1"_s.arg(m_edits + 1),
+                                     [this] { return m_stack->index() == m_edits + 1; })
             && ++m_edits;
     }
     bool press(int key, Qt::KeyboardModifiers modifiers = {})
@@ -155,7 +157,7 @@ void tst_FortyEdits::editTheSteps()
     const auto field = [sample] {
         return SimulatedUser::row(sample, u"PID.5.1 "_s, Qt::MatchStartsWith);
     };
-    QVERIFY(SimulatedUser::waitFor(u"PID.5.1"_s, [&] { return field().isValid(); }));
+    QVERIFY(SimulatedUser::expect(u"PID.5.1"_s, [&] { return field().isValid(); }));
     QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(),
                                   QPoint(40, steps()->viewport()->height() - 8))));
     QCOMPARE(steps()->model()->rowCount(), before + 1);
@@ -274,7 +276,8 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     QVERIFY(canSave() && tabText().contains(u"not saved"_s));
     m_person->keepScreen("forty-6-again");
     m_person->press(Qt::Key_S, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(!canSave(), SimulatedUser::patienceMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(!canSave());
     QCOMPARE(m_workspace->engine().channels().channelConfig(id)->name, u"Forty edits"_s);
     // The mark stands where it was saved.
     m_person->press(Qt::Key_Z, Qt::ControlModifier);

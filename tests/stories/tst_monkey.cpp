@@ -7,6 +7,7 @@
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 #include "ui/commands/channel_template.h"
 
 #include <QDesktopServices>
@@ -14,6 +15,7 @@
 namespace tst_monkey {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -69,7 +71,7 @@ void tst_Monkey::fill(Workspace &workspace)
         QVERIFY2(outcome.ok(), outcome ? "" : qPrintable(outcome.error().message));
     }
     auto deployed = workspace.engine().deployment().deployAll();
-    QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), 60000);
+    QVERIFY(waitForFinished(deployed));
     for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots()) {
         for (int message = 0; message < 30 && channel.state == ChannelState::Started; ++message) {
             const auto sent = await(workspace.engine().messages().send(channel.id, someMessage()));
@@ -104,7 +106,7 @@ void tst_Monkey::walks()
     }
 
     auto stopped = workspace.engine().deployment().undeployAll();
-    QTRY_VERIFY_WITH_TIMEOUT(stopped.isFinished(), 60000);
+    QVERIFY(waitForFinished(stopped));
     workspace.reopen();
     for (const ChannelSnapshot &channel : workspace.engine().channels().snapshots()) {
         const Result<QByteArray> file =

@@ -9,6 +9,7 @@ millrace_add_module(millrace_test_support
         PkgConfig::sqlite3
     SOURCES
         http_peer.cpp
+        idle.cpp
         mllp_peer.cpp
         pipeline_harness.cpp
         postgres_server.cpp

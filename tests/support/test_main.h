@@ -7,8 +7,6 @@
 ///
 ///     store_tests tst_write_batch [Qt Test arguments]
 
-#include "tests/support/patience.h"
-
 #include <QCoreApplication>
 #include <QTest>
 

@@ -6,6 +6,7 @@
 // gives 200 %.
 
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "ui/theme/theme.h"
 
 #include <QApplication>
@@ -35,7 +36,7 @@ inline void keepScreen(QWidget &widget, const QString &name)
 {
     if (!keepsScreens())
         return;
-    QTest::qWait(200);
+    QVERIFY(millrace::test::waitForIdle());
     const QString theme = qEnvironmentVariable("MILLRACE_THEME", u"light"_s);
     const QString scale = qEnvironmentVariable("QT_SCALE_FACTOR", u"1"_s);
     widget.grab().save(QDir(qEnvironmentVariable("MILLRACE_SCREENSHOTS"))

@@ -4,6 +4,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/navigation_target.h"
@@ -17,6 +18,7 @@
 namespace tst_channel_document {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class TestChannelDocument : public QObject
@@ -143,7 +145,8 @@ private Q_SLOTS:
         QVERIFY(document->edit(u"Rename"_s, rename("Taken")).ok());
         QSignalSpy failed(document.get(), &ChannelDocument::saveFailed);
         document->save();
-        QTRY_VERIFY_WITH_TIMEOUT(!document->isSaving(), 10000);
+        QVERIFY(waitForIdle());
+        QVERIFY(!document->isSaving());
         QCOMPARE(failed.count(), 1);
         QVERIFY(document->isModified());
     }
@@ -226,7 +229,8 @@ private Q_SLOTS:
         const auto document = open();
         QVERIFY(
             ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
-        QTRY_VERIFY(!document->channel().enabled);
+        QVERIFY(waitForIdle());
+        QVERIFY(!document->channel().enabled);
         QVERIFY(!document->isModified());
     }
 
@@ -237,7 +241,8 @@ private Q_SLOTS:
         QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
         QVERIFY(
             ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
-        QTRY_COMPARE(elsewhere.count(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(elsewhere.count(), 1);
         QVERIFY(document->channel().enabled);
         QCOMPARE(document->channel().name, u"Edited"_s);
         document->reload();
@@ -252,9 +257,11 @@ private Q_SLOTS:
         QSignalSpy told(&m_workspace->engine().channels(), &ChannelService::channelsChanged);
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         document->save();
-        QTRY_VERIFY(!document->isSaving());
+        QVERIFY(waitForIdle());
+        QVERIFY(!document->isSaving());
         QVERIFY(document->edit(u"Rename"_s, rename("Edited again")).ok());
-        QTRY_VERIFY(told.count() > 0);
+        QVERIFY(waitForIdle());
+        QVERIFY(told.count() > 0);
         document->compareWithStored();
         QCOMPARE(elsewhere.count(), 0);
         QCOMPARE(document->channel().name, u"Edited again"_s);
@@ -266,7 +273,8 @@ private Q_SLOTS:
         QVERIFY(document->edit(u"Rename"_s, rename("One")).ok());
         document->save();
         QVERIFY(document->edit(u"Rename"_s, rename("Two")).ok());
-        QTRY_VERIFY(!document->isSaving());
+        QVERIFY(waitForIdle());
+        QVERIFY(!document->isSaving());
         QVERIFY(document->isModified());
         document->undoStack()->undo();
         QVERIFY(!document->isModified()); // the file has "One"
@@ -280,7 +288,8 @@ private Q_SLOTS:
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("One"), u"name"_s).ok());
         document->save();
-        QTRY_VERIFY(!document->isSaving() && !document->isModified());
+        QVERIFY(waitForIdle());
+        QVERIFY(!document->isSaving() && !document->isModified());
         document->undoStack()->undo();
         QVERIFY(document->isModified());
         QVERIFY(document->edit(u"Rename"_s, rename("Two"), u"name"_s).ok());
@@ -296,7 +305,8 @@ private Q_SLOTS:
         document->save();
         QVERIFY(document->edit(u"Rename"_s, rename("Two")).ok());
         document->save();
-        QTRY_COMPARE(saved.count(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(saved.count(), 1);
         QCOMPARE(m_workspace->engine().channels().channelConfig(m_id)->name, u"Two"_s);
         QVERIFY(!document->isModified());
     }

@@ -4,6 +4,7 @@
 // to look at.
 
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/channel_page.h"
@@ -41,6 +42,7 @@
 namespace tst_channel_editor {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class TestChannelEditor : public QObject
@@ -128,7 +130,7 @@ private:
         const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
         if (folder.isEmpty())
             return;
-        QTest::qWait(20); // what is laid out later
+        QVERIFY(waitForIdle());
         m_page->grab().save(u"%1/editor-%2.png"_s.arg(folder, name));
     }
 
@@ -201,9 +203,10 @@ private Q_SLOTS:
         QVERIFY(fits());
         for (int more = 0; more < 6; ++more)
             addByMenu(u"TCP Sender"_s);
-        QTRY_VERIFY(strip->widget()->sizeHint().width() > strip->viewport()->width());
-        QTRY_VERIFY(strip->horizontalScrollBar()->isVisible());
-        QTRY_VERIFY(fits());
+        QVERIFY(waitForIdle());
+        QVERIFY(strip->widget()->sizeHint().width() > strip->viewport()->width());
+        QVERIFY(strip->horizontalScrollBar()->isVisible());
+        QVERIFY(fits());
     }
 
     void aFieldIsEditedUndoneAndSaved()
@@ -352,12 +355,14 @@ private Q_SLOTS:
                                connectorElement(tree, first)->set("name", second.toUtf8());
                            })
                     .ok());
-        QTRY_VERIFY(!deploy->isEnabled());
-        QTRY_COMPARE(badge(3), 1);
+        QVERIFY(waitForIdle());
+        QVERIFY(!deploy->isEnabled());
+        QCOMPARE(badge(3), 1);
         QVERIFY(badge(2) > 0);
         document()->undoStack()->undo();
-        QTRY_VERIFY(deploy->isEnabled());
-        QTRY_COMPARE(badge(3), 0);
+        QVERIFY(waitForIdle());
+        QVERIFY(deploy->isEnabled());
+        QCOMPARE(badge(3), 0);
         QCOMPARE(badge(2), 0);
     }
 
@@ -379,14 +384,16 @@ private Q_SLOTS:
         QTest::keyClick(line("listenerConnectorProperties/port"), Qt::Key_Tab);
         auto *sentence = m_page->findChild<QWidget *>(
             u"problem.properties/listenerConnectorProperties/port"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(sentence->isVisible(), 10000);
+        QVERIFY(waitForIdle());
+        QVERIFY(sentence->isVisible());
         QVERIFY2(sentence->accessibleName().startsWith(
                      u"The channel \"Another\" is running and listens on port"_s),
                  qPrintable(sentence->accessibleName()));
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QVERIFY(!deploy->isEnabled() && deploy->toolTip().contains(QString::fromUtf8(port)));
         m_page->undoStack()->undo();
-        QTRY_VERIFY(!sentence->isVisible() && deploy->isEnabled());
+        QVERIFY(waitForIdle());
+        QVERIFY(!sentence->isVisible() && deploy->isEnabled());
     }
 
     void twoChainedDestinationsAreBuilt()
@@ -467,7 +474,8 @@ private Q_SLOTS:
         editor->selectAll();
         QTest::keyClicks(editor, u"Renamed"_s);
         QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(names().front(), u"Renamed"_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(names().front(), u"Renamed"_s);
         const qsizetype count = names().size();
         QTest::keyClick(table(), Qt::Key_D, Qt::ControlModifier);
         QCOMPARE(names().size(), count + 1);
@@ -505,10 +513,12 @@ private Q_SLOTS:
         type->setCurrentIndex(type->findText(u"HTTP Sender"_s));
         Q_EMIT type->activated(type->currentIndex());
         QCOMPARE(channel().destinations.front().transportName, u"HTTP Sender"_s);
-        QTRY_VERIFY(line("host"));
+        QVERIFY(waitForIdle());
+        QVERIFY(line("host"));
         shoot(u"http"_s);
         m_page->undoStack()->undo();
-        QTRY_VERIFY(!line("host"));
+        QVERIFY(waitForIdle());
+        QVERIFY(!line("host"));
     }
 
     void saveAndDeployPutsTheChannelIntoService()
@@ -519,21 +529,22 @@ private Q_SLOTS:
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QTest::mouseClick(deploy, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_channels->find(m_id)->state == ChannelState::Started && deploy->isEnabled(), 30000);
+        QVERIFY(waitForIdle());
+        QVERIFY(m_channels->find(m_id)->state == ChannelState::Started && deploy->isEnabled());
         QCOMPARE(m_channels->find(m_id)->deployedRevision, revision + 1);
         QCOMPARE(m_page->findChild<MessageBar *>(u"editorBar"_s)->text().trimmed(),
                  u"The channel is deployed."_s);
         QVERIFY(m_page->findChild<QPushButton *>(u"editorSend"_s)->isEnabled());
-        QTRY_COMPARE(m_page->findChild<QLabel *>(u"channelState"_s)->text(), u"Started"_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_page->findChild<QLabel *>(u"channelState"_s)->text(), u"Started"_s);
         // Saved again, another revision runs than the one that is saved.
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         QSignalSpy saved(document().get(), &ChannelDocument::saved);
         m_page->save();
         QVERIFY(saved.wait(10000));
         auto *tag = m_page->findChild<QLabel *>(u"revisionTag"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(tag->text(), u"r%1 ≠ r%2"_s.arg(revision + 2).arg(revision + 1),
-                                  10000);
+        QVERIFY(waitForIdle());
+        QCOMPARE(tag->text(), u"r%1 ≠ r%2"_s.arg(revision + 2).arg(revision + 1));
         shoot(u"deployed"_s);
     }
 
@@ -549,34 +560,9 @@ private Q_SLOTS:
         m_page->goTo({u"channel"_s, m_id, {u"source"_s, u"bufferSize"_s}});
         QLineEdit *bufferSize = line("bufferSize");
         QVERIFY(bufferSize); // behind "More", unfolded now
-        QTRY_VERIFY(bufferSize->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(bufferSize->hasFocus());
         QCOMPARE(m_page->place().subpath, (QStringList{u"source"_s, u"bufferSize"_s}));
-    }
-
-    void screensForLooking()
-    {
-        const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
-        if (folder.isEmpty())
-            QSKIP("only with MILLRACE_SCREENSHOTS");
-        addByMenu(u"TCP Sender"_s);
-        addByMenu(u"HTTP Sender"_s);
-        addByMenu(u"File Writer"_s);
-        for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
-            m_theme->setChoice(choice);
-            const QString suffix = choice == ThemeChoice::Light ? u"light"_s : u"dark"_s;
-            for (const char *tab : {"Source", "Destinations"}) {
-                openTab(QLatin1String(tab));
-                for (int row = 0; row < (QLatin1String(tab) == QLatin1String("Destinations")
-                                             ? table()->model()->rowCount()
-                                             : 1);
-                     ++row) {
-                    clickCell(row, DestinationTableModel::Id);
-                    QTest::qWait(10);
-                    shoot(u"look-%1-%2-%3"_s.arg(suffix, QLatin1String(tab)).arg(row));
-                }
-            }
-        }
-        m_theme->setChoice(ThemeChoice::System);
     }
 };
 

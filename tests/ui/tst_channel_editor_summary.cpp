@@ -3,6 +3,7 @@
 // keeps, proved against what runs in all five modes stored. spec/gui.md sections 5.4, 5.5 and 6.
 
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
@@ -33,6 +34,7 @@
 namespace tst_channel_editor_summary {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class TestChannelEditorSummary : public QObject
@@ -57,7 +59,8 @@ private:
     {
         QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
         m_document->save();
-        QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); // at once, where nothing changed
+        QVERIFY(waitForIdle());
+        QCOMPARE(saved.count(), 1); // at once, where nothing changed
         const auto deployed = ui::test::await(
             engine().deployment().apply(ChannelAction::Deploy, m_document->id()));
         QVERIFY2(deployed.ok(), deployed.ok() ? "" : qPrintable(deployed.error().message));
@@ -67,7 +70,7 @@ private:
         const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
         if (folder.isEmpty())
             return;
-        QTest::qWait(50);
+        QVERIFY(waitForIdle());
         m_view->grab().save(u"%1/summary-%2.png"_s.arg(folder, name));
     }
     template<typename T>
@@ -156,7 +159,9 @@ private Q_SLOTS:
             m_channels->reload();
             return m_channels->find(m_document->id())->statistics.current.received > 0;
         };
-        QTRY_COMPARE(isCounted(), StorageTableModel::keeps(StorageRow::Statistics, storageMode));
+        QTRY_COMPARE_WITH_TIMEOUT(isCounted(),
+                                  StorageTableModel::keeps(StorageRow::Statistics, storageMode),
+                                  pollTimeoutMs);
     }
 
     void theTableSaysWhichQueuesDeploy_data() { theTableSaysWhatRunsStore_data(); }
@@ -180,7 +185,10 @@ private Q_SLOTS:
             });
             QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
             m_document->save();
-            [&] { QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); }();
+            [&] {
+                QVERIFY(waitForIdle());
+                QCOMPARE(saved.count(), 1);
+            }();
             return ui::test::await(
                        engine().deployment().apply(ChannelAction::Deploy, m_document->id()))
                 .ok();
@@ -323,7 +331,8 @@ private Q_SLOTS:
         QVERIFY(QApplication::focusWidget()
                 && !QApplication::focusWidget()->objectName().startsWith(u"needs"_s));
         m_view->goTo(u"dataTypes"_s);
-        QTRY_VERIFY(QApplication::activeModalWidget());
+        QVERIFY(waitForIdle());
+        QVERIFY(QApplication::activeModalWidget());
         QApplication::activeModalWidget()->close();
     }
 
@@ -332,8 +341,10 @@ private Q_SLOTS:
     {
         auto *set = child<QAbstractButton>("setDataTypes");
         auto *table = child<QTableWidget>("metaDataColumns");
-        for (QWidget *widget : {static_cast<QWidget *>(set), static_cast<QWidget *>(table)})
-            QTRY_COMPARE(widget->visibleRegion().boundingRect().width(), widget->width());
+        for (QWidget *widget : {static_cast<QWidget *>(set), static_cast<QWidget *>(table)}) {
+            QVERIFY(waitForIdle());
+            QCOMPARE(widget->visibleRegion().boundingRect().width(), widget->width());
+        }
     }
 
     void metaDataColumnsAreAddedAndChecked()
@@ -343,7 +354,8 @@ private Q_SLOTS:
         auto *table = child<QTableWidget>("metaDataColumns");
         QTest::keyClicks(table->viewport()->findChild<QLineEdit *>(), u"mrn"_s);
         QTest::keyClick(table->viewport()->findChild<QLineEdit *>(), Qt::Key_Return);
-        QTRY_COMPARE(channel().metaDataColumns.size(), last + 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(channel().metaDataColumns.size(), last + 1);
         QCOMPARE(channel().metaDataColumns[last].name, u"MRN"_s);
         table->item(int(last), 2)->setText(u"patientMrn"_s);
         QCOMPARE(channel().metaDataColumns[last].mappingName, u"patientMrn"_s);
@@ -380,9 +392,9 @@ private Q_SLOTS:
         QVERIFY(line);
         QTest::keyClicks(line, u"admissions"_s);
         QTest::keyClick(line, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(
-            tagsOf(engine().configuration().channelTags(), m_document->id()).size(), size_t(1),
-            10000);
+        QVERIFY(waitForIdle());
+        QCOMPARE(tagsOf(engine().configuration().channelTags(), m_document->id()).size(),
+                 size_t(1));
         shoot(u"typical"_s);
     }
 
@@ -412,12 +424,13 @@ private Q_SLOTS:
     {
         QTest::mouseClick(child<QPushButton>("setDataTypes"), Qt::LeftButton);
         auto *dialog = child<QDialog>("dataTypesDialog");
-        QTRY_VERIFY(dialog && dialog->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(dialog && dialog->isVisible());
         auto *list = dialog->findChild<QListWidget *>(u"dataTypeList"_s);
         QCOMPARE(list->count(), 2 + 4 * int(channel().destinations.size()));
         if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
             !folder.isEmpty()) {
-            QTest::qWait(50);
+            QVERIFY(waitForIdle());
             dialog->grab().save(folder + u"/summary-datatypes.png"_s);
         }
         list->setCurrentRow(1);
@@ -431,27 +444,12 @@ private Q_SLOTS:
                  QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLDataTypeProperties"));
         QCOMPARE(properties->child("batchProperties")->attribute("class"),
                  QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLBatchProperties"));
-        QTRY_VERIFY(dialog->findChild<QWidget *>(
+        QVERIFY(waitForIdle());
+        QVERIFY(dialog->findChild<QWidget *>(
             u"field.outboundProperties/serializationProperties/stripNamespaces"_s));
         QTest::keyClick(dialog, Qt::Key_Escape);
-        QTRY_VERIFY(!child<QDialog>("dataTypesDialog"));
-    }
-
-    void screensForLooking()
-    {
-        if (qEnvironmentVariableIsEmpty("MILLRACE_SCREENSHOTS"))
-            QSKIP("only with MILLRACE_SCREENSHOTS");
-        edit([](PropertyTree &document) {
-            setMetaDataColumns(document,
-                               {{u"SOURCE"_s, MetaDataColumnType::String, u"mirth_source"_s},
-                                {u"AGE"_s, MetaDataColumnType::Number, u"patientAge"_s}});
-            document.set("properties/messageStorageMode", "PRODUCTION");
-        });
-        for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
-            m_theme->setChoice(choice);
-            shoot(choice == ThemeChoice::Light ? u"light"_s : u"dark"_s);
-        }
-        m_theme->setChoice(ThemeChoice::System);
+        QVERIFY(waitForIdle());
+        QVERIFY(!child<QDialog>("dataTypesDialog"));
     }
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page of code templates with real clicks and keys. With MILLRACE_SHOTS=folder it leaves
+// The page of code templates with real clicks and keys. With MILLRACE_SCREENSHOTS=folder it leaves
 // pictures there.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
@@ -27,6 +28,7 @@
 namespace tst_code_templates_page {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class tst_CodeTemplatesPage : public QObject
@@ -88,11 +90,12 @@ class tst_CodeTemplatesPage : public QObject
     void save()
     {
         m_page->save();
-        QTRY_VERIFY(!m_page->isModified());
+        QVERIFY(waitForIdle());
+        QVERIFY(!m_page->isModified());
     }
     void shoot(const char *name)
     {
-        const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
+        const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
         if (!folder.isEmpty())
             m_page->grab().save(u"%1/%2.png"_s.arg(folder, QLatin1String(name)));
     }
@@ -119,11 +122,13 @@ private Q_SLOTS:
         shoot("templates-empty");
         click("codeTemplatesEmptyNew");
         auto *name = find<QLineEdit>("libraryName");
-        QTRY_VERIFY(name->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(name->hasFocus());
         QTest::keyClicks(name, u"Dates"_s); // over the name it came with
         click("codeTemplates.newTemplate.button");
         auto *templateName = find<QLineEdit>("templateName");
-        QTRY_VERIFY(templateName->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(templateName->hasFocus());
         QTest::keyClicks(templateName, u"toIso"_s);
         area()->setFocus();
         QTest::keyClick(area(), Qt::Key_A, Qt::ControlModifier);
@@ -217,7 +222,8 @@ private Q_SLOTS:
         QVERIFY(name->property("invalid").toBool());
         m_page->save();
         auto *bar = m_page->findChild<MessageBar *>();
-        QTRY_VERIFY(bar->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(bar->isVisible());
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);
         QVERIFY(m_page->isModified());
         QTest::keyClicks(name, u"2"_s);
@@ -236,9 +242,11 @@ private Q_SLOTS:
         type->setFocus();
         QTest::keyClick(type, Qt::Key_Home);
         QCOMPARE(type->currentText(), u"Function"_s);
-        QTRY_COMPARE(editor->problems().size(), size_t(1)); // the brace that is missing
+        QVERIFY(waitForIdle());
+        QCOMPARE(editor->problems().size(), size_t(1)); // the brace that is missing
         m_page->undoStack()->undo();
-        QTRY_VERIFY(editor->problems().empty());
+        QVERIFY(waitForIdle());
+        QVERIFY(editor->problems().empty());
     }
 
     void deletesByKeyAndUndoBringsBack()
@@ -259,7 +267,8 @@ private Q_SLOTS:
         m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
         const QString path = m_workspace->file(u"dates.xml"_s, {});
         m_page->exportTo(path);
-        QTRY_VERIFY(QFile(path).size() > 0);
+        QVERIFY(waitForIdle());
+        QVERIFY(QFile(path).size() > 0);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("<name>toIso</name>"));
@@ -272,11 +281,13 @@ private Q_SLOTS:
         QVERIFY(bar->isVisible());
         QVERIFY(m_page->isModified());
         QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
-        QTRY_COMPARE(tree()->model()->rowCount(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
                  size_t(2));
         m_page->importFile(m_workspace->file(u"junk.xml"_s, "junk"));
-        QTRY_COMPARE(bar->kind(), MessageBar::Kind::Error);
+        QVERIFY(waitForIdle());
+        QCOMPARE(bar->kind(), MessageBar::Kind::Error);
     }
 
     // Issue 5: an export of one template, as the reference writes it.
@@ -362,7 +373,8 @@ private Q_SLOTS:
         library.name = u"Times"_s;
         QVERIFY(
             ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
-        QTRY_COMPARE(tree()->model()->index(0, 0).data().toString(), u"Times"_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times"_s);
         // Not over what is being edited.
         auto *name = find<QLineEdit>("libraryName");
         name->setFocus();
@@ -371,7 +383,8 @@ private Q_SLOTS:
         QVERIFY(
             ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
         auto *bar = m_page->findChild<MessageBar *>();
-        QTRY_COMPARE(bar->kind(), MessageBar::Kind::Warning);
+        QVERIFY(waitForIdle());
+        QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times!"_s);
         QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Days"_s);
@@ -383,7 +396,7 @@ private Q_SLOTS:
         m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s, u"2"_s}});
         QTest::keyClicks(area(), u"x"_s);
         save();
-        QTest::qWait(0);
+        QVERIFY(waitForIdle());
         QVERIFY(m_page->undoStack()->canUndo());
         m_page->undoStack()->undo();
         QVERIFY(m_page->isModified());
@@ -409,32 +422,6 @@ private Q_SLOTS:
                          qPrintable(widget->objectName()));
             }
         }
-    }
-
-    void pictures()
-    {
-        if (qEnvironmentVariable("MILLRACE_SHOTS").isEmpty())
-            QSKIP("only for looking: MILLRACE_SHOTS names a folder");
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        QVERIFY(ui::test::await(engine().channels().importXml(file.readAll())).ok());
-        openWithDates();
-        QTest::qWait(100);
-        shoot("templates-library-light");
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s, u"3"_s}});
-        QTest::qWait(100);
-        shoot("templates-light");
-        m_theme->setChoice(ThemeChoice::Dark);
-        QTest::qWait(50);
-        shoot("templates-dark");
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
-        auto *name = find<QLineEdit>("templateName");
-        name->setFocus();
-        name->selectAll();
-        QTest::keyClicks(name, u"toIso"_s);
-        m_page->save();
-        QTest::qWait(200);
-        shoot("templates-wrong-dark");
     }
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
@@ -31,6 +32,7 @@
 namespace tst_dashboard {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -63,7 +65,6 @@ private Q_SLOTS:
     void queuedMessagesAreTold();
     void columnsAreChosenAndKept();
     void sortIsFrozenUnderThePointer();
-    void looks();
 
 private:
     ChannelId import(const QByteArray &xml);
@@ -123,7 +124,8 @@ ChannelId tst_Dashboard::import(const QString &name, int port)
 
 void tst_Dashboard::waitFor(const ChannelId &id, ChannelState state)
 {
-    QTRY_VERIFY_WITH_TIMEOUT(m_channels->find(id) && m_channels->find(id)->state == state, 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id) && m_channels->find(id)->state == state);
 }
 
 QModelIndex tst_Dashboard::cell(const QString &channel, int column) const
@@ -160,7 +162,8 @@ void tst_Dashboard::seriesMoveOn()
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QTRY_COMPARE(m_activity->series(id).last(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_activity->series(id).last(), 1);
     QCOMPARE(m_activity->series(id, 1).last(), 1);
     QCOMPARE(m_activity->series(u"nobody"_s).size(), Activity::stepCount);
     for (int second = 0; second < Activity::stepSeconds; ++second)
@@ -181,7 +184,8 @@ void tst_Dashboard::rowsFollowTheChannels()
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
     QCOMPARE(model.rowCount(), 0);
     const ChannelId example = import(exampleChannel(freePort()));
-    QTRY_COMPARE(model.rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 1);
     const QModelIndex row = model.index(0, 0);
     QCOMPARE(row.data().toString(), u"ADT example"_s);
     QCOMPARE(model.rowCount(row), 4);
@@ -190,7 +194,8 @@ void tst_Dashboard::rowsFollowTheChannels()
     QCOMPARE(model.index(0, DashboardModel::State).data().toString(), u"Not deployed"_s);
     QCOMPARE(model.index(0, DashboardModel::Received).data().toString(), u"–"_s);
     QVERIFY(await(m_workspace->engine().channels().removeChannel(example)).ok());
-    QTRY_COMPARE(model.rowCount(), 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 0);
     QCOMPARE(reset.count(), 0);
 }
 
@@ -199,10 +204,12 @@ void tst_Dashboard::indexOutlivesItsNeighbour()
     DashboardModel model(*m_channels, *m_activity);
     const ChannelId first = import(u"First"_s, freePort());
     const ChannelId second = import(u"Second"_s, freePort());
-    QTRY_COMPARE(model.rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 2);
     const QPersistentModelIndex connector(model.index(1, 0, model.indexOf(second)));
     QVERIFY(await(m_workspace->engine().channels().removeChannel(first)).ok());
-    QTRY_COMPARE(model.rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 1);
     QVERIFY(connector.isValid());
     QCOMPARE(connector.parent().data(DashboardModel::ChannelIdRole).toString(), second);
     QCOMPARE(connector.data(DashboardModel::MetaDataIdRole).toInt(), 1);
@@ -214,8 +221,9 @@ void tst_Dashboard::countersAreLinks()
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     for (int message = 0; message < 3; ++message)
         QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Received).data().toString(), u"3"_s);
-    QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Sent).data().toString(), u"3"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Counted"_s, DashboardModel::Received).data().toString(), u"3"_s);
+    QCOMPARE(cell(u"Counted"_s, DashboardModel::Sent).data().toString(), u"3"_s);
 
     QSignalSpy asked(m_page.get(), &DashboardPage::messagesRequested);
     QWidget *viewport = m_page->view()->viewport();
@@ -249,12 +257,15 @@ void tst_Dashboard::lifetimeOutlivesADeploy()
     const ChannelId id = import(u"Twice"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, id)).ok());
     waitFor(id, ChannelState::Undeployed);
-    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"–"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"–"_s);
     m_page->findChild<SegmentedSwitch *>(u"dashboardPeriod"_s)->setCurrent(1);
-    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
 }
 
 void tst_Dashboard::savedIsNotDeployed()
@@ -265,9 +276,11 @@ void tst_Dashboard::savedIsNotDeployed()
     waitFor(id, ChannelState::Started);
     QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
     import(QByteArray(xml).replace("<description>", "<description>Another text"));
-    QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().contains(QChar(u'≠')));
+    QVERIFY(waitForIdle());
+    QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().contains(QChar(u'≠')));
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
-    QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
 }
 
 // Issue 5: a code template that the channel uses was changed.
@@ -282,11 +295,13 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());
     dates.templates[0].code = "2";
     QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
-    QTRY_COMPARE_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString(), u"≠ code"_s, 30000);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Shares"_s, 0).data(TagRole).toString(), u"≠ code"_s);
     QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),
              u"Code changed since deployment: Dates / toIso. Deploy (F9) to use it."_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
-    QTRY_VERIFY_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());
 }
 
 void tst_Dashboard::filterHides()
@@ -294,7 +309,8 @@ void tst_Dashboard::filterHides()
     import(u"Laboratory"_s, freePort());
     import(u"Admissions"_s, freePort());
     const QAbstractItemModel *model = m_page->view()->model();
-    QTRY_COMPARE(model->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model->rowCount(), 2);
     auto *filter = m_page->findChild<FilterEdit *>(u"dashboardFilter"_s);
     QTest::keyClicks(filter, u"lab not"_s);
     QCOMPARE(model->rowCount(), 1);
@@ -313,17 +329,20 @@ void tst_Dashboard::problemIsTold()
     const ChannelId first = import(u"First"_s, port);
     const ChannelId second = import(u"Second"_s, port);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
-    QTRY_VERIFY(cell(u"Second"_s, 0).isValid());
+    QVERIFY(waitForIdle());
+    QVERIFY(cell(u"Second"_s, 0).isValid());
     m_page->selectChannel(second);
     QVERIFY(!m_page->findChild<MessageBar *>()->isVisible());
     const Result<void> refused = await(
         m_workspace->engine().deployment().apply(ChannelAction::Deploy, second));
     QVERIFY(!refused.ok());
-    QTRY_VERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
     QCOMPARE(cell(u"Second"_s, DashboardModel::State).data(TextColorTokenRole).toInt(),
              int(Token::Error));
     const auto *bar = m_page->findChild<MessageBar *>();
-    QTRY_VERIFY(bar->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(bar->isVisible());
     QVERIFY2(bar->text().contains(QString::number(port)), qPrintable(bar->text()));
 }
 
@@ -332,7 +351,8 @@ void tst_Dashboard::actionsFitTheState()
     using enum ChannelCommands::Command;
     QVERIFY(!m_commands->action(Deploy)->isEnabled());
     const ChannelId id = import(u"States"_s, freePort());
-    QTRY_VERIFY(m_channels->find(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id));
     m_commands->setSelection({id});
     QVERIFY(m_commands->action(Deploy)->isEnabled());
     QVERIFY(!m_commands->action(Start)->isEnabled());
@@ -361,7 +381,8 @@ void tst_Dashboard::groupsHoldTheirChannels()
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
     const ChannelId first = import(u"First"_s, freePort());
     const ChannelId second = import(u"Second"_s, freePort());
-    QTRY_COMPARE(model.rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 2);
     std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {second}}};
     m_channels->saveGroups(groups);
     QCOMPARE(model.rowCount(), 2); // First, and the group
@@ -373,11 +394,13 @@ void tst_Dashboard::groupsHoldTheirChannels()
     QCOMPARE(model.rowCount(), 1);
     QCOMPARE(model.indexOf(first).parent().data().toString(), u"Lab"_s);
     QCOMPARE(model.rowCount(model.indexOf(first)), 2);
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
     m_channels->saveGroups({});
     QCOMPARE(model.rowCount(), 2);
     QVERIFY(await(m_workspace->engine().channels().removeChannel(first)).ok());
-    QTRY_COMPARE(model.rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 1);
     QCOMPARE(reset.count(), 0);
 }
 
@@ -386,13 +409,15 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
     const int port = freePort();
     const ChannelId first = import(u"First"_s, port);
     const ChannelId second = import(u"Second"_s, freePort());
-    QTRY_COMPARE(m_channels->all().size(), size_t(2));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_channels->all().size(), size_t(2));
     m_channels->saveGroups({{u"g1"_s, u"Lab"_s, {}, 1, {first, second}}});
     for (const ChannelId &id : {first, second}) {
         QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
         QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     }
-    QTRY_COMPARE(cell(u"Lab"_s, DashboardModel::Received).data().toString(), u"2"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Lab"_s, DashboardModel::Received).data().toString(), u"2"_s);
     QVERIFY(!cell(u"Lab"_s, DashboardModel::Received).data(LinkRole).toBool());
     QCOMPARE(cell(u"Lab"_s, DashboardModel::Errors).data(TextColorTokenRole).toInt(),
              int(Token::Text2));
@@ -401,7 +426,8 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
     // Folded by a person it stays so; Enter unfolds it.
     m_page->view()->collapse(cell(u"Lab"_s, 0));
     import(u"Third"_s, freePort());
-    QTRY_VERIFY(cell(u"Third"_s, 0).isValid());
+    QVERIFY(waitForIdle());
+    QVERIFY(cell(u"Third"_s, 0).isValid());
     QVERIFY(!m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
     m_page->view()->setCurrentIndex(cell(u"Lab"_s, 0));
     QTest::keyClick(m_page->view(), Qt::Key_Return);
@@ -414,7 +440,8 @@ void tst_Dashboard::tagsFilter()
 {
     const ChannelId lab = import(u"Laboratory"_s, freePort());
     import(u"Admissions"_s, freePort());
-    QTRY_COMPARE(m_page->view()->model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_page->view()->model()->rowCount(), 2);
     m_channels->saveTags({{u"t"_s, u"Urgent"_s, {200, 40, 40, 255}, {lab}}});
     const QModelIndex name = cell(u"Laboratory"_s, DashboardModel::Name);
     QCOMPARE(name.data(DashboardModel::TagsRole).value<std::vector<ChannelTag>>().size(),
@@ -453,18 +480,21 @@ void tst_Dashboard::disabledIsNotDeployed()
 {
     using enum ChannelCommands::Command;
     const ChannelId id = import(u"Off"_s, freePort());
-    QTRY_VERIFY(m_channels->find(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id));
     m_commands->setSelection({id});
     QVERIFY(!m_commands->action(Enable)->isEnabled());
     m_commands->action(Disable)->trigger();
-    QTRY_VERIFY(!m_channels->find(id)->enabled);
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_channels->find(id)->enabled);
     QVERIFY(!m_commands->action(Deploy)->isEnabled());
     QVERIFY(cell(u"Off"_s, DashboardModel::State)
                 .data()
                 .toString()
                 .contains(u"disabled"_s, Qt::CaseInsensitive));
     m_commands->action(Enable)->trigger();
-    QTRY_VERIFY(m_channels->find(id)->enabled);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id)->enabled);
     QVERIFY(m_commands->action(Deploy)->isEnabled());
 }
 
@@ -473,7 +503,8 @@ void tst_Dashboard::countersAreCleared()
     const ChannelId id = import(u"Cleared"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
     m_commands->setSelection({id});
     QSignalSpy asked(m_commands.get(), &ChannelCommands::clearStatisticsRequested);
     m_commands->action(ChannelCommands::Command::ClearStatistics)->trigger();
@@ -485,7 +516,8 @@ void tst_Dashboard::countersAreCleared()
     QTest::mouseClick(dialog.findChild<QPushButton *>(u"clearNow"_s), Qt::LeftButton);
     QCOMPARE(dialog.result(), int(QDialog::Accepted));
     m_commands->clearStatistics({id}, dialog.clearing());
-    QTRY_COMPARE(cell(u"Cleared"_s, DashboardModel::Received).data().toString(), u"0"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Cleared"_s, DashboardModel::Received).data().toString(), u"0"_s);
     QCOMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
 }
 
@@ -496,9 +528,11 @@ void tst_Dashboard::messagesAreRemoved()
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     m_commands->removeMessages({id}, true);
     const auto left = [&] { return await(m_workspace->engine().messages().messageIds(id, 0, 10)); };
-    QTRY_VERIFY(left().ok() && left()->empty());
+    QVERIFY(waitForIdle());
+    QVERIFY(left().ok() && left()->empty());
     waitFor(id, ChannelState::Started); // again
-    QTRY_COMPARE(cell(u"Emptied"_s, DashboardModel::Received).data().toString(), u"0"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Emptied"_s, DashboardModel::Received).data().toString(), u"0"_s);
 }
 
 void tst_Dashboard::severalAreDeployedAtOnce()
@@ -508,13 +542,15 @@ void tst_Dashboard::severalAreDeployedAtOnce()
     const ChannelId first = import(u"First"_s, port);
     const ChannelId second = import(u"Second"_s, freePort());
     const ChannelId clash = import(u"Third"_s, port);
-    QTRY_COMPARE(m_page->view()->model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_page->view()->model()->rowCount(), 3);
     m_page->view()->selectAll();
     QCOMPARE(m_commands->selection().size(), size_t(3));
     QSignalSpy failed(m_commands.get(), &ChannelCommands::failed);
     m_commands->action(Deploy)->trigger();
     waitFor(second, ChannelState::Started);
-    QTRY_COMPARE(failed.count(), 1); // First and Third want the same port
+    QVERIFY(waitForIdle());
+    QCOMPARE(failed.count(), 1); // First and Third want the same port
     QVERIFY2(failed.first().at(1).toString().contains(QString::number(port)),
              qPrintable(failed.first().at(1).toString()));
     Q_UNUSED(first)
@@ -531,13 +567,15 @@ void tst_Dashboard::queuedMessagesAreTold()
     xml.replace(QRegularExpression(u"<retryCount>\\d+</"_s),
                 u"<retryCount>0</"_s); // but where there is no queue
     const ChannelId id = import(xml.toUtf8());
-    QTRY_VERIFY(m_channels->find(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id));
     QSignalSpy noticeRaised(m_commands.get(), &ChannelCommands::noticeRaised);
     m_commands->run(ChannelCommands::Command::Deploy, id);
     waitFor(id, ChannelState::Started);
     QCOMPARE(noticeRaised.count(), 0);
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QTRY_VERIFY(m_channels->find(id)->statistics.current.queued > 0);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id)->statistics.current.queued > 0);
     m_commands->run(ChannelCommands::Command::Deploy, id);
     QCOMPARE(noticeRaised.count(), 1);
     QVERIFY2(noticeRaised.first().at(0).toString().contains(u"queue_retry"_s),
@@ -572,97 +610,24 @@ void tst_Dashboard::sortIsFrozenUnderThePointer()
     const ChannelId second = import(u"Beta"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, second)).ok());
-    QTRY_COMPARE(m_page->view()->model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_page->view()->model()->rowCount(), 2);
     m_page->view()->sortByColumn(DashboardModel::Received, Qt::DescendingOrder);
     QVERIFY(await(m_workspace->engine().messages().send(first, someMessage())).ok());
-    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     const QPointF inside(20, 40);
     QEnterEvent enter(inside, inside, inside);
     QCoreApplication::sendEvent(m_page->view()->viewport(), &enter);
     for (int message = 0; message < 2; ++message)
         QVERIFY(await(m_workspace->engine().messages().send(second, someMessage())).ok());
-    QTRY_COMPARE(cell(u"Beta"_s, DashboardModel::Received).data().toString(), u"2"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(cell(u"Beta"_s, DashboardModel::Received).data().toString(), u"2"_s);
     QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     QEvent leave(QEvent::Leave);
     QCoreApplication::sendEvent(m_page->view()->viewport(), &leave);
-    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Beta"_s);
-}
-
-// Writes pictures of the window where MILLRACE_SCREENSHOTS says, to be looked at.
-void tst_Dashboard::looks()
-{
-    const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
-    if (folder.isEmpty())
-        QSKIP("no folder for pictures");
-    const QString scale = qEnvironmentVariable("QT_SCALE_FACTOR", u"1"_s);
-    m_page->hide();
-    const auto shoot = [&](const QString &name) {
-        for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
-            m_theme->setChoice(choice);
-            MainWindow window(m_workspace->engine().services());
-            window.resize(1440, 900);
-            window.navigateTo({u"dashboard"_s, {}, {}});
-            window.show();
-            QTRY_VERIFY(window.isVisible());
-            if (const ChannelId id = m_channels->idOf(u"ADT in"_s); !id.isEmpty())
-                window.navigateTo({u"dashboard"_s, {}, {id}});
-            QCoreApplication::processEvents();
-            window.grab().save(u"%1/dashboard-%2-%3-%4.png"_s.arg(
-                folder, name, choice == ThemeChoice::Light ? u"light"_s : u"dark"_s, scale));
-        }
-    };
-    shoot(u"empty"_s);
-
-    const ChannelId example = import(exampleChannel(freePort()));
-    std::map<QString, ChannelId> ids;
-    for (const char *name :
-         {"ADT in", "ADT merge", "Nightly census", "Results in", "Orders out", "Report to PDF",
-          "Scheduling with a name that is much too long for its column"}) {
-        ids[QLatin1String(name)] = import(QLatin1String(name), freePort());
-    }
-    m_channels->reload();
-    m_channels->saveGroups(
-        {{u"a"_s,
-          u"Admissions"_s,
-          {},
-          1,
-          {ids[u"ADT in"_s], ids[u"ADT merge"_s], ids[u"Nightly census"_s]}},
-         {u"b"_s, u"Laboratory"_s, {}, 1, {ids[u"Results in"_s], ids[u"Orders out"_s]}},
-         {u"c"_s, u"Imaging"_s, {}, 1, {}}});
-    m_channels->saveTags(
-        {{u"t"_s, u"Urgent"_s, {190, 60, 50, 255}, {ids[u"ADT in"_s], ids[u"Results in"_s]}},
-         {u"u"_s, u"Ward 7"_s, {46, 125, 180, 255}, {ids[u"ADT in"_s], example}}});
-    for (const char *name : {"ADT in", "ADT merge", "Results in", "Orders out"}) {
-        QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy,
-                                                               ids[QLatin1String(name)]))
-                    .ok());
-        for (int message = 0; message < 12; ++message)
-            QVERIFY(await(m_workspace->engine().messages().send(ids[QLatin1String(name)],
-                                                                someMessage()))
-                        .ok());
-    }
-    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, example)).ok());
-    QVERIFY(await(m_workspace->engine().messages().send(example, someMessage())).ok());
-    QVERIFY(
-        await(m_workspace->engine().deployment().apply(ChannelAction::Pause, ids[u"ADT merge"_s]))
-            .ok());
-    QVERIFY(
-        await(m_workspace->engine().deployment().apply(ChannelAction::Stop, ids[u"Orders out"_s]))
-            .ok());
-    QVERIFY(
-        await(m_workspace->engine().channels().setChannelEnabled(ids[u"Nightly census"_s], false))
-            .ok());
-    const auto text = m_workspace->engine().channels().exportChannel(ids[u"ADT in"_s]).result();
-    import(QByteArray(*text).replace("<description>", "<description>Changed"));
-    QTRY_VERIFY(m_channels->find(ids[u"ADT in"_s])->revision > 1);
-    shoot(u"typical"_s);
-
-    std::vector<ChannelGroup> groups = m_channels->groups();
-    for (int number = 0; number < 60; ++number)
-        groups[2].channels.push_back(import(u"Interface %1"_s.arg(number), freePort()));
-    m_channels->saveGroups(groups);
-    m_channels->reload();
-    shoot(u"overfull"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Beta"_s);
 }
 
 MILLRACE_GUI_TEST(tst_Dashboard)

@@ -2,6 +2,7 @@
 // Commands: the registry, keys that a person changes, and the locator that finds them and
 // everything else.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
@@ -27,6 +28,7 @@
 namespace tst_frame_commands {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -96,7 +98,10 @@ ChannelId tst_FrameCommands::addChannel(const QString &name)
     QSignalSpy heard(&m_workspace->engine().channels(), &ChannelService::channelListChanged);
     const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
-    [&] { QTRY_VERIFY(!heard.isEmpty()); }();
+    [&] {
+        QVERIFY(waitForIdle());
+        QVERIFY(!heard.isEmpty());
+    }();
     return outcome.ok() ? outcome->channels.front() : ChannelId();
 }
 
@@ -206,7 +211,8 @@ void tst_FrameCommands::editorAndExportHaveEachTheirKey()
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     m_window->navigateTo({u"messages"_s, id, {}});
-    QTRY_VERIFY(command("messages.export")->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(command("messages.export")->isEnabled());
     QSignalSpy exported(command("messages.export"), &QAction::triggered);
     QTest::keyClick(m_window.get(), Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(exported.count(), 1);
@@ -319,7 +325,8 @@ void tst_FrameCommands::keysAreChangedAndKept()
     QVERIFY(!assign->isEnabled());
     edit->setFocus();
     QTest::keyClick(edit, Qt::Key_F12, Qt::ControlModifier);
-    QTRY_VERIFY(assign->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(assign->isEnabled());
     QTest::mouseClick(assign, Qt::LeftButton);
     QCOMPARE(command("help.about")->shortcut(), QKeySequence(u"Ctrl+F12"_s));
     QVERIFY(command("help.about")->toolTip().endsWith(u"(Ctrl+F12)"_s));

@@ -2,6 +2,7 @@
 // Where one works in the window, and what follows it: the channel that commands act on, the row
 // that is marked in the workspace, and where the keyboard goes.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
@@ -22,6 +23,7 @@
 namespace tst_frame_focus {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -138,15 +140,18 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt()
     QCOMPARE(m_window->pages()->current()->place().subject, m_first); // one click opens nothing
     field->setFocus(Qt::MouseFocusReason);
     QCOMPARE(marked(), u"First"_s);
-    QTRY_VERIFY(command("channel.stop")->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(command("channel.stop")->isEnabled());
     QTest::keyClick(field, Qt::Key_F9, Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE(state(m_first), ChannelState::Stopped);
+    QVERIFY(waitForIdle());
+    QCOMPARE(state(m_first), ChannelState::Stopped);
     QCOMPARE(state(m_second), ChannelState::Started);
     // In the workspace, its row is meant.
     clickRow(u"Second"_s);
     QTest::keyClick(find<QTreeView>("workspaceTree"), Qt::Key_F9,
                     Qt::ControlModifier | Qt::ShiftModifier);
-    QTRY_COMPARE(state(m_second), ChannelState::Stopped);
+    QVERIFY(waitForIdle());
+    QCOMPARE(state(m_second), ChannelState::Stopped);
 }
 
 void tst_FrameFocus::commandsFollowAPressBesideTheFields()
@@ -162,13 +167,15 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
     }
     QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     QCOMPARE(marked(), u"First"_s);
-    QTRY_VERIFY(command("channel.stop")->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(command("channel.stop")->isEnabled());
     // The tool bar's buttons take no focus: they mean the page as well.
     for (QToolButton *button : find<QToolBar>("mainToolBar")->findChildren<QToolButton *>()) {
         if (button->defaultAction() == command("channel.stop"))
             QTest::mouseClick(button, Qt::LeftButton);
     }
-    QTRY_COMPARE(state(m_first), ChannelState::Stopped);
+    QVERIFY(waitForIdle());
+    QCOMPARE(state(m_first), ChannelState::Stopped);
     QCOMPARE(state(m_second), ChannelState::Started);
 }
 
@@ -179,16 +186,19 @@ void tst_FrameFocus::commandsFollowTheTabInFront()
     auto *tabs = find<QTabBar>("pageTabs");
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
     QCOMPARE(marked(), u"First"_s);
-    QTRY_VERIFY(command("channel.stop")->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(command("channel.stop")->isEnabled());
     command("channel.stop")->trigger();
-    QTRY_COMPARE(state(m_first), ChannelState::Stopped);
+    QVERIFY(waitForIdle());
+    QCOMPARE(state(m_first), ChannelState::Stopped);
     QCOMPARE(state(m_second), ChannelState::Started);
 }
 
 void tst_FrameFocus::commandsReachNoChannelOutOfSight()
 {
     m_window->navigateTo({u"channel"_s, m_first, {}});
-    QTRY_VERIFY(command("channel.stop")->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(command("channel.stop")->isEnabled());
     m_window->navigateTo({u"settings"_s, {}, {}});
     QVERIFY(!command("channel.stop")->isEnabled());
     // A row of the workspace that is chosen while the page is in front is seen.
@@ -236,7 +246,8 @@ void tst_FrameFocus::keysGoFromTheTypeToItsFields()
         type->setFocus();
         QTest::keyClicks(type, u"File"_s);
         // The form is made anew behind the edit.
-        QTRY_VERIFY(page()->findChild<QWidget *>(u"field.properties/host"_s));
+        QVERIFY(waitForIdle());
+        QVERIFY(page()->findChild<QWidget *>(u"field.properties/host"_s));
         QCOMPARE(QApplication::focusWidget(), type);
         press(Qt::Key_Tab);
         QVERIFY2(focused().startsWith(u"field."_s), qPrintable(focused()));
@@ -283,7 +294,8 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey()
         return rows->model()->match(rows->model()->index(0, 0), Qt::DisplayRole, u"Second"_s, 1,
                                     Qt::MatchExactly | Qt::MatchRecursive);
     };
-    QTRY_COMPARE(second().size(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(second().size(), 1);
     const auto click = [rows](const QModelIndex &index, Qt::KeyboardModifiers keys = {}) {
         QTest::mouseClick(rows->viewport(), Qt::LeftButton, keys, rows->visualRect(index).center());
     };
@@ -296,7 +308,8 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey()
     QCOMPARE(name->selectedText(), u"Second"_s);
     QTest::keyClicks(name, u"Laboratory"_s);
     QTest::keyClick(name, Qt::Key_S, Qt::ControlModifier);
-    QTRY_COMPARE(m_workspace->engine().channels().channelConfig(m_second)->name, u"Laboratory"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().channels().channelConfig(m_second)->name, u"Laboratory"_s);
     QCOMPARE(m_workspace->engine().channels().channelConfig(m_first)->name, u"First"_s);
 }
 

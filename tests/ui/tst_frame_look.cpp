@@ -2,6 +2,7 @@
 // How the window looks: scales, languages, themes, and that no text is cut or untranslated. Where
 // MILLRACE_SCREENSHOTS names a folder the screens are kept there for a person to look at.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/pseudo_translator.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -38,6 +39,7 @@
 namespace tst_frame_look {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -138,7 +140,7 @@ void tst_FrameLook::shoot(const QString &name) const
     const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
     if (folder.isEmpty())
         return;
-    QTest::qWait(30); // layouts settle
+    QVERIFY(waitForIdle());
     m_window->grab().save(u"%1/%2.png"_s.arg(folder, name));
 }
 
@@ -209,7 +211,8 @@ void tst_FrameLook::tabsAreThereAfterARestart()
     open();
     QCOMPARE(tabs()->count(), 2);
     QCOMPARE(tabs()->currentIndex(), 1);
-    QTRY_COMPARE(tabs()->size(), size);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tabs()->size(), size);
     shoot(u"restarted"_s);
     // The way back to the other page.
     QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(0).center());
@@ -250,7 +253,8 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     open();
     m_window->resize(1600, 1000);
     auto *inToolBar = m_window->findChild<Locator *>(u"locator"_s);
-    QTRY_COMPARE(inToolBar->isVisible(), isInToolBar);
+    QVERIFY(waitForIdle());
+    QCOMPARE(inToolBar->isVisible(), isInToolBar);
     auto *filter = m_window->findChild<QLineEdit *>(u"workspaceFilter"_s);
     filter->setFocus();
     QVERIFY(inToolBar->textMargins().right() > 0); // its hint was cut by the key
@@ -270,9 +274,9 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QPointer<Locator> used = focused();
     // It stays where it belongs when the window changes, its list with it.
     m_window->resize(1200, 1000);
-    QTRY_VERIFY(
-        m_window->rect().contains(QRect(used->mapTo(m_window.get(), QPoint()), used->size())));
-    QTRY_VERIFY(m_window->rect().contains(
+    QVERIFY(waitForIdle());
+    QVERIFY(m_window->rect().contains(QRect(used->mapTo(m_window.get(), QPoint()), used->size())));
+    QVERIFY(m_window->rect().contains(
         QRect(used->list()->mapTo(m_window.get(), QPoint()), used->list()->size())));
     m_window->resize(1600, 1000);
     QTest::keyClick(used, Qt::Key_Escape);
@@ -365,11 +369,11 @@ void tst_FrameLook::queuesMapsAndThreads()
     openPanel(u"queues"_s);
     QTableView *queues = table("queuesTable");
     QAbstractItemModelTester tester(queues->model());
-    QTRY_COMPARE_WITH_TIMEOUT(queues->model()->rowCount(), 1, 30000);
+    QTRY_COMPARE_WITH_TIMEOUT(queues->model()->rowCount(), 1, pollTimeoutMs);
     const auto cell = [](QTableView *view, int row, int column) {
         return view->model()->index(row, column).data().toString();
     };
-    QTRY_COMPARE_WITH_TIMEOUT(cell(queues, 0, 2), u"3"_s, 30000);
+    QTRY_COMPARE_WITH_TIMEOUT(cell(queues, 0, 2), u"3"_s, pollTimeoutMs);
     QCOMPARE(cell(queues, 0, 0), u"Waiting"_s);
     QCOMPARE(cell(queues, 0, 4), u"1"_s);
     QTest::mouseClick(queues->viewport(), Qt::LeftButton, {},
@@ -380,7 +384,7 @@ void tst_FrameLook::queuesMapsAndThreads()
 
     openPanel(u"maps"_s);
     QTableView *maps = table("mapsTable");
-    QTRY_COMPARE(maps->model()->rowCount(), 3);
+    QTRY_COMPARE_WITH_TIMEOUT(maps->model()->rowCount(), 3, pollTimeoutMs);
     QCOMPARE(cell(maps, 0, 1), u"patients"_s);
     QCOMPARE(cell(maps, 1, 0), u"Waiting · Global channel map"_s);
     QCOMPARE(cell(maps, 2, 3), u"lab.test"_s);
@@ -393,12 +397,12 @@ void tst_FrameLook::queuesMapsAndThreads()
                       {{u"host"_s, u"lab2.test"_s, {}}}))
                 .ok());
     maps->setCurrentIndex(maps->model()->index(2, 0));
-    QTRY_COMPARE(value->toPlainText(), u"lab2.test"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(value->toPlainText(), u"lab2.test"_s, pollTimeoutMs);
     QCOMPARE(cell(maps, 2, 3), u"lab2.test"_s);
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(
                       {{u"host"_s, u"lab.test"_s, {}}}))
                 .ok());
-    QTRY_COMPARE(value->toPlainText(), u"lab.test"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(value->toPlainText(), u"lab.test"_s, pollTimeoutMs);
     auto *filter = m_window->findChild<QLineEdit *>(u"mapsFilter"_s);
     QTest::keyClicks(filter, u"lab.test"_s);
     QCOMPARE(maps->model()->rowCount(), 1);
@@ -407,7 +411,7 @@ void tst_FrameLook::queuesMapsAndThreads()
     QTableView *threads = table("threadsTable");
     bool hasWriter = false;
     bool hasQueue = false;
-    QTRY_VERIFY(threads->model()->rowCount() > 2);
+    QTRY_VERIFY_WITH_TIMEOUT(threads->model()->rowCount() > 2, pollTimeoutMs);
     for (int row = 0; row < threads->model()->rowCount(); ++row) {
         hasWriter |= cell(threads, row, 0) == u"Store Writer"_s;
         hasQueue |= cell(threads, row, 1) == u"Waiting"_s
@@ -454,10 +458,10 @@ void tst_FrameLook::stateRowsStayWhereTheyAre()
 void tst_FrameLook::stallsAreCounted()
 {
     StallWatchdog watchdog;
-    QTest::qWait(1);
+
     watchdog.reset();
     QThread::msleep(120); // the thread is busy
-    QTRY_VERIFY(watchdog.stalls() > 0);
+    QTRY_VERIFY_WITH_TIMEOUT(watchdog.stalls() > 0, pollTimeoutMs);
     QVERIFY(watchdog.longestMillis() > StallWatchdog::limitMillis);
 }
 
@@ -539,7 +543,8 @@ void tst_FrameLook::pseudoLocale()
     const ChannelId id = screen == QLatin1String("start") ? ChannelId() : addQueue();
     if (screen == QLatin1String("messages")) {
         m_window->navigateTo({screen, id, {}});
-        QTRY_VERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
+        QVERIFY(waitForIdle());
+        QVERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
     } else if (m_window->registry()->find(u"view.panel."_s + screen)) {
         openPanel(screen);
     } else {
@@ -549,8 +554,7 @@ void tst_FrameLook::pseudoLocale()
              screen == QLatin1String("keys") ? QStringList{u"file.save"_s} : QStringList()});
     }
     QCoreApplication::processEvents();
-    const bool isClean = QTest::qWaitFor([this] { return flaws().isEmpty(); },
-                                         30000); // layouts follow layouts
+    const bool isClean = waitForIdle() && flaws().isEmpty();
     shoot(u"pseudo-"_s + screen);
     const QStringList found = flaws();
     m_window.reset();
@@ -585,11 +589,11 @@ void tst_FrameLook::screens()
     m_window->pages()->panes()->moveToOtherSide(m_window->pages()->current());
     m_window->navigateTo({u"dashboard"_s, {}, {id}});
     openPanel(u"queues"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, 30000);
+    QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, pollTimeoutMs);
     shoot(u"split-queues"_s + suffix);
     m_window->pages()->panes()->join();
     openPanel(u"maps"_s);
-    QTRY_COMPARE(table("mapsTable")->model()->rowCount(), 3);
+    QTRY_COMPARE_WITH_TIMEOUT(table("mapsTable")->model()->rowCount(), 3, pollTimeoutMs);
     table("mapsTable")->setCurrentIndex(table("mapsTable")->model()->index(1, 0));
     auto *locator = m_window->findChild<Locator *>(u"locator"_s);
     locator->open();
@@ -598,7 +602,7 @@ void tst_FrameLook::screens()
     shoot(u"locator-maps"_s + suffix);
     openPanel(u"threads"_s);
     m_window->navigateTo({u"keys"_s, {}, {u"file.save"_s}});
-    QTRY_VERIFY(table("threadsTable")->model()->rowCount() > 2);
+    QTRY_VERIFY_WITH_TIMEOUT(table("threadsTable")->model()->rowCount() > 2, pollTimeoutMs);
     shoot(u"keys-threads"_s + suffix);
     QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow
 }

@@ -3,6 +3,7 @@
 // that is cut off. Where MILLRACE_SCREENSHOTS names a folder the screens are kept there for a
 // person to look at. spec/gui.md section 5.8.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
 #include "tests/ui/adt_channel.h"
@@ -33,6 +34,7 @@
 namespace tst_german {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -159,7 +161,8 @@ ChannelId tst_German::addChannel()
             message.content = adt(number);
             QVERIFY(await(m_workspace->engine().messages().send(id, message)).ok());
         }
-        QTRY_VERIFY(!announced.isEmpty()); // the dashboard selects what it knows
+        QVERIFY(waitForIdle());
+        QVERIFY(!announced.isEmpty()); // the dashboard selects what it knows
     }();
     return id;
 }
@@ -263,8 +266,8 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
     } else if (page == QLatin1String("reprocess") || page == QLatin1String("export")
                || page == QLatin1String("messages")) {
         m_window->navigateTo({u"messages"_s, id, {}});
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_window->pages()->current()->place().subpath.contains(u"message"_s), 30000);
+        QVERIFY(waitForIdle());
+        QVERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
@@ -352,7 +355,7 @@ void tst_German::screens()
             return widget->isVisible() && !cutText(widget).isEmpty();
         });
     };
-    const bool fits = QTest::qWaitFor(isNothingCut, 30000); // layouts follow layouts
+    const bool fits = waitForIdle() && isNothingCut();
     QStringList flaws;
     for (const QString &lookup : witness.unknown())
         flaws << u"not in the file: "_s + lookup;

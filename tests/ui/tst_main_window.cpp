@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
@@ -45,6 +46,7 @@
 namespace tst_main_window {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -163,12 +165,13 @@ ChannelId tst_MainWindow::deployed(const QString &name)
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
         QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
-        QTRY_VERIFY(find<QTreeView>("workspaceTree")
-                        ->model()
-                        ->match(find<QTreeView>("workspaceTree")->model()->index(0, 0),
-                                Qt::DisplayRole, name, 1, Qt::MatchExactly)
-                        .size()
-                    == 1);
+        QVERIFY(waitForIdle());
+        QVERIFY(find<QTreeView>("workspaceTree")
+                    ->model()
+                    ->match(find<QTreeView>("workspaceTree")->model()->index(0, 0), Qt::DisplayRole,
+                            name, 1, Qt::MatchExactly)
+                    .size()
+                == 1);
     }();
     auto *tree = find<QTreeView>("workspaceTree");
     for (const QModelIndex &index :
@@ -176,7 +179,10 @@ ChannelId tst_MainWindow::deployed(const QString &name)
                               Qt::MatchExactly | Qt::MatchRecursive))
         QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(index).center());
     // The window hears of it a moment later.
-    [&] { QTRY_VERIFY(m_window->registry()->find(u"channel.sendMessage"_s)->isEnabled()); }();
+    [&] {
+        QVERIFY(waitForIdle());
+        QVERIFY(m_window->registry()->find(u"channel.sendMessage"_s)->isEnabled());
+    }();
     return id;
 }
 
@@ -197,8 +203,8 @@ void tst_MainWindow::exampleWithOneClick()
     PageArea *pages = m_window->pages();
     QCOMPARE(pages->current(), find<StartPage>("startPage"));
     click(find<QAbstractButton>("startExample"));
-    QTRY_VERIFY_WITH_TIMEOUT(notice()->isVisible() && notice()->text().contains(u"is running"_s),
-                             30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->isVisible() && notice()->text().contains(u"is running"_s));
     const ChannelSnapshot *example = channel(u"ADT example"_s);
     QVERIFY(example);
     QCOMPARE(example->state, ChannelState::Started);
@@ -209,7 +215,8 @@ void tst_MainWindow::exampleWithOneClick()
     auto *page = qobject_cast<MessagesPage *>(pages->current());
     QVERIFY(page);
     MessageBrowser *browser = page->browser();
-    QTRY_COMPARE(browser->table()->model()->rowCount(), 5);
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->table()->model()->rowCount(), 5);
 
     // The first message has something at every stage that the example is there to show.
     const Result<Message> message = await(
@@ -243,10 +250,10 @@ void tst_MainWindow::templateByKeyboard()
     QCOMPARE(QApplication::focusWidget(), find<QWidget>("templateName"));
     QTest::keyClicks(QApplication::focusWidget(), u"Ward <3> & more"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(channel(u"Ward <3> & more"_s)
-                                 && channel(u"Ward <3> & more"_s)->state == ChannelState::Started,
-                             30000);
-    QTRY_VERIFY(notice()->text().contains(u"It listens on 127.0.0.1:"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Ward <3> & more"_s)
+            && channel(u"Ward <3> & more"_s)->state == ChannelState::Started);
+    QVERIFY(notice()->text().contains(u"It listens on 127.0.0.1:"_s));
 }
 
 // The form closed, and what was typed was lost.
@@ -265,8 +272,9 @@ void tst_MainWindow::aTakenNameIsToldAtItsField()
     QTest::keyClicks(name, u" 2"_s);
     QVERIFY(!find<QWidget>("templateNameProblem")->isVisible());
     click(create);
-    QTRY_VERIFY(channel(u"Ward 2"_s));
-    QTRY_VERIFY(m_window->pages()->current()->place().page == u"channel"_s);
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Ward 2"_s));
+    QVERIFY(m_window->pages()->current()->place().page == u"channel"_s);
 }
 
 void tst_MainWindow::badFilesNameThePlace()
@@ -274,7 +282,8 @@ void tst_MainWindow::badFilesNameThePlace()
     const QString broken = m_workspace->file(
         u"broken.xml"_s, "<channel>\n  <id>1</id>\n  <name>x</nam>\n</channel>");
     m_window->openFiles({broken});
-    QTRY_VERIFY(notice()->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->isVisible());
     const QString text = notice()->text();
     QCOMPARE(notice()->kind(), MessageBar::Kind::Error);
     QVERIFY2(text.contains(u"broken.xml"_s) && text.contains(u"line 3"_s), qPrintable(text));
@@ -304,7 +313,8 @@ void tst_MainWindow::droppedFilesAreTold()
     QVERIFY(enter.isAccepted());
     QDropEvent drop(QPointF(100, 100), Qt::CopyAction, &data, Qt::LeftButton, {});
     QApplication::sendEvent(m_window.get(), &drop);
-    QTRY_VERIFY(channel(u"ADT example"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"ADT example"_s));
     const auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog && dialog->isVisible());
     QCOMPARE(dialog->content(), QByteArray("MSH|^~\\&|A\r"));
@@ -313,10 +323,12 @@ void tst_MainWindow::droppedFilesAreTold()
 void tst_MainWindow::importOffersDeploy()
 {
     m_window->openFiles({m_workspace->file(u"adt.xml"_s, exampleChannel(freePort()))});
-    QTRY_VERIFY(notice()->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->isVisible());
     QVERIFY(notice()->text().contains(u"Imported ADT example"_s));
     clickLink(notice(), u"Deploy now"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(channel(u"ADT example"_s)->state == ChannelState::Started, 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"ADT example"_s)->state == ChannelState::Started);
 }
 
 // An edited channel was lost to an older file of it, with only a green "Imported".
@@ -325,7 +337,8 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     Engine &engine = m_workspace->engine();
     const QString file = m_workspace->file(u"adt.xml"_s, exampleChannel(freePort()));
     m_window->openFiles({file});
-    QTRY_VERIFY(notice()->text().contains(u"Imported ADT example"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->text().contains(u"Imported ADT example"_s));
     const ChannelId id = exampleChannelId();
     const auto description = [&] {
         return engine.channels().channelConfig(id)->document.value("description");
@@ -339,7 +352,8 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
             && notice()->text().contains(u"ADT example already exists in this workspace."_s);
     };
     m_window->openFiles({file});
-    QTRY_VERIFY(isAsked());
+    QVERIFY(waitForIdle());
+    QVERIFY(isAsked());
     QVERIFY(!notice()->text().contains(u"unsaved"_s));
     clickLink(notice(), u"Cancel"_s);
     QVERIFY(!notice()->isVisible());
@@ -348,18 +362,21 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
 
     // Its cross means no as well: what comes later asks nothing about it.
     m_window->openFiles({file});
-    QTRY_VERIFY(isAsked());
+    QVERIFY(waitForIdle());
+    QVERIFY(isAsked());
     click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
     m_window->openFiles({m_workspace->file(
         u"other.xml"_s, fillTemplate(channelTemplates()[1], {u"Other"_s, freePort(), {}}))});
-    QTRY_VERIFY(channel(u"Other"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Other"_s));
     QVERIFY(!isAsked());
     QCOMPARE(description(), QByteArray("Mine"));
 
     // Another notice took the question's place: who closes that one is told what becomes of the
     // import.
     m_window->openFiles({file});
-    QTRY_VERIFY(isAsked());
+    QVERIFY(waitForIdle());
+    QVERIFY(isAsked());
     m_window->navigateTo({u"channel"_s, u"nowhere"_s, {}});
     QVERIFY(!isAsked());
     click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
@@ -371,21 +388,25 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QCOMPARE(description(), QByteArray("Mine"));
 
     m_window->openFiles({file});
-    QTRY_VERIFY(isAsked());
+    QVERIFY(waitForIdle());
+    QVERIFY(isAsked());
     clickLink(notice(), u"Import as copy"_s);
-    QTRY_VERIFY(channel(u"ADT example copy"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"ADT example copy"_s));
     QVERIFY(channel(u"ADT example copy"_s)->id != id);
     QCOMPARE(description(), QByteArray("Mine"));
 
     type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Half done"_s);
     const Page *page = m_window->pages()->current();
     m_window->openFiles({file});
-    QTRY_VERIFY(isAsked());
+    QVERIFY(waitForIdle());
+    QVERIFY(isAsked());
     QVERIFY2(notice()->text().contains(u"discards unsaved edits of Half done"_s),
              qPrintable(notice()->text()));
     clickLink(notice(), u"Replace"_s);
-    QTRY_VERIFY(description() != "Mine");
-    QTRY_VERIFY(!page->isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(description() != "Mine");
+    QVERIFY(!page->isModified());
     QCOMPARE(page->title(), u"ADT example"_s);
 }
 
@@ -406,10 +427,12 @@ void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
     const auto backup = await(engine.configuration().exportWorkspace());
     QVERIFY(backup.ok());
     m_window->openFiles({m_workspace->file(u"backup.xml"_s, *backup)});
-    QTRY_VERIFY(notice()->isVisible()
-                && notice()->text().contains(u"already exists in this workspace"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->isVisible()
+            && notice()->text().contains(u"already exists in this workspace"_s));
     clickLink(notice(), u"Import as copy"_s);
-    QTRY_VERIFY(channel(u"ADT example copy"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"ADT example copy"_s));
     const std::vector<CodeTemplateLibrary> libraries =
         engine.configuration().codeTemplateLibraries();
     QCOMPARE(libraries.size(), size_t(1));
@@ -427,8 +450,9 @@ void tst_MainWindow::deployingSavesFirst()
     type({u"channel"_s, id, {u"source"_s, u"listenerConnectorProperties/port"_s}},
          "field.properties/listenerConnectorProperties/port", QString::number(port));
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_COMPARE_WITH_TIMEOUT(channel(u"Edited"_s)->deployedRevision, revision + 1, 30000);
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().trimmed() == u"Edited is deployed."_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(channel(u"Edited"_s)->deployedRevision, revision + 1);
+    QVERIFY(notice()->isVisible() && notice()->text().trimmed() == u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
 }
@@ -440,8 +464,9 @@ void tst_MainWindow::whatCantBeSavedIsNotDeployed()
     const int revision = channel(u"Mine"_s)->deployedRevision;
     type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Taken"_s);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_VERIFY(notice()->isVisible()
-                && notice()->text().contains(u"was not deployed because it could not be saved."_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->isVisible()
+            && notice()->text().contains(u"was not deployed because it could not be saved."_s));
     QCOMPARE(channel(u"Mine"_s)->deployedRevision, revision);
     QVERIFY(m_window->pages()->current()->isModified());
 }
@@ -458,16 +483,21 @@ void tst_MainWindow::lifecycleFromTheToolBar()
         }
         return nullptr;
     };
-    QTRY_VERIFY(button(u"Stop"_s)->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(button(u"Stop"_s)->isEnabled());
     click(button(u"Stop"_s));
-    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Stopped);
-    QTRY_VERIFY(button(u"Start"_s)->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Stopped);
+    QVERIFY(button(u"Start"_s)->isEnabled());
     click(button(u"Start"_s));
-    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
     QTest::keyClick(m_window.get(), Qt::Key_F9, Qt::ShiftModifier);
-    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Undeployed);
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Undeployed);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
+    QVERIFY(waitForIdle());
+    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
 }
 
 void tst_MainWindow::removeSaysWhatIsLost()
@@ -476,18 +506,21 @@ void tst_MainWindow::removeSaysWhatIsLost()
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
     QTest::keyClick(m_window.get(), Qt::Key_M,
                     Qt::ControlModifier); // its messages are open meanwhile
-    QTRY_VERIFY(m_window->findChild<MessageBrowser *>());
-    QTRY_COMPARE(channel(u"Doomed"_s)->statistics.lifetime.received, 1);
-    QTest::qWait(0);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_window->findChild<MessageBrowser *>());
+    QCOMPARE(channel(u"Doomed"_s)->statistics.lifetime.received, 1);
+    QVERIFY(waitForIdle());
     action(u"Remove channel…"_s)->trigger();
-    QTRY_VERIFY(notice()->text().contains(u"Remove Doomed?"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->text().contains(u"Remove Doomed?"_s));
     clickLink(notice(), u"Keep channel"_s);
     QVERIFY(!notice()->isVisible());
     QVERIFY(channel(u"Doomed"_s));
     action(u"Remove channel…"_s)->trigger();
     clickLink(notice(), u"Remove channel and messages"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!channel(u"Doomed"_s), 30000);
-    QTRY_VERIFY(!m_window->findChild<MessageBrowser *>());
+    QVERIFY(waitForIdle());
+    QVERIFY(!channel(u"Doomed"_s));
+    QVERIFY(!m_window->findChild<MessageBrowser *>());
 }
 
 void tst_MainWindow::sendsTheFilesBytes()
@@ -501,7 +534,8 @@ void tst_MainWindow::sendsTheFilesBytes()
     QCOMPARE(dialog->content(), bytes); // no line end is touched
     click(find<QWidget>("sendButton"));
     auto *outcome = find<MessageBar>("sendOutcome");
-    QTRY_VERIFY_WITH_TIMEOUT(outcome->isVisible(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(outcome->isVisible());
     QVERIFY2(outcome->text().startsWith(u"Message 1:"_s), qPrintable(outcome->text()));
     const Result<Message> message = await(m_workspace->engine().messages().loadMessage(id, 1));
     QVERIFY(message.ok());
@@ -509,7 +543,8 @@ void tst_MainWindow::sendsTheFilesBytes()
     clickLink(outcome, u"Show message"_s);
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
-    QTRY_COMPARE(browser->shownMessage(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->shownMessage(), 1);
     // What is not text is sent all the same, and can't be edited by mistake.
     dialog->setContent(QByteArray("\xFF\x00\x01", 3), u"picture"_s);
     QCOMPARE(dialog->content(), QByteArray("\xFF\x00\x01", 3));
@@ -523,7 +558,8 @@ void tst_MainWindow::sendingToAnotherChannelStartsAnew()
     auto *dialog = find<SendDialog>("sendDialog");
     dialog->setContent("MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\r", u"a.hl7"_s);
     click(find<QWidget>("sendButton"));
-    QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(find<MessageBar>("sendOutcome")->isVisible());
     find<QWidget>("sendOpen")->setFocus();
     dialog->close();
     const ChannelId second = deployed(u"Second"_s);
@@ -552,7 +588,8 @@ void tst_MainWindow::sendsTextWithCarriageReturns()
     find<QCheckBox>("sendCarriageReturns")->setChecked(false);
     QCOMPARE(dialog->content(), QByteArray("MSH|1\nPID|2"));
     QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(find<MessageBar>("sendOutcome")->isVisible());
 }
 
 void tst_MainWindow::editedContentKeepsItsLineEnds_data()
@@ -627,7 +664,8 @@ void tst_MainWindow::resendsWithTheSourceMap()
     m_window->navigateTo(messagePlace(id, 1));
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
-    QTRY_COMPARE(browser->shownMessage(), MessageId(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(browser->shownMessage(), MessageId(1));
     browser->messageActions()->action(MessageActions::Command::Resend)->trigger();
     auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog);
@@ -636,7 +674,8 @@ void tst_MainWindow::resendsWithTheSourceMap()
     editor->moveCursor(QTextCursor::End);
     QTest::keyClicks(editor, u"PV1|1"_s);
     click(find<QWidget>("sendButton"));
-    QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(find<MessageBar>("sendOutcome")->isVisible());
     const Result<Message> sent = await(m_workspace->engine().messages().loadMessage(id, 2));
     QVERIFY(sent.ok());
     const ConnectorMessage &source = sent->connectorMessages.front();
@@ -665,9 +704,11 @@ void tst_MainWindow::failuresStayInTheWindow()
     const int port = endpoint.mid(endpoint.lastIndexOf(QLatin1Char(':')) + 1).toInt();
     m_window->openFiles({m_workspace->file(
         u"second.xml"_s, fillTemplate(channelTemplates()[1], {u"Second"_s, port, {}}))});
-    QTRY_VERIFY(notice()->text().contains(u"Imported Second"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->text().contains(u"Imported Second"_s));
     clickLink(notice(), u"Deploy now"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(u"Second could not be deployed"_s), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->text().contains(u"Second could not be deployed"_s));
     QVERIFY2(notice()->text().contains(QString::number(port)), qPrintable(notice()->text()));
     QVERIFY(!QApplication::activeModalWidget());
 }
@@ -692,7 +733,8 @@ void tst_MainWindow::errorsLeadToTheirMessages()
         return id;
     };
     const ChannelId id = addFailing(u"Fails"_s);
-    QTRY_COMPARE(errors->text(), u"1 error"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(errors->text(), u"1 error"_s);
     click(errors);
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
@@ -702,14 +744,16 @@ void tst_MainWindow::errorsLeadToTheirMessages()
 
     // Of several channels one is chosen.
     const ChannelId other = addFailing(u"Fails too"_s);
-    QTRY_COMPARE(errors->text(), u"2 errors"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(errors->text(), u"2 errors"_s);
     click(errors);
     auto *menu = find<QMenu>("statusErrorChannels");
     QVERIFY(menu->isVisible());
     QCOMPARE(menu->actions().size(), 2);
     QTest::keyClick(menu, Qt::Key_Up);
     QTest::keyClick(menu, Qt::Key_Return);
-    QTRY_COMPARE(m_window->pages()->current()->place().subject, other);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_window->pages()->current()->place().subject, other);
 }
 
 void tst_MainWindow::logIsShown()
@@ -727,7 +771,7 @@ void tst_MainWindow::logIsShown()
         }
         return false;
     };
-    QTRY_VERIFY(contains(u"A warning for the panel."_s));
+    QTRY_VERIFY_WITH_TIMEOUT(contains(u"A warning for the panel."_s), pollTimeoutMs);
     QTest::keyClicks(find<QLineEdit>("logFilter"), u"nothing like it"_s);
     QCOMPARE(table->model()->rowCount(), 0);
     QTest::keyClick(find<QLineEdit>("logFilter"), Qt::Key_Escape);
@@ -741,11 +785,12 @@ void tst_MainWindow::logFollowsFromItsOpening()
     for (int i = 0; i < 200; ++i)
         Log::info("test", u"Line %1 before the panel was seen."_s.arg(i));
     auto *table = find<QTableView>("logTable");
-    QTRY_VERIFY(table->model()->rowCount() >= 200);
+    QTRY_VERIFY_WITH_TIMEOUT(table->model()->rowCount() >= 200, pollTimeoutMs);
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
     const QScrollBar *bar = table->verticalScrollBar();
-    QTRY_VERIFY(bar->maximum() > 100);
-    QTRY_COMPARE(bar->value(), bar->maximum());
+    QVERIFY(waitForIdle());
+    QVERIFY(bar->maximum() > 100);
+    QCOMPARE(bar->value(), bar->maximum());
 }
 
 void tst_MainWindow::panesByKey()
@@ -823,7 +868,8 @@ void tst_MainWindow::quittingAsksForWhatIsUnsaved()
     QVERIFY(m_window->isVisible() && page->isModified());
     m_window->close();
     clickLink(notice(), u"Save all and quit"_s);
-    QTRY_VERIFY(!m_window->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_window->isVisible());
     QVERIFY(channel(u"Unsaved too"_s)->revision > revision);
 }
 
@@ -832,18 +878,21 @@ void tst_MainWindow::failedSaveDoesNotQuitLater()
     m_window->navigateTo({u"settings"_s, {}, {}});
     Page *page = m_window->pages()->current();
     auto *schedule = page->findChild<QLineEdit *>(u"prunerSchedule"_s);
-    QTRY_VERIFY(!schedule->text().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!schedule->text().isEmpty());
     QTest::mouseClick(page->findChild<QCheckBox *>(u"prunerEnabled"_s), Qt::LeftButton, {}, {8, 8});
     schedule->selectAll();
     QTest::keyClicks(schedule, u"every day"_s);
     m_window->close();
     clickLink(notice(), u"Save all and quit"_s);
-    QTRY_VERIFY(page->findChild<QWidget *>(u"prunerProblem"_s)->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(page->findChild<QWidget *>(u"prunerProblem"_s)->isVisible());
     QVERIFY(m_window->isVisible() && page->isModified());
     schedule->selectAll();
     QTest::keyClicks(schedule, u"0 0 3 * * ?"_s);
     QTest::keyClick(m_window.get(), Qt::Key_S, Qt::ControlModifier);
-    QTRY_VERIFY(!page->isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page->isModified());
     QVERIFY(m_window->isVisible());
 }
 
@@ -889,7 +938,8 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
         Qt::QueuedConnection);
     m_window->registry()->run(u"view.scale.200"_s);
     clickLink(notice(), u"Discard and continue"_s);
-    QTRY_VERIFY(!m_window);
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_window);
     QCOMPARE(copies(), 0U);
 }
 

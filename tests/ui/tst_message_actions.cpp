@@ -3,6 +3,7 @@
 // and resend, export, import, delete; saved searches; filters from menus.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
@@ -38,6 +39,7 @@
 namespace tst_message_actions {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using ui::test::adt;
 using ui::test::adtChannel;
@@ -133,6 +135,7 @@ void tst_MessageActions::init()
     auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
+    trackEngine(*m_engine);
     const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
@@ -204,7 +207,8 @@ void tst_MessageActions::clickLink(const QString &text)
         }
         return nullptr;
     };
-    QTRY_VERIFY2(shown(), qPrintable(text)); // the layout shows it in its own time
+    QVERIFY(waitForIdle());
+    QVERIFY2(shown(), qPrintable(text)); // the layout shows it in its own time
     QTest::mouseClick(shown(), Qt::LeftButton);
 }
 
@@ -218,10 +222,12 @@ void tst_MessageActions::reprocessesAsNewMessages()
 {
     send(1, 3);
     open();
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     select({0, 1});
     press(Qt::Key_R, Qt::ControlModifier);
-    QTRY_VERIFY(m_browser->messageActions()->panel()->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->messageActions()->panel()->isVisible());
     QCOMPARE(find<QRadioButton>("which0")->text(), u"The 2 selected messages"_s);
     QVERIFY(find<QRadioButton>("which0")->isChecked());
     QCOMPARE(startText(), u"Reprocess 2 messages"_s);
@@ -232,8 +238,9 @@ void tst_MessageActions::reprocessesAsNewMessages()
     find<QPushButton>("jobStart")->setFocus();
     press(Qt::Key_Space, {});
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
-    QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
-    QTRY_COMPARE(model()->rowCount(), 5);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QCOMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
     QCOMPARE(again.connectorMessages.size(),
@@ -241,7 +248,8 @@ void tst_MessageActions::reprocessesAsNewMessages()
     ui::test::keepScreen(*m_browser, u"messages-reprocessed"_s);
     clickLink(u"Show new messages"_s);
     QCOMPARE(m_browser->filterText(), u"original:2..3 id:4.."_s);
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
 }
 
 // What an earlier run made of the same messages, or of one between them, is not new.
@@ -253,13 +261,16 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     earlier.messages.ids = std::vector<MessageId>{1, 2, 3};
     QCOMPARE(m_engine->messages().reprocess(earlier).result()->done, 3);
     open();
-    QTRY_COMPARE(model()->rowCount(), 6);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 6);
     select({3, 5}); // messages 3 and 1
     press(Qt::Key_R, Qt::ControlModifier);
-    QTRY_VERIFY(m_browser->messageActions()->panel()->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->messageActions()->panel()->isVisible());
     click("jobStart");
     clickLink(u"Show new messages"_s);
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(8));
     QCOMPARE(model()->idAt(1), MessageId(7));
 }
@@ -268,7 +279,8 @@ void tst_MessageActions::reprocessesInPlace()
 {
     send(1, 2);
     open();
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     select({0});
     click("reprocess");
     QCOMPARE(find<QRadioButton>("which0")->text(), u"Message 2"_s);
@@ -277,8 +289,9 @@ void tst_MessageActions::reprocessesInPlace()
     click("which1");
     QCOMPARE(startText(), u"Reprocess all messages"_s);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
-    QTest::qWait(0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(m_engine->messages().loadMessage(m_channel, 3).result().error().code,
              ErrorCode::NotFound);
@@ -289,7 +302,8 @@ void tst_MessageActions::reprocessesInPlace()
     for (const ConnectorMessage &message : again->connectorMessages)
         end = std::max({end, message.sendDate, message.responseDate});
     const QString took = u"%1\u202fms"_s.arg(end - again->connectorMessages.front().receivedDate);
-    QTRY_COMPARE(
+    QVERIFY(waitForIdle());
+    QCOMPARE(
         model()->index(0, model()->columnOf(MessageTableModel::Column::Time)).data().toString(),
         took);
 }
@@ -299,26 +313,31 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     send(1, 1);
     QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_channel).result());
     open();
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
     click("jobStart");
-    QTRY_COMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
     ui::test::keepScreen(*m_browser, u"messages-failed"_s);
     clickLink(u"Deploy the channel"_s);
-    QTRY_VERIFY(barText().startsWith(u"The channel is deployed."_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(barText().startsWith(u"The channel is deployed."_s));
     clickLink(u"Reprocess…"_s);
     QVERIFY(!meaning().contains(u"deploy it first"_s));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"1 message reprocessed."_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
 }
 
 void tst_MessageActions::escapeAndDisabledDestinations()
 {
     send(1, 1);
     open();
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
     click("destination1");
@@ -340,14 +359,16 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     send(1, 20);
     open();
-    QTRY_COMPARE(model()->rowCount(), 20);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 20);
     press(Qt::Key_R, Qt::ControlModifier);
     click("which1"); // all of them
     click("jobStart");
-    QTRY_VERIFY2(barText().contains(QRegularExpression(u"Reprocessing… \\d+ %"_s)),
-                 qPrintable(barText()));
+    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(QRegularExpression(u"Reprocessing… \\d+ %"_s)),
+                              qPrintable(barText()), pollTimeoutMs);
     clickLink(u"Cancel"_s);
-    QTRY_VERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
+    QVERIFY(waitForIdle());
+    QVERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
     const size_t stored = m_engine->messages().messageIds(m_channel, 0, 1000).result()->size();
     QVERIFY2(stored > 20 && stored < 40, qPrintable(QString::number(stored)));
 }
@@ -356,7 +377,8 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
 {
     send(1, 3);
     open();
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     select({0});
     press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     click("which1");
@@ -369,7 +391,8 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     find<QLineEdit>("jobPath")->clear();
     QTest::keyClicks(find<QLineEdit>("jobPath"), path);
     QTest::keyClick(find<QLineEdit>("jobPath"), Qt::Key_Return);
-    QTRY_VERIFY2(barText().startsWith(u"3 messages exported to"_s), qPrintable(barText()));
+    QVERIFY(waitForIdle());
+    QVERIFY2(barText().startsWith(u"3 messages exported to"_s), qPrintable(barText()));
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll().count('\n'), 3);
@@ -378,23 +401,27 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     click("which1");
     QVERIFY2(meaning().contains(u"stopped and restarted"_s), qPrintable(meaning()));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"All messages of the channel were deleted."_s);
-    QTRY_COMPARE(model()->rowCount(), 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"All messages of the channel were deleted."_s);
+    QCOMPARE(model()->rowCount(), 0);
 
     m_browser->messageActions()->action(MessageActions::Command::Import)->trigger();
     QTest::keyClicks(find<QLineEdit>("jobPath"), path);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"3 messages imported."_s);
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"3 messages imported."_s);
+    QCOMPARE(model()->rowCount(), 3);
     type(u"import:2"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
 }
 
 void tst_MessageActions::exportsOneContentByteForByte()
 {
     send(1, 2);
     open();
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     select({0, 1});
     press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     // A row that is not needed leaves no gap before the path.
@@ -403,7 +430,8 @@ void tst_MessageActions::exportsOneContentByteForByte()
         return find<QWidget>(below)->mapTo(m_browser.get(), QPoint()).y()
             - first->mapTo(m_browser.get(), QPoint(0, first->height())).y();
     };
-    QTRY_VERIFY(gap("which0", "how0") > 0);
+    QVERIFY(waitForIdle());
+    QVERIFY(gap("which0", "how0") > 0);
     QVERIFY(gap("how0", "jobPath") < 2 * gap("which0", "how0"));
     click("how1");
     const QString folder = m_folder->filePath(u"raws"_s);
@@ -417,7 +445,8 @@ void tst_MessageActions::exportsOneContentByteForByte()
     ui::test::keepScreen(*m_browser, u"messages-export"_s);
     find<QLineEdit>("jobFileName")->setText(u"m${messageId}.hl7"_s);
     click("jobStart");
-    QTRY_VERIFY2(barText().startsWith(u"2 messages exported"_s), qPrintable(barText()));
+    QVERIFY(waitForIdle());
+    QVERIFY2(barText().startsWith(u"2 messages exported"_s), qPrintable(barText()));
     for (const int number : {1, 2}) {
         QFile file(folder + u"/m%1.hl7"_s.arg(number));
         QVERIFY(file.open(QIODevice::ReadOnly));
@@ -429,7 +458,8 @@ void tst_MessageActions::deletesWhatIsSelected()
 {
     send(1, 4);
     open();
-    QTRY_COMPARE(model()->rowCount(), 4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 4);
     select({1, 2});
     press(Qt::Key_Delete, Qt::ControlModifier);
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
@@ -437,8 +467,9 @@ void tst_MessageActions::deletesWhatIsSelected()
     QCOMPARE(startText(), u"Delete 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-delete"_s);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"2 messages deleted."_s);
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"2 messages deleted."_s);
+    QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(4));
     QCOMPARE(model()->idAt(1), MessageId(1));
 }
@@ -447,19 +478,23 @@ void tst_MessageActions::deletesAllThatMatch()
 {
     send(1, 5);
     open();
-    QTRY_COMPARE(model()->rowCount(), 5);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 5);
     type(u"raw:FAM3"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
-    QTRY_VERIFY(!model()->isLoading());
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
+    QVERIFY(!model()->isLoading());
     m_browser->table()->setFocus();
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
     QVERIFY2(find<QRadioButton>("which1")->text().contains(u"raw:FAM3 (1)"_s),
              qPrintable(find<QRadioButton>("which1")->text()));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), u"1 message deleted."_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"1 message deleted."_s);
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
-    QTRY_COMPARE(model()->rowCount(), 4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 4);
     QVERIFY(!model()->indexOf(3).isValid());
 }
 
@@ -468,7 +503,8 @@ void tst_MessageActions::resendsTheRawContent()
     send(7, 7);
     open();
     QSignalSpy resend(m_browser.get(), &MessageBrowser::resendRequested);
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(1));
     m_browser->table()->setFocus();
     press(Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(resend.count(), 1);
@@ -491,29 +527,34 @@ void tst_MessageActions::filtersByCells()
 {
     send(1, 4);
     open();
-    QTRY_COMPARE(model()->rowCount(), 4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 4);
     auto *line = find<QLineEdit>("filterLine");
     QTest::keyClicks(line, u"status:X after:today raw~\"OBX\\|5\""_s);
     ui::test::keepScreen(*m_browser, u"messages-wrong-filter"_s);
     line->clear();
     line->setFocus();
     QTest::keyClick(line, Qt::Key_Down);
-    QTRY_VERIFY(QApplication::activePopupWidget());
+    QVERIFY(waitForIdle());
+    QVERIFY(QApplication::activePopupWidget());
     ui::test::keepScreen(*QApplication::activePopupWidget(), u"messages-completion"_s);
     QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
-    QTRY_COMPARE(model()->rowCount(), 4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 4);
     QString offered;
     inNextMenu(named(u"From 3 on"_s), &offered);
     openTableMenu(MessageTableModel::Column::Id, 1);
     QCOMPARE(m_browser->filterText(), u"id:3.."_s);
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     QVERIFY2(offered.contains(u"Reprocess"_s) && offered.contains(u"Up to 3"_s),
              qPrintable(offered));
     inNextMenu(named(u"Only on that day"_s));
     openTableMenu(MessageTableModel::Column::Received, 0);
     QVERIFY2(m_browser->filterText().startsWith(u"id:3.. on:20"_s),
              qPrintable(m_browser->filterText()));
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     // A connector's row: its status there, and the opposite.
     m_browser->table()->expand(model()->index(0, 0));
     MessageTableView *table = m_browser->table();
@@ -525,16 +566,19 @@ void tst_MessageActions::filtersByCells()
     QContextMenuEvent event(QContextMenuEvent::Keyboard, at, table->viewport()->mapToGlobal(at));
     QApplication::sendEvent(table->viewport(), &event);
     QVERIFY2(m_browser->filterText().endsWith(u"-status:S"_s), qPrintable(m_browser->filterText()));
-    QTRY_COMPARE(model()->rowCount(), 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 0);
 }
 
 void tst_MessageActions::filtersByFields()
 {
     send(1, 3);
     open();
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(3));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(3));
     ContentPane *pane = m_browser->panes()->pane(1);
-    QTRY_VERIFY(pane->text()->toPlainText().contains(u"FAM3"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->toPlainText().contains(u"FAM3"_s));
     const int at = int(pane->text()->toPlainText().indexOf(u"FAM3"_s));
     pane->text()->showRange(at + 1, at + 1);
     inNextMenu([](const QAction *action) {
@@ -542,26 +586,30 @@ void tst_MessageActions::filtersByFields()
     });
     Q_EMIT pane->text()->customContextMenuRequested({1, 1});
     QCOMPARE(m_browser->filterText(), u"raw:FAM3"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
 }
 
 void tst_MessageActions::savesSearches()
 {
     send(1, 3);
     open();
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     auto *menu = find<QMenu>("savedMenu");
     Q_EMIT menu->aboutToShow();
     QVERIFY(!find<QAction>("saveThisSearch")->isEnabled()); // nothing to save
     type(u"raw:FAM2"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     Q_EMIT menu->aboutToShow();
     QApplication::setActiveWindow(
         m_browser.get()); // offscreen, the hidden list of choices stays the active one
     find<QAction>("saveThisSearch")->trigger();
     auto *name = find<QLineEdit>("searchName");
     QVERIFY(name->isVisible());
-    QTRY_VERIFY(name->hasFocus());
+    QVERIFY(waitForIdle());
+    QVERIFY(name->hasFocus());
     QCOMPARE(name->text(), u"raw:FAM2"_s);
     QTest::keyClicks(name, u"The second"_s);
     ui::test::keepScreen(*m_browser, u"messages-save-search"_s);
@@ -570,20 +618,23 @@ void tst_MessageActions::savesSearches()
     QCOMPARE(savedSearches(m_channel),
              (std::vector<SavedSearch>{{u"The second"_s, u"raw:FAM2"_s}}));
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     Q_EMIT menu->aboutToShow();
     for (QAction *action : menu->actions()) {
         if (action->text() == QLatin1String("The second"))
             action->trigger();
     }
     QCOMPARE(m_browser->filterText(), u"raw:FAM2"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
 }
 
 void tst_MessageActions::nothingToDoWithoutMessages()
 {
     open();
-    QTRY_VERIFY(!model()->isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!model()->isLoading());
     ui::test::keepScreen(*m_browser, u"messages-empty"_s);
     using Command = MessageActions::Command;
     for (const Command command :

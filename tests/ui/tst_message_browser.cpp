@@ -3,6 +3,7 @@
 // read with clicks and keys.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/workspace_fixture.h"
@@ -32,6 +33,7 @@
 namespace tst_message_browser {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using ui::test::adt;
 using ui::test::adtChannel;
@@ -87,6 +89,7 @@ void tst_MessageBrowser::init()
     auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
+    trackEngine(*m_engine);
     const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
@@ -132,7 +135,8 @@ void tst_MessageBrowser::emptyChannelSaysSo()
 {
     open();
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
-    QTRY_VERIFY(text->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(text->isVisible());
     QVERIFY(text->text().startsWith(u"No messages yet"_s));
     QVERIFY(!m_browser->findChild<QAbstractButton *>(u"emptyAction"_s)->isVisible());
 }
@@ -141,19 +145,22 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
 {
     open();
     send(1, 30);
-    QTRY_COMPARE(model()->rowCount(), 30);
-    QTRY_VERIFY(m_browser->table()->isVisible());
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 30);
+    QVERIFY(m_browser->table()->isVisible());
     const QModelIndex row = model()->indexOf(model()->idAt(4));
     m_browser->table()->scrollTo(row);
     QTest::mouseClick(m_browser->table()->viewport(), Qt::LeftButton, {},
                       m_browser->table()->visualRect(row).center());
     const MessageId id = model()->idAt(4);
-    QTRY_COMPARE(m_browser->shownMessage(), id);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), id);
     const QString family = u"FAM%1"_s.arg(30 - 4);
     const auto shown = [&](int pane) {
         return m_browser->panes()->pane(pane)->text()->toPlainText();
     };
-    QTRY_VERIFY(shown(1).contains(family));
+    QVERIFY(waitForIdle());
+    QVERIFY(shown(1).contains(family));
     QVERIFY(shown(2).contains(
         u"<PID.5.1>%1_X</PID.5.1>"_s.arg(family))); // the channel's transformer appends _X
     QVERIFY(shown(3).contains(u"|%1_X^GIVEN"_s.arg(family)));
@@ -164,11 +171,13 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
     // The next row by key.
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_Down);
-    QTRY_VERIFY(shown(1).contains(u"FAM25"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(shown(1).contains(u"FAM25"_s));
     // More come while one reads: the row stays.
     const MessageId reading = m_browser->shownMessage();
     send(31, 33);
-    QTRY_COMPARE(model()->rowCount(), 33);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 33);
     QCOMPARE(m_browser->table()->currentMessage(), reading);
     QCOMPARE(m_browser->shownMessage(), reading);
 }
@@ -177,10 +186,12 @@ void tst_MessageBrowser::liveOff()
 {
     send(1, 2);
     open();
-    QTRY_COMPARE(model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
     QTest::mouseClick(m_browser->findChild<QToolButton *>(u"liveButton"_s), Qt::LeftButton);
     send(3, 5);
-    QTRY_COMPARE(model()->waitingCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->waitingCount(), 3);
     QCOMPARE(model()->rowCount(), 2);
     LinkButton *show = nullptr;
     for (LinkButton *link : m_browser->findChildren<LinkButton *>()) {
@@ -189,7 +200,8 @@ void tst_MessageBrowser::liveOff()
     }
     QVERIFY(show);
     QTest::mouseClick(show, Qt::LeftButton);
-    QTRY_COMPARE(model()->rowCount(), 5);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 5);
     QCOMPARE(model()->waitingCount(), 0);
 }
 
@@ -197,56 +209,68 @@ void tst_MessageBrowser::filters()
 {
     send(1, 12);
     open();
-    QTRY_COMPARE(model()->rowCount(), 12);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 12);
     type(u"FAM7"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     QVERIFY(!model()->isLoading());
     type(u"status:E"_s);
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
-    QTRY_VERIFY(text->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(text->isVisible());
     QVERIFY2(text->text().contains(u"status:E"_s), qPrintable(text->text()));
     QCOMPARE(m_browser->shownMessage(),
              MessageId(0)); // nothing stands in the panes that is not in the table
     QTest::mouseClick(m_browser->findChild<QAbstractButton *>(u"emptyAction"_s), Qt::LeftButton);
-    QTRY_COMPARE(model()->rowCount(), 12);
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(12));
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 12);
+    QCOMPARE(m_browser->shownMessage(), MessageId(12));
     QVERIFY(line()->text().isEmpty());
     type(u"id:3..5"_s);
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     QTest::keyClick(line(), Qt::Key_Escape);
-    QTRY_COMPARE(model()->rowCount(), 12);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 12);
 }
 
 void tst_MessageBrowser::whatASearchFindsIsMarked()
 {
     send(1, 12);
     open();
-    QTRY_COMPARE(model()->rowCount(), 12);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 12);
     auto *label = m_browser->findChild<QLabel *>(u"hits"_s);
     m_browser->setFilterText(u"raw~\"^pid.*fam7\""_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
-    QTRY_COMPARE(label->text(), u"1 hit"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
+    QCOMPARE(label->text(), u"1 hit"_s);
     const ContentText *text = m_browser->panes()->pane(1)->text();
-    QTRY_COMPARE(text->hits().size(), 1u);
+    QVERIFY(waitForIdle());
+    QCOMPARE(text->hits().size(), 1u);
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_F3);
     QCOMPARE(text->textCursor().selectedText(), u"PID|1||1007||FAM7"_s);
     QCOMPARE(label->text(), u"Hit 1 of 1"_s);
     QVERIFY(m_browser->table()->hasFocus()); // one goes on through the rows
     type(u"given"_s);
-    QTRY_COMPARE(model()->rowCount(), 12);
-    QTRY_VERIFY(label->text().endsWith(u"hits"_s));
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 12);
+    QVERIFY(label->text().endsWith(u"hits"_s));
     QTest::keyClick(line(), Qt::Key_F3, Qt::ShiftModifier);
     QVERIFY2(label->text().startsWith(u"Hit "_s), qPrintable(label->text()));
     type(u"status:S"_s);
-    QTRY_VERIFY(!label->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(!label->isVisible());
 }
 
 void tst_MessageBrowser::wrongFilterExplainsItself()
 {
     send(1, 1);
     open();
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     type(u"status:X"_s);
     auto *problem = m_browser->findChild<QLabel *>(u"filterProblem"_s);
     QVERIFY(problem->isVisible());
@@ -255,23 +279,28 @@ void tst_MessageBrowser::wrongFilterExplainsItself()
     QCOMPARE(model()->rowCount(), 1); // the last valid result stays
     type(u"status:S"_s);
     QVERIFY(!problem->isVisible());
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
 }
 
 void tst_MessageBrowser::filterFromOutside()
 {
     send(1, 3);
     open();
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     m_browser->setFilter({MessageStatus::Error, MessageStatus::Queued}, 2);
     QCOMPARE(m_browser->filterText(), u"status:E,Q connector:\"to nothing\""_s);
     QCOMPARE(m_browser->panes()->destination(), 2);
-    QTRY_COMPARE(model()->rowCount(), 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 0);
     m_browser->setFilter({MessageStatus::Sent}, std::nullopt);
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
     m_browser->setFilter({}, std::nullopt);
     QCOMPARE(m_browser->filterText(), QString());
-    QTRY_COMPARE(model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
 }
 
 void tst_MessageBrowser::showsAMessageByItsNumber()
@@ -279,15 +308,19 @@ void tst_MessageBrowser::showsAMessageByItsNumber()
     send(1, 5);
     open();
     m_browser->showMessage(2);
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
-    QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(2));
-    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM2"_s));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(2));
+    QCOMPARE(m_browser->table()->currentMessage(), MessageId(2));
+    QVERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM2"_s));
     type(u"id:4"_s);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     m_browser->showMessage(3);
-    QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(3));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->table()->currentMessage(), MessageId(3));
     m_browser->showMessage(99);
-    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
 }
 
 void tst_MessageBrowser::messageBeyondTheFirstPageStaysShown()
@@ -296,15 +329,18 @@ void tst_MessageBrowser::messageBeyondTheFirstPageStaysShown()
     open();
     m_browser->showMessage(
         1); // at once: the first page, which does not hold it, is still on its way
-    QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->table()->currentMessage(), MessageId(1));
     // By its number; or, where the table was not laid out yet, by the next page, which a view
     // without rows asks for at once.
     QVERIFY(m_browser->filterText() == u"id:1"_s || model()->rowCount() == 201);
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(1));
     QSignalSpy looked(&m_engine->messages(), &MessageService::messagesChanged);
     send(202, 202);
-    QTRY_VERIFY(!looked.isEmpty());
-    QTRY_VERIFY(!model()->isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!looked.isEmpty());
+    QVERIFY(!model()->isLoading());
     QCOMPARE(m_browser->table()->currentMessage(), MessageId(1));
     QCOMPARE(m_browser->table()->selectedMessages(), std::vector<MessageId>{1});
     QCOMPARE(m_browser->shownMessage(), MessageId(1));
@@ -314,11 +350,13 @@ void tst_MessageBrowser::lateAnswerIsNotShown()
 {
     send(1, 2);
     open();
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(2));
     m_browser->showMessage(1); // is asked for …
     m_browser->setFilterText(u"status:E"_s); // … and is not among what is found
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
-    QTRY_VERIFY(text->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(text->isVisible());
     QVERIFY(await(m_engine->messages().loadMessage(m_channel, 1)).ok()); // behind the browser's own
     QCoreApplication::processEvents();
     QCOMPARE(m_browser->shownMessage(), MessageId(0));
@@ -338,19 +376,22 @@ void tst_MessageBrowser::filterRunBeforeTheMessageArrived()
                     m_browser->setFilterText(u"id:2"_s);
             });
     m_browser->show();
-    QTRY_VERIFY(isRun);
-    QTRY_COMPARE(model()->rowCount(), 1);
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
+    QVERIFY(waitForIdle());
+    QVERIFY(isRun);
+    QCOMPARE(model()->rowCount(), 1);
+    QCOMPARE(m_browser->shownMessage(), MessageId(2));
 }
 
 void tst_MessageBrowser::channelListLeavesWhatIsAskedFor()
 {
     send(1, 2);
     open();
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(2));
     m_browser->showMessage(99);
     Q_EMIT m_engine->channels().channelListChanged();
-    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
     QVERIFY(await(m_engine->messages().loadMessage(m_channel, 2)).ok());
     QCoreApplication::processEvents();
     QVERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
@@ -398,7 +439,8 @@ void tst_MessageBrowser::copiesInTheOtherForm()
 {
     send(1, 1);
     open();
-    QTRY_COMPARE(m_browser->shownMessage(), MessageId(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->shownMessage(), MessageId(1));
     m_browser->panes()->setStages({{0, ContentType::Raw}, {0, ContentType::Transformed}});
     const auto copy = [this](int number) {
         QString name;
@@ -421,7 +463,8 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     const auto contents = [this](int number) {
         return QString::fromUtf8(m_browser->panes()->pane(number)->bytes());
     };
-    QTRY_VERIFY(contents(1).contains(u"FAM1"_s) && contents(2).contains(u"FAM1"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(contents(1).contains(u"FAM1"_s) && contents(2).contains(u"FAM1"_s));
     QCOMPARE(copy(1), u"XML"_s);
     QVERIFY2(clipboard().contains(u"<HL7Message>"_s)
                  && clipboard().contains(u"<PID.5.1>FAM1</PID.5.1>"_s),
@@ -433,14 +476,16 @@ void tst_MessageBrowser::copiesInTheOtherForm()
 
     // Under the mask neither tells who it is.
     m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, true);
-    QTRY_VERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
     for (int number : {1, 2}) {
         QVERIFY(!copy(number).isEmpty());
         QVERIFY2(!clipboard().contains(u"FAM1"_s) && clipboard().contains(u"ADT"_s),
                  qPrintable(clipboard()));
     }
     m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, false);
-    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
 
     // What was no such XML says so in its pane.
     QApplication::clipboard()->setText(u"before"_s);
@@ -463,7 +508,8 @@ void tst_MessageBrowser::channelThatIsRemoved()
 {
     open();
     send(1, 1);
-    QTRY_COMPARE(model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
     const auto removed = m_engine->channels().removeChannel(m_channel).result();
     QVERIFY(removed);
     const auto isTold = [&] {
@@ -473,7 +519,8 @@ void tst_MessageBrowser::channelThatIsRemoved()
         }
         return false;
     };
-    QTRY_VERIFY(isTold());
+    QVERIFY(waitForIdle());
+    QVERIFY(isTold());
 }
 
 MILLRACE_GUI_TEST(tst_MessageBrowser)

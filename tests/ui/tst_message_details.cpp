@@ -3,6 +3,7 @@
 // attachments.
 #include "engine/base/literals.h"
 #include "engine/model/code_template.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/attachments_page.h"
@@ -25,6 +26,7 @@
 namespace tst_message_details {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -59,7 +61,8 @@ void tst_MessageDetails::largeTreeStaysClosed()
     m_panes->details()->setPage(MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     QTreeView *side = m_panes->details()->tree()->tree();
-    QTRY_COMPARE(side->model()->rowCount(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(side->model()->rowCount(), 2);
     QVERIFY(isOpen(side, 0) && isOpen(side, 1));
     m_panes->pane(1)->setView(ContentPane::View::Tree);
     auto *tree = m_panes->pane(1)->findChild<QTreeView *>(u"contentTree"_s);
@@ -71,7 +74,8 @@ void tst_MessageDetails::largeTreeStaysClosed()
         told += each->text();
     QVERIFY2(told.contains(u"Reading…"_s), qPrintable(told.join(QLatin1Char('|'))));
     for (QTreeView *each : {side, tree}) {
-        QTRY_COMPARE(each->model()->rowCount(), 5'002);
+        QVERIFY(waitForIdle());
+        QCOMPARE(each->model()->rowCount(), 5'002);
         QVERIFY(!isOpen(each, 1) && !isOpen(each, 5'001));
     }
 }
@@ -82,16 +86,20 @@ void tst_MessageDetails::largeTreeIsSearched()
     m_panes->focusPane(1);
     m_panes->setMessage(withObservations(5'000));
     QTreeView *tree = m_panes->details()->tree()->tree();
-    QTRY_COMPARE(tree->model()->rowCount(), 5'002);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->rowCount(), 5'002);
     auto *filter = m_panes->details()->findChild<QLineEdit *>(u"treeFilter"_s);
     QTest::keyClicks(filter, u"testfamily"_s);
-    QTRY_COMPARE(tree->model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->rowCount(), 1);
     QVERIFY(tree->isExpanded(tree->model()->index(0, 0))); // what is found is seen
     filter->setText(u"70.4"_s);
-    QTRY_COMPARE(tree->model()->rowCount(), 5'000);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->rowCount(), 5'000);
     // The next message is searched as well; what was looked for in the one before is dropped.
     m_panes->setMessage(withObservations(3));
-    QTRY_COMPARE(tree->model()->rowCount(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->rowCount(), 3);
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
     QCOMPARE(tree->model()->rowCount(), 3);
@@ -191,7 +199,8 @@ void tst_MessageDetails::largeMapValueSaysThatItIsCut()
     QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {},
                       details->maps()->visualItemRect(item).center());
     auto *shown = details->findChild<ContentText *>(u"mapValue"_s);
-    QTRY_COMPARE(originalText(shown->content(), 0, shown->content().text.size()).size(), 1 << 20);
+    QVERIFY(waitForIdle());
+    QCOMPARE(originalText(shown->content(), 0, shown->content().text.size()).size(), 1 << 20);
     auto *cut = details->findChild<QLabel *>(u"mapValueCut"_s);
     QVERIFY(cut->isVisible());
     details->maps()->setFocus();
@@ -274,7 +283,8 @@ void tst_MessageDetails::treeFollowsAndLeads()
     details->setPage(MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     QTreeView *tree = details->tree()->tree();
-    QTRY_VERIFY(tree->model()->rowCount() == 2);
+    QVERIFY(waitForIdle());
+    QVERIFY(tree->model()->rowCount() == 2);
     QCOMPARE(tree->model()->index(1, 0).data().toString(), u"PID Patient Identification"_s);
     // The caret chooses in the tree …
     ContentText *text = m_panes->pane(1)->text();
@@ -285,7 +295,8 @@ void tst_MessageDetails::treeFollowsAndLeads()
     // … and a row that is found and clicked moves the caret.
     auto *filter = details->findChild<QLineEdit *>(u"treeFilter"_s);
     QTest::keyClicks(filter, u"identifier list"_s);
-    QTRY_COMPARE(tree->model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->rowCount(), 1);
     const QModelIndex pid = tree->model()->index(0, 0);
     QCOMPARE(tree->model()->rowCount(pid), 1);
     QTest::mouseClick(tree->viewport(), Qt::LeftButton, {},
@@ -294,7 +305,8 @@ void tst_MessageDetails::treeFollowsAndLeads()
     filter->clear();
     // It is the focused pane's.
     m_panes->focusPane(5);
-    QTRY_COMPARE(tree->model()->index(1, 0).data().toString(), u"MSA Message Acknowledgment"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tree->model()->index(1, 0).data().toString(), u"MSA Message Acknowledgment"_s);
 }
 
 void tst_MessageDetails::attachments()
@@ -379,9 +391,11 @@ void tst_MessageDetails::embeddedBase64OfAnAttachmentIsFolded()
             show = link;
     }
     QVERIFY(show);
-    QTRY_VERIFY(show->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(show->isVisible());
     QTest::mouseClick(show, Qt::LeftButton);
-    QTRY_VERIFY(page->text()->toPlainText().size() > base64.size() && page->notice().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(page->text()->toPlainText().size() > base64.size() && page->notice().isEmpty());
 }
 
 void tst_MessageDetails::maskedDetailsAreFilledOnce()

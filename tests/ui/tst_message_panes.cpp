@@ -2,6 +2,7 @@
 // The Message Browser's panes: which stage each shows, why one is missing, what stands above a
 // content, and what is remembered.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/panes_fixture.h"
@@ -25,6 +26,7 @@
 namespace tst_message_panes {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -112,7 +114,8 @@ void tst_MessagePanes::detailsFollowTheScale()
     m_panes = std::make_unique<MessagePanes>();
     m_panes->resize(2800, 1400);
     m_panes->show();
-    QTRY_VERIFY(m_panes->details()->width() >= 2 * before - 8);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_panes->details()->width() >= 2 * before - 8);
     QApplication::setFont(normal);
 }
 
@@ -281,7 +284,8 @@ void tst_MessagePanes::errorOfAResponseFollowsTheTheme()
     const QPalette before = QApplication::palette();
     for (const Tokens *tokens : {&Tokens::light(), &Tokens::dark(), &Tokens::light()}) {
         QApplication::setPalette(tokens->palette());
-        QTRY_COMPARE(error->palette().color(QPalette::WindowText), (*tokens)[Token::Error]);
+        QVERIFY(waitForIdle());
+        QCOMPARE(error->palette().color(QPalette::WindowText), (*tokens)[Token::Error]);
     }
     QApplication::setPalette(before);
 }
@@ -318,11 +322,13 @@ void tst_MessagePanes::toolsGiveWay()
     QVERIFY2(m_panes->minimumSizeHint().width() <= narrow,
              qPrintable(QString::number(m_panes->minimumSizeHint().width())));
     m_panes->resize(narrow, 700);
-    QTRY_COMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonIconOnly);
-    QTRY_VERIFY(isInView());
+    QVERIFY(waitForIdle());
+    QCOMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonIconOnly);
+    QVERIFY(isInView());
     m_panes->resize(1400, 700);
-    QTRY_COMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
-    QTRY_VERIFY(isInView());
+    QVERIFY(waitForIdle());
+    QCOMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
+    QVERIFY(isInView());
 }
 
 // "HL7 v2" was cut in the middle of a letter, and so was what a field is called.
@@ -337,13 +343,15 @@ void tst_MessagePanes::narrowPanesShortenTheirTexts()
     QVERIFY(type && field);
     QCOMPARE(type->text(), u"HL7 v2"_s);
     QVERIFY(field->text().startsWith(u"Family Name"_s));
-    QTRY_VERIFY(type->isCut() && field->isCut());
+    QVERIFY(waitForIdle());
+    QVERIFY(type->isCut() && field->isCut());
     QCOMPARE(cutTexts(*m_panes->pane(1)), QStringList());
     // All of it is in the tooltip.
     const QPoint middle = field->rect().center();
     QHelpEvent asked(QEvent::ToolTip, middle, field->mapToGlobal(middle));
     QApplication::sendEvent(field, &asked);
-    QTRY_VERIFY(QToolTip::text().contains(u"10 characters"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(QToolTip::text().contains(u"10 characters"_s));
     QToolTip::hideText();
 }
 

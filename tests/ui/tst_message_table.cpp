@@ -2,6 +2,7 @@
 // The browser's table without an engine: paging by key, live rows, sparse summaries, the filter
 // line.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/message_table_model.h"
@@ -24,6 +25,7 @@
 namespace tst_message_table {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 namespace {
@@ -416,7 +418,8 @@ void tst_MessageTable::searchInContentGoesInSlices()
     MessageQuery search = query();
     search.contents = {{u"M77"_s}}; // M77, M770…, M7700…: 1 + 10 + 100
     model.setQuery(search);
-    QTRY_VERIFY(!model.isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 111);
     QCOMPARE(model.idAt(0), MessageId(7799));
     QCOMPARE(model.idAt(110), MessageId(77));
@@ -429,18 +432,21 @@ void tst_MessageTable::searchInContentGoesInSlices()
     // More hits than a page: the rest waits for the view.
     search.contents = {{u"M8"_s}};
     model.setQuery(search);
-    QTRY_VERIFY(!model.isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!model.isLoading());
     const int first = model.rowCount();
     QVERIFY(first >= 200 && first < 1111);
     while (model.canFetchMore({})) {
         model.fetchMore({});
-        QTRY_VERIFY(!model.isLoading());
+        QVERIFY(waitForIdle());
+        QVERIFY(!model.isLoading());
     }
     QCOMPARE(model.rowCount(), 1111);
     // Nothing there at all.
     search.contents = {{u"nowhere"_s}};
     model.setQuery(search);
-    QTRY_VERIFY(!model.isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 0);
 }
 
@@ -479,13 +485,15 @@ void tst_MessageTable::searchFollowsItsRows()
     MessageQuery search = query();
     search.contents = {{u"M"_s}};
     model.setQuery(search);
-    QTRY_VERIFY(!model.isLoading());
+    QVERIFY(waitForIdle());
+    QVERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 5);
     rows.queries.clear();
     rows.add(3, MessageStatus::Error);
     rows.add(6, MessageStatus::Sent);
     model.refresh();
-    QTRY_COMPARE(model.rowCount(), 6);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model.rowCount(), 6);
     settle();
     const auto statusOf = [&model](MessageId id) {
         return model.summary(model.indexOf(id))->connectors[1].status;
@@ -575,10 +583,13 @@ void tst_MessageTable::tableFollowsTheTheme()
     const QPalette before = QApplication::palette();
     for (const Tokens *tokens : {&Tokens::light(), &Tokens::dark(), &Tokens::light()}) {
         QApplication::setPalette(tokens->palette());
-        for (const QPalette::ColorRole role : {QPalette::Base, QPalette::Text})
-            QTRY_COMPARE(view.palette().color(role), tokens->palette().color(role));
-        QTRY_COMPARE(view.palette().color(QPalette::Inactive, QPalette::Highlight),
-                     tokens->palette().color(QPalette::Active, QPalette::Highlight));
+        for (const QPalette::ColorRole role : {QPalette::Base, QPalette::Text}) {
+            QVERIFY(waitForIdle());
+            QCOMPARE(view.palette().color(role), tokens->palette().color(role));
+        }
+        QVERIFY(waitForIdle());
+        QCOMPARE(view.palette().color(QPalette::Inactive, QPalette::Highlight),
+                 tokens->palette().color(QPalette::Active, QPalette::Highlight));
     }
     QApplication::setPalette(before);
 }

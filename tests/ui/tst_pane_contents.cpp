@@ -2,6 +2,7 @@
 // What the panes do with contents: the same field in all of them, differences, trees, bytes, hits,
 // large contents, copies.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/hex_view.h"
@@ -19,6 +20,7 @@
 namespace tst_pane_contents {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -162,14 +164,15 @@ void tst_PaneContents::largeContentDoesNotFreeze()
     auto *bar = pane->findChild<MessageBar *>();
     QVERIFY(bar->isVisible());
     QVERIFY2(bar->text().contains(u"First 1.0 MB of 20.0 MB"_s), qPrintable(bar->text()));
-    QTRY_VERIFY(pane->text()->isComplete() && pane->text()->content().text.size() > 1000000);
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->isComplete() && pane->text()->content().text.size() > 1000000);
     QVERIFY(pane->text()->content().text.size() <= (1 << 20));
     // The rest comes in slices, between which the window lives.
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
     QTest::mouseClick(links.first(), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(
-        pane->text()->content().text.size() >= (20 << 20) && pane->text()->isComplete(), 60000);
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->content().text.size() >= (20 << 20) && pane->text()->isComplete());
     QVERIFY(!bar->isVisible());
     QCOMPARE(pane->bytes().size(), data.size());
 }
@@ -197,8 +200,9 @@ void tst_PaneContents::largeTextsAreReadAside()
     m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Encoded}, {2, ContentType::Sent}});
     m_panes->setMessage(large);
     QVERIFY(shownText(m_panes->pane(3)).isEmpty());
-    QTRY_COMPARE(differing(2), expected);
-    QTRY_COMPARE(differing(3), expected);
+    QVERIFY(waitForIdle());
+    QCOMPARE(differing(2), expected);
+    QCOMPARE(differing(3), expected);
     QVERIFY(shownText(m_panes->pane(3)).startsWith(u"MSH|"_s));
     // What comes too late is dropped.
     m_panes->setMessage(large);
@@ -277,9 +281,11 @@ void tst_PaneContents::hitsFollowWhatIsShown()
     large.connectorMessages[0].raw->data += "NTE|1||needle\r";
     m_panes->setSearch(searchFor(u"NEEDLE"_s));
     m_panes->setMessage(large);
-    QTRY_COMPARE(label->text(), u"1 hit"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(label->text(), u"1 hit"_s);
     ContentText *text = m_panes->pane(1)->text();
-    QTRY_VERIFY(text->isComplete());
+    QVERIFY(waitForIdle());
+    QVERIFY(text->isComplete());
     QTextCursor hit(text->document());
     hit.setPosition(text->hits().front().start);
     QVERIFY(text->viewport()->rect().contains(text->cursorRect(hit)));
@@ -303,8 +309,9 @@ void tst_PaneContents::hitsInTheRestAreTold()
     m_panes->setSearch(searchFor(u"needle"_s));
     m_panes->setMessage(large);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();
-    QTRY_VERIFY2(bar->text().contains(u"First 1.0 MB of 2.0 MB shown, 2 more hits not shown"_s),
-                 qPrintable(bar->text()));
+    QVERIFY(waitForIdle());
+    QVERIFY2(bar->text().contains(u"First 1.0 MB of 2.0 MB shown, 2 more hits not shown"_s),
+             qPrintable(bar->text()));
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
     auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
     QCOMPARE(label->text(), u"No hits in these panes"_s);
@@ -312,7 +319,8 @@ void tst_PaneContents::hitsInTheRestAreTold()
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
     QTest::mouseClick(links.first(), Qt::LeftButton); // Show all
-    QTRY_COMPARE(m_panes->pane(1)->text()->hits().size(), 2u);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_panes->pane(1)->text()->hits().size(), 2u);
     QVERIFY(!bar->isVisible());
     QCOMPARE(label->text(), u"2 hits"_s);
 }
@@ -324,10 +332,12 @@ void tst_PaneContents::largeTextComesInSlices()
     connect(pane, &ContentPane::contentArrived, this,
             [&] { initialDisplayBytes = pane->text()->document()->characterCount(); });
     m_panes->setMessage(withObservations(20'000));
-    QTRY_VERIFY(initialDisplayBytes > 0);
+    QVERIFY(waitForIdle());
+    QVERIFY(initialDisplayBytes > 0);
     QVERIFY2(initialDisplayBytes > 10'000 && initialDisplayBytes < 100'000,
              qPrintable(QString::number(initialDisplayBytes)));
-    QTRY_VERIFY(pane->text()->isComplete());
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->isComplete());
     QCOMPARE(shownText(pane), pane->text()->content().text);
 }
 
@@ -412,7 +422,8 @@ void tst_PaneContents::embeddedBase64IsFolded()
     }
     QVERIFY(show);
     QTest::mouseClick(show, Qt::LeftButton);
-    QTRY_VERIFY(text->toPlainText().size() > base64.size());
+    QVERIFY(waitForIdle());
+    QVERIFY(text->toPlainText().size() > base64.size());
     // Another document of that size has another sign: they differ.
     const FoldedContent one = foldBase64(base64),
                         other = foldBase64(document.replace('1', '2').toBase64());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The mask over what tells who a patient is, in all that the panes show.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/hex_view.h"
@@ -17,6 +18,7 @@
 namespace tst_patient_mask {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -125,24 +127,28 @@ void tst_PatientMask::largeMessageIsMaskedAside()
     large.connectorMessages[0].raw->data = data;
     m_panes->setMessage(large);
     ContentPane *pane = m_panes->pane(1);
-    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
     QCOMPARE(pane->notice(), u"Masking…"_s); // nothing is seen before it is known
     QCOMPARE(m_panes->details()->maps()->topLevelItemCount(), 0);
-    QTRY_VERIFY(pane->notice().isEmpty() && pane->text()->isComplete()
-                && shownText(pane).size() > (250 << 10));
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->notice().isEmpty() && pane->text()->isComplete()
+            && shownText(pane).size() > (250 << 10));
     QVERIFY(!shownText(pane).contains(u"TESTFAMILY"_s));
     // Bytes are masked when they are looked at.
     auto *hex = pane->findChild<HexView *>();
     QCOMPARE(hex->lineCount(), 0);
     pane->setView(ContentPane::View::Hex);
-    QTRY_VERIFY(hex->lineCount() > 0);
+    QVERIFY(waitForIdle());
+    QVERIFY(hex->lineCount() > 0);
     QVERIFY(!hex->line(hex->lineCount() / 2).contains(u"TESTFAM"_s));
     pane->setView(ContentPane::View::Text);
     // A mask that comes too late is dropped.
     m_panes->setMessage(large);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
     QVERIFY(pane->notice().isEmpty() && shownText(pane).contains(u"TESTFAMILY"_s));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // PDFs among attachments: made here, looked at with real clicks and keys, and broken in many ways.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "ui/messages/viewer/attachments_page.h"
@@ -23,11 +24,10 @@
 namespace tst_pdf_view {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 namespace {
-
-constexpr int patience = 30000; // ms
 
 // A page each: its number, and a bar as wide as that.
 QByteArray pdf(int pages)
@@ -161,33 +161,38 @@ private Q_SLOTS:
         auto *picture = view.findChild<QLabel *>(u"pdfPicture"_s);
         QVERIFY(!next->isEnabled() && !previous->isEnabled());
         view.setContent(pdf(3));
-        QTRY_VERIFY_WITH_TIMEOUT(!picture->pixmap().isNull(), patience);
+        QVERIFY(waitForIdle());
+        QVERIFY(!picture->pixmap().isNull());
         QCOMPARE(view.pageCount(), 3);
         QCOMPARE(number->value(), 1);
         QVERIFY(!previous->isEnabled());
         const int dark = darkPixels(picture->pixmap().toImage());
         QVERIFY(dark > 0);
         QTest::mouseClick(next, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(darkPixels(picture->pixmap().toImage()) > dark, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 2 of 3"_s, patience);
+        QVERIFY(waitForIdle());
+        QVERIFY(darkPixels(picture->pixmap().toImage()) > dark);
+        QCOMPARE(picture->accessibleName(), u"Page 2 of 3"_s);
         QVERIFY(picture->accessibleDescription().contains(QLatin1String("Report 2")));
         // Faster than it can be drawn: what is seen at the end is what was asked for last.
         number->setValue(3);
         number->setValue(1);
         number->setValue(3);
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 3 of 3"_s, patience);
+        QVERIFY(waitForIdle());
+        QCOMPARE(picture->accessibleName(), u"Page 3 of 3"_s);
         QVERIFY(!next->isEnabled());
         const int width = picture->pixmap().width();
         QTest::mouseClick(view.findChild<QToolButton *>(u"pdfLarger"_s), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(picture->pixmap().width() > width, patience);
+        QVERIFY(waitForIdle());
+        QVERIFY(picture->pixmap().width() > width);
         auto *area = view.findChild<QScrollArea *>(u"pdfArea"_s);
         area->setFocus();
         QTest::keyClick(area, Qt::Key_PageUp); // it stands at its top
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 2 of 3"_s, patience);
+        QVERIFY(waitForIdle());
+        QCOMPARE(picture->accessibleName(), u"Page 2 of 3"_s);
 
         view.setContent("%PDF-1.4\njunk");
-        QTRY_VERIFY2_WITH_TIMEOUT(view.notice().contains(QLatin1String("damaged")),
-                                  qPrintable(view.notice()), patience);
+        QVERIFY(waitForIdle());
+        QVERIFY2(view.notice().contains(QLatin1String("damaged")), qPrintable(view.notice()));
         QVERIFY(!next->isEnabled() && number->value() == 0);
     }
 
@@ -208,14 +213,15 @@ private Q_SLOTS:
                              Attachment{u"a1"_s, u"application/pdf"_s, bytes.toBase64()});
             auto *picture = page.pdf()->findChild<QLabel *>(u"pdfPicture"_s);
             QVERIFY(page.pdf()->isVisible());
-            QTRY_VERIFY_WITH_TIMEOUT(!picture->pixmap().isNull(), patience);
+            QVERIFY(waitForIdle());
+            QVERIFY(!picture->pixmap().isNull());
             ui::test::keepScreen(page,
                                  choice == ThemeChoice::Light ? u"pdf-light"_s : u"pdf-dark"_s);
             page.list()->setCurrentItem(page.list()->topLevelItem(1));
             page.showContent(7, u"a2"_s,
                              Attachment{u"a2"_s, u"application/pdf"_s, "%PDF-1.7 junk"});
-            QTRY_VERIFY_WITH_TIMEOUT(page.pdf()->notice().contains(QLatin1String("damaged")),
-                                     patience);
+            QVERIFY(waitForIdle());
+            QVERIFY(page.pdf()->notice().contains(QLatin1String("damaged")));
             ui::test::keepScreen(page,
                                  choice == ThemeChoice::Light ? u"pdf-damaged-light"_s
                                                               : u"pdf-damaged-dark"_s);

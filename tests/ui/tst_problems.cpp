@@ -3,6 +3,7 @@
 // section 5.4.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_commands.h"
@@ -29,6 +30,7 @@
 namespace tst_problems {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -52,8 +54,6 @@ private Q_SLOTS:
     void emptyStateOffersTheNextStep();
     void destinationsAreTriedOnRequest();
     void theWindowCounts();
-    void look_data();
-    void look();
 
 private:
     using Edit = std::function<void(PropertyTree &)>;
@@ -62,7 +62,8 @@ private:
     ChannelId save(const QString &name, const Edit &edit = {},
                    const QString &id = QUuid::createUuid().toString(QUuid::WithoutBraces))
     {
-        PropertyTree document = authoring::readChannelFile(exampleChannel(m_port++))->document;
+        PropertyTree document =
+            authoring::readChannelFile(exampleChannel(testing::freePort()))->document;
         document.set("id", id.toUtf8());
         document.set("name", name.toUtf8());
         if (edit)
@@ -121,7 +122,6 @@ private:
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<ChannelCommands> m_commands;
     std::unique_ptr<ProblemsPanel> m_panel;
-    int m_port = 0;
 };
 
 void tst_Problems::init()
@@ -136,7 +136,6 @@ void tst_Problems::init()
                                                    m_workspace->engine().messages(), *m_channels);
     m_list = std::make_unique<ProblemList>(m_workspace->engine().channels(),
                                            m_workspace->engine().configuration(), *m_documents);
-    m_port = 26661;
 }
 
 void tst_Problems::cleanup()
@@ -152,7 +151,8 @@ void tst_Problems::savedChannelsAreChecked()
 {
     const ChannelId good = save(u"Good"_s);
     const ChannelId bad = save(u"Bad"_s, deployScript("("));
-    QTRY_VERIFY(m_list->isCurrent(good) && m_list->isCurrent(bad));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(good) && m_list->isCurrent(bad));
     QCOMPARE(m_list->countOf(good).errors, 0);
     QCOMPARE(m_list->countOf(bad), (ProblemList::Count{1, 0}));
     QCOMPARE(m_list->channels(), std::vector<ChannelId>{bad});
@@ -160,40 +160,47 @@ void tst_Problems::savedChannelsAreChecked()
 
     QSignalSpy counts(m_list.get(), &ProblemList::countChanged);
     save(u"Bad"_s, deployScript("return;"), bad);
-    QTRY_VERIFY(m_list->channels().empty());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->channels().empty());
     QVERIFY(m_list->isCurrent(bad));
     QCOMPARE(m_list->count(), ProblemList::Count());
     QCOMPARE(counts.count(), 1);
 
     const ChannelId gone = save(u"Gone"_s, deployScript("("));
-    QTRY_COMPARE(m_list->count().errors, 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_list->count().errors, 1);
     QVERIFY(await(m_workspace->engine().channels().removeChannel(gone)).ok());
-    QTRY_COMPARE(m_list->count().errors, 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_list->count().errors, 0);
     QVERIFY(m_list->problemsOf(gone).empty());
 }
 
 void tst_Problems::anEditIsCheckedAsItStands()
 {
     const ChannelId id = save(u"Edited"_s);
-    QTRY_VERIFY(m_list->isCurrent(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id));
     const auto document = m_documents->open(id);
     QVERIFY(document->edit(u"Break it"_s, deployScript("var a = ;")).ok());
     QVERIFY(!m_list->isCurrent(id)); // what it says is of the state before
-    QTRY_COMPARE(kinds(id), QStringList(error(ProblemKind::Script)));
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(id), QStringList(error(ProblemKind::Script)));
     QVERIFY(m_list->isCurrent(id));
     QCOMPARE(m_workspace->engine().channels().channelConfig(id)->scripts.deploy.contains(
                  QLatin1String("var a")),
              false); // nothing was saved
 
     document->undoStack()->undo();
-    QTRY_VERIFY(m_list->isCurrent(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id));
     QCOMPARE(kinds(id), QStringList());
 }
 
 void tst_Problems::resultsOfAnOlderStateAreDropped()
 {
     const ChannelId id = save(u"Edited"_s);
-    QTRY_VERIFY(m_list->isCurrent(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id));
     const auto document = m_documents->open(id);
     QStringList seen;
     connect(m_list.get(), &ProblemList::changed, this, [&] {
@@ -204,7 +211,8 @@ void tst_Problems::resultsOfAnOlderStateAreDropped()
         QVERIFY(document->edit(u"Type"_s, deployScript(script)).ok());
     // A check of the saved channel that comes back meanwhile must not count.
     save(u"Another"_s);
-    QTRY_VERIFY(m_list->isCurrent(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id));
     QCOMPARE(seen, QStringList());
     QCOMPARE(kinds(id), QStringList());
 }
@@ -214,25 +222,30 @@ void tst_Problems::anUnsavedEditIsForgottenWithItsDocument()
     const ChannelId id = save(u"Edited"_s);
     auto document = m_documents->open(id);
     QVERIFY(document->edit(u"Break it"_s, deployScript("(")).ok());
-    QTRY_COMPARE(m_list->countOf(id).errors, 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_list->countOf(id).errors, 1);
     document.reset();
-    QTRY_COMPARE(m_list->countOf(id).errors, 0);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_list->countOf(id).errors, 0);
 }
 
 void tst_Problems::aNeighbourThatRunsIsNoticed()
 {
-    const auto port = [](PropertyTree &document) {
-        document.set("sourceConnector/properties/listenerConnectorProperties/port", "26999");
+    const auto port = [number = QByteArray::number(testing::freePort())](PropertyTree &document) {
+        document.set("sourceConnector/properties/listenerConnectorProperties/port", number);
     };
     const ChannelId first = save(u"First"_s, port);
     const ChannelId second = save(u"Second"_s, port);
-    QTRY_COMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
-    QTRY_COMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
+    QCOMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, first)).ok());
-    QTRY_COMPARE(kinds(second), QStringList(error(ProblemKind::PortClash)));
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(second), QStringList(error(ProblemKind::PortClash)));
     QCOMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, first)).ok());
-    QTRY_COMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
 }
 
 void tst_Problems::eachPartHasItsPlace_data()
@@ -281,7 +294,8 @@ void tst_Problems::aClickLeadsThere()
     showPanel();
     const QAbstractItemModelTester tester(view()->model(),
                                           QAbstractItemModelTester::FailureReportingMode::QtTest);
-    QTRY_COMPARE(rows().size(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(rows().size(), 3);
     QVERIFY(rows()[0].startsWith(u"ADT in | 2 errors"_s));
     QVERIFY2(rows()[1].endsWith(u"Deploy script, line 2"_s), qPrintable(rows()[1]));
     QVERIFY2(rows()[2].startsWith(u"It is \"many\", but it must be"_s), qPrintable(rows()[2]));
@@ -316,10 +330,12 @@ void tst_Problems::filterAndSeverities()
     save(u"Alpha"_s, deployScript("("));
     save(u"Beta"_s, deployScript("toIso(1);"));
     showPanel();
-    QTRY_COMPARE(rows().size(), 4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(rows().size(), 4);
     const auto *severities = find<SegmentedSwitch>("problemsSeverities");
-    QTRY_COMPARE(severities->segment(0)->text(), u"Errors 1"_s);
-    QTRY_COMPARE(severities->segment(1)->text(), u"Warnings 1"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(severities->segment(0)->text(), u"Errors 1"_s);
+    QCOMPARE(severities->segment(1)->text(), u"Warnings 1"_s);
     QTest::mouseClick(severities->segment(1), Qt::LeftButton);
     QCOMPARE(rows().size(), 2);
     QVERIFY(rows()[0].startsWith(u"Alpha"_s));
@@ -345,28 +361,33 @@ void tst_Problems::whatIsSelectedStaysWhileOneTypes()
         document.set("undeployScript", "(");
     });
     showPanel();
-    QTRY_COMPARE(rows().size(), 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(rows().size(), 3);
     const QModelIndex undeploy = view()->model()->index(1, 0, view()->model()->index(0, 0));
     view()->setCurrentIndex(undeploy);
     const QPersistentModelIndex selected = undeploy;
     const auto document = m_documents->open(id);
     QVERIFY(document->edit(u"Mend"_s, deployScript("return;")).ok());
-    QTRY_COMPARE(rows().size(), 2);
+    QVERIFY(waitForIdle());
+    QCOMPARE(rows().size(), 2);
     QVERIFY(selected.isValid());
     QCOMPARE(view()->currentIndex().siblingAtColumn(1).data().toString(),
              u"Undeploy script, line 1"_s);
     QVERIFY(
         document->edit(u"Mend"_s, [](PropertyTree &tree) { tree.set("undeployScript", "return;"); })
             .ok());
-    QTRY_VERIFY(view()->isHidden());
+    QVERIFY(waitForIdle());
+    QVERIFY(view()->isHidden());
 }
 
 void tst_Problems::emptyStateOffersTheNextStep()
 {
     const ChannelId id = save(u"Good"_s);
-    QTRY_VERIFY(m_channels->find(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_channels->find(id));
     showPanel();
-    QTRY_VERIFY(m_list->isCurrent(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id));
     QVERIFY(view()->isHidden());
     QVERIFY(!find<LinkButton>("problemsEmptyLink")->isVisible()); // of which channel?
     QVERIFY(!find<QPushButton>("checkDestinations")->isEnabled());
@@ -385,14 +406,16 @@ void tst_Problems::destinationsAreTriedOnRequest()
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", "1"); // nobody listens there
     });
-    QTRY_VERIFY(m_list->isCurrent(id) && m_channels->find(id));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_list->isCurrent(id) && m_channels->find(id));
     QCOMPARE(kinds(id), QStringList());
     m_commands->setSelection({id});
     showPanel();
     QTest::mouseClick(find<QPushButton>("checkDestinations"), Qt::LeftButton);
     QVERIFY(m_list->isCheckingDestinations());
     QVERIFY(!find<QPushButton>("checkDestinations")->isEnabled());
-    QTRY_COMPARE(kinds(id), QStringList(warning(ProblemKind::Unreachable)));
+    QVERIFY(waitForIdle());
+    QCOMPARE(kinds(id), QStringList(warning(ProblemKind::Unreachable)));
     QVERIFY(find<QPushButton>("checkDestinations")->isEnabled());
     QVERIFY2(rows().value(1).contains(u"127.0.0.1:1"_s),
              qPrintable(rows().join(QLatin1Char('\n'))));
@@ -410,71 +433,18 @@ void tst_Problems::theWindowCounts()
     MainWindow window(m_workspace->engine().services());
     window.show();
     auto *count = window.findChild<QToolButton *>(u"statusProblems"_s);
-    QTRY_COMPARE(count->text(), u"2 problems"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(count->text(), u"2 problems"_s);
     auto *bottom = window.findChild<BottomPanel *>(u"bottom"_s);
     QVERIFY(bottom->isFolded());
-    QTRY_COMPARE(bottom->findChild<CountBadge *>(u"problemErrors"_s)->count(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(bottom->findChild<CountBadge *>(u"problemErrors"_s)->count(), 1);
     QTest::mouseClick(count, Qt::LeftButton);
     QVERIFY(!bottom->isFolded());
     auto *tree = window.findChild<QTreeView *>(u"problemsTree"_s);
     QVERIFY(tree->isVisible());
     QTest::keyClick(&window, Qt::Key_1, Qt::AltModifier);
     QVERIFY(bottom->isFolded());
-}
-
-void tst_Problems::look_data()
-{
-    QTest::addColumn<bool>("dark");
-    QTest::newRow("light") << false;
-    QTest::newRow("dark") << true;
-}
-
-void tst_Problems::look()
-{
-    const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
-    if (folder.isEmpty())
-        QSKIP("only for looking: MILLRACE_SHOTS names a folder");
-    QFETCH(bool, dark);
-    const auto shoot = [&](QWidget &widget, const char *name) {
-        widget.grab().save(QDir(folder).filePath(
-            u"problems-%1-%2.png"_s.arg(QLatin1String(name), dark ? u"dark"_s : u"light"_s)));
-    };
-    save(u"Good"_s);
-    MainWindow window(m_workspace->engine().services());
-    Theme theme(*qApp);
-    theme.setChoice(dark ? ThemeChoice::Dark : ThemeChoice::Light);
-    window.resize(1440, 900);
-    window.show();
-    QTest::keyClick(&window, Qt::Key_1, Qt::AltModifier);
-    QTest::qWait(600);
-    shoot(window, "empty");
-    save(u"ADT in"_s, [](PropertyTree &document) {
-        document.set("deployScript", "// first\n(");
-        document.set("sourceConnector/properties/maxConnections", "many");
-        document.set("sourceConnector/properties/sourceConnectorProperties/responseVariable", "d9");
-        document.set("properties/encryptData", "true");
-        document.child("destinationConnectors")->children[0].set("properties/template", "${mrm}");
-    });
-    save(u"Results in"_s, deployScript("toIso(1);"));
-    save(u"Orders out with a name that is rather long, to see what becomes of it"_s,
-         [](PropertyTree &document) {
-             document.set("properties/messageStorageMode", "RAW");
-             document.child("destinationConnectors")
-                 ->children[0]
-                 .set("properties/destinationConnectorProperties/queueEnabled", "true");
-             document.child("destinationConnectors")
-                 ->children[0]
-                 .set("properties/host", "/proc/nowhere/for/files");
-         });
-    QTest::qWait(1500);
-    auto *tree = window.findChild<QTreeView *>(u"problemsTree"_s);
-    tree->setFocus();
-    tree->setCurrentIndex(tree->model()->index(1, 0, tree->model()->index(0, 0)));
-    QTest::qWait(100);
-    shoot(window, "typical");
-    window.findChild<QLineEdit *>(u"problemsFilter"_s)->setText(u"nothing like it"_s);
-    QTest::qWait(100);
-    shoot(window, "filtered");
 }
 
 MILLRACE_GUI_TEST(tst_Problems)

@@ -4,6 +4,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
@@ -29,6 +30,7 @@
 namespace tst_property_form {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 namespace {
@@ -78,7 +80,7 @@ private:
                 return connectorElement(document, id)->child("properties");
             },
             QString::number(m_id));
-        QTest::qWait(1);
+        QVERIFY(waitForIdle());
     }
     static void typeOver(QLineEdit *line, const QString &text)
     {
@@ -264,7 +266,8 @@ private Q_SLOTS:
                 QVERIFY(cell);
                 QTest::keyClicks(cell, texts[column]);
                 QTest::keyClick(cell, Qt::Key_Return);
-                QTRY_VERIFY(!table->viewport()->findChild<QLineEdit *>());
+                QVERIFY(waitForIdle());
+                QVERIFY(!table->viewport()->findChild<QLineEdit *>());
             }
         };
         addRow("headers", {u"Accept"_s, u"text/plain"_s});
@@ -457,10 +460,12 @@ private Q_SLOTS:
         const auto topLeft = [this](const char *key) {
             return editor<QLineEdit>(key)->mapTo(m_form, QPoint());
         };
-        QTRY_VERIFY(topLeft("b").x() > topLeft("a").x() + 200);
+        QVERIFY(waitForIdle());
+        QVERIFY(topLeft("b").x() > topLeft("a").x() + 200);
         QCOMPARE(topLeft("b").y(), topLeft("a").y());
         m_area->resize(500, 600);
-        QTRY_COMPARE(topLeft("b").x(), topLeft("a").x());
+        QVERIFY(waitForIdle());
+        QCOMPARE(topLeft("b").x(), topLeft("a").x());
         QVERIFY(topLeft("b").y() > topLeft("a").y());
     }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The script editor as a person uses it: real keys, real drops. With MILLRACE_SHOTS=folder it
+// The script editor as a person uses it: real keys, real drops. With MILLRACE_SCREENSHOTS=folder it
 // leaves pictures there.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"
@@ -30,6 +31,7 @@
 namespace tst_script_editor {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class tst_ScriptEditor : public QObject
@@ -68,13 +70,6 @@ class tst_ScriptEditor : public QObject
         return texts;
     }
     bool isOffering() const { return m_editor->findChild<CompletionPopup *>()->isVisible(); }
-    void shoot(const QString &name)
-    {
-        const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
-        if (!folder.isEmpty())
-            m_window->grab().save(QDir(folder).filePath(name + u".png"_s));
-    }
-
 private Q_SLOTS:
     void initTestCase()
     {
@@ -98,7 +93,8 @@ private Q_SLOTS:
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         m_editor->setFocus();
-        QTRY_VERIFY(m_area->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(m_area->hasFocus());
     }
     void cleanup()
     {
@@ -117,7 +113,8 @@ private Q_SLOTS:
         type("b");
         QCOMPARE(m_editor->text(), u"a();\nb"_s);
         QVERIFY(edits.count() >= 2);
-        QTRY_VERIFY(!moves.isEmpty()); // told when it is painted
+        QVERIFY(waitForIdle());
+        QVERIFY(!moves.isEmpty()); // told when it is painted
         QCOMPARE(moves.last(), (QVariantList{2, 2}));
         QCOMPARE(m_editor->line(), 2);
         QCOMPARE(m_editor->column(), 2);
@@ -214,7 +211,7 @@ private Q_SLOTS:
         QTest::mouseClick(find<QToolButton>("findWord"), Qt::LeftButton);
         QTest::keyClicks(find<QLineEdit>("findTerm"), u"d"_s);
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 2));
-        QTest::qWait(200);
+        QVERIFY(waitForIdle());
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 2));
     }
     void newLinesEndAsTheOthers()
@@ -239,7 +236,8 @@ private Q_SLOTS:
     {
         QSignalSpy changes(m_editor, &ScriptEditor::problemsChanged);
         m_editor->setText(u"var a = 1;\nvar b = ;\nvar c;"_s);
-        QTRY_COMPARE(m_editor->problems().size(), size_t(1));
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_editor->problems().size(), size_t(1));
         QCOMPARE(m_editor->problems().front().line, 2);
         QVERIFY(m_area->markersAtLine(1) & (1 << CodeArea::ErrorSymbol));
         QVERIFY(!(m_area->markersAtLine(0) & (1 << CodeArea::ErrorSymbol)));
@@ -252,7 +250,8 @@ private Q_SLOTS:
         QCOMPARE(m_editor->line(), 2);
         QCOMPARE(m_editor->column(), 9);
         type("7");
-        QTRY_VERIFY(m_editor->problems().empty());
+        QVERIFY(waitForIdle());
+        QVERIFY(m_editor->problems().empty());
         QVERIFY(!(m_area->markersAtLine(1) & (1 << CodeArea::ErrorSymbol)));
         QVERIFY(!strip->isVisible());
         QVERIFY(changes.count() >= 2);
@@ -262,7 +261,8 @@ private Q_SLOTS:
         m_editor->setText(u"var a = ;\nb();"_s);
         m_editor->setProblems(
             {{2, 0, u"No destination is called Archve."_s, CodeProblem::Severity::Warning}});
-        QTRY_COMPARE(m_editor->problems().size(), size_t(2));
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_editor->problems().size(), size_t(2));
         QVERIFY(m_area->markersAtLine(1) & (1 << CodeArea::WarningSymbol));
         QVERIFY(find<ProblemStrip>("problemStrip")
                     ->accessibleName()
@@ -340,7 +340,8 @@ private Q_SLOTS:
         QVERIFY(isOffering());
         press(Qt::Key_Left);
         press(Qt::Key_Home);
-        QTRY_VERIFY(!isOffering());
+        QVERIFY(waitForIdle());
+        QVERIFY(!isOffering());
     }
 
     // The area loses the focus while the editor is destroyed, and told what was no editor any more
@@ -349,7 +350,8 @@ private Q_SLOTS:
     {
         QVERIFY(m_area->hasFocus());
         type("log");
-        QTRY_VERIFY(isOffering());
+        QVERIFY(waitForIdle());
+        QVERIFY(isOffering());
         const QPointer<CodeArea> area = m_area;
         delete m_editor;
         QVERIFY(!area);
@@ -417,7 +419,8 @@ private Q_SLOTS:
     {
         m_editor->setText(u"var given = 1;\nuse(given, givenName);"_s);
         m_editor->goTo(1, 6);
-        QTRY_VERIFY(m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 20));
+        QVERIFY(waitForIdle());
+        QVERIFY(m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 20));
         QVERIFY(m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 5));
         QVERIFY(!m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 27));
     }
@@ -441,7 +444,8 @@ private Q_SLOTS:
         };
         const int light = color(int(ScriptStyle::Keyword));
         m_theme->setChoice(ThemeChoice::Dark);
-        QTRY_VERIFY(color(int(ScriptStyle::Keyword)) != light);
+        QVERIFY(waitForIdle());
+        QVERIFY(color(int(ScriptStyle::Keyword)) != light);
         const QColor keyword = Tokens::dark()[Token::CodeKeyword];
         QCOMPARE(color(int(ScriptStyle::Keyword)),
                  keyword.red() | keyword.green() << 8 | keyword.blue() << 16);
@@ -510,57 +514,6 @@ private Q_SLOTS:
         m_editor->goTo(20000);
         type("x");
         QVERIFY(m_editor->text().size() > 700000);
-    }
-
-    void pictures_data()
-    {
-        QTest::addColumn<bool>("dark");
-        QTest::newRow("light") << false;
-        QTest::newRow("dark") << true;
-    }
-    void pictures()
-    {
-        if (qEnvironmentVariable("MILLRACE_SHOTS").isEmpty())
-            QSKIP("only for looking: MILLRACE_SHOTS names a folder");
-        QFETCH(bool, dark);
-        const QString suffix = dark ? u"-dark"_s : u"-light"_s;
-        m_theme->setChoice(dark ? ThemeChoice::Dark : ThemeChoice::Light);
-        m_editor->setText(
-            u"// Given name in mixed case; keep the rest as sent\n"
-            "var pid = msg['PID'];\n"
-            "var given = pid['PID.5']['PID.5.2'].toString();\n"
-            "tmp['PID']['PID.5']['PID.5.2'] = given.charAt(0) + "
-            "given.substring(1).toLowerCase();\n\n"
-            "for each (var nk in msg..NK1) {\n"
-            "    if (nk['NK1.3']['NK1.3.1'] == 'EMC' && nk.@id != 0x1F) {\n"
-            "        channelMap.put('emergencyContact',\n"
-            "            nk['NK1.2']['NK1.2.1'].toString().replace(/\\s+/g, ' '));\n"
-            "    }\n"
-            "}\n\n"
-            "if (!$('mrn')) {\n"
-            "    logger.error(`No MRN in ${given}`);\n"
-            "}\n"
-            "tmp.appendChild(<ZNT kind=\"x\" id={given}><ZNT.1>{given}</ZNT.1></ZNT>);\n"_s);
-        m_editor->goTo(3, 6);
-        QTest::qWait(300);
-        shoot(u"editor"_s + suffix);
-        m_editor->goTo(12);
-        type("var x = ;\nchannelMap.p");
-        QTest::qWait(600);
-        shoot(u"editor-error"_s + suffix);
-        const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
-        m_editor->findChild<CompletionPopup *>()->grab().save(
-            QDir(folder).filePath(u"popup"_s + suffix + u".png"_s));
-        press(Qt::Key_Return);
-        find<QLabel>("callTip")->grab().save(QDir(folder).filePath(u"tip"_s + suffix + u".png"_s));
-        press(Qt::Key_Escape);
-        m_editor->goTo(7);
-        press(Qt::Key_BracketLeft, Qt::ControlModifier | Qt::ShiftModifier);
-        press(Qt::Key_H, Qt::ControlModifier);
-        QTest::mouseClick(find<QToolButton>("findWord"), Qt::LeftButton);
-        QTest::keyClicks(find<QLineEdit>("findTerm"), u"given"_s);
-        QTest::qWait(100);
-        shoot(u"editor-find"_s + suffix);
     }
 };
 

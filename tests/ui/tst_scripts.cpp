@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The scripts of a channel and of the workspace, as a person edits them. With MILLRACE_SHOTS=folder
-// it leaves pictures there.
+// The scripts of a channel and of the workspace, as a person edits them. With
+// MILLRACE_SCREENSHOTS=folder it leaves pictures there.
 #include "engine/base/literals.h"
 #include "engine/model/script_text.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/channel_names.h"
@@ -24,6 +25,7 @@
 namespace tst_scripts {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class tst_Scripts : public QObject
@@ -65,13 +67,6 @@ class tst_Scripts : public QObject
             .data(ScriptSetModel::SummaryRole)
             .toString();
     }
-    static void shoot(QWidget &widget, const char *name)
-    {
-        const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
-        if (!folder.isEmpty())
-            widget.grab().save(u"%1/%2.png"_s.arg(folder, QLatin1String(name)));
-    }
-
 private Q_SLOTS:
     void init()
     {
@@ -151,7 +146,8 @@ private Q_SLOTS:
         QCOMPARE(view.subpath().front(), u"postprocessor"_s);
         QVERIFY(!moves.isEmpty());
         QTest::keyClick(list, Qt::Key_Return);
-        QTRY_VERIFY(area(view)->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(area(view)->hasFocus());
         QTest::keyClick(area(view), Qt::Key_A, Qt::ControlModifier);
         QTest::keyClicks(area(view), u"var a = 1;"_s);
         QCOMPARE(document->channel().scripts.postprocessing, u"var a = 1;"_s);
@@ -234,7 +230,8 @@ private Q_SLOTS:
             document
                 ->edit(u"x"_s, [](PropertyTree &tree) { tree.set("undeployScript", "a();\nb(;"); })
                 .ok());
-        QTRY_COMPARE(view.problemCount(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(view.problemCount(), 1);
         QVERIFY(summary(view, 3).startsWith(QLatin1String("Line 2")));
         QVERIFY(!problems.isEmpty());
         view.goTo({u"undeploy"_s, u"2"_s, u"3"_s});
@@ -242,7 +239,8 @@ private Q_SLOTS:
         QVERIFY(
             document->edit(u"y"_s, [](PropertyTree &tree) { tree.set("undeployScript", "a();"); })
                 .ok());
-        QTRY_COMPARE(view.problemCount(), 0);
+        QVERIFY(waitForIdle());
+        QCOMPARE(view.problemCount(), 0);
     }
 
     void globalScriptsAreSaved()
@@ -257,7 +255,8 @@ private Q_SLOTS:
         QVERIFY(page.isModified());
         QCOMPARE(titles.count(), 1);
         page.save();
-        QTRY_VERIFY(!page.isModified());
+        QVERIFY(waitForIdle());
+        QVERIFY(!page.isModified());
         QCOMPARE(m_workspace->engine().configuration().globalScripts().deploy,
                  u"globalMap.put('a', 1);"_s);
         auto *bar = page.findChild<MessageBar *>();
@@ -303,54 +302,13 @@ private Q_SLOTS:
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"return (;"_s);
         page.save();
-        QTRY_VERIFY(!page.isModified());
+        QVERIFY(waitForIdle());
+        QVERIFY(!page.isModified());
         auto *bar = page.findChild<MessageBar *>();
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QVERIFY(bar->isVisible());
         QTest::keyClicks(area(page), u"1)"_s);
         QVERIFY(!bar->isVisible()); // it was about what is no longer there
-    }
-
-    void pictures()
-    {
-        if (qEnvironmentVariable("MILLRACE_SHOTS").isEmpty())
-            QSKIP("only for looking: MILLRACE_SHOTS names a folder");
-        ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
-        const auto document = openExample(documents);
-        ChannelScriptsView view(*document, m_workspace->engine().configuration());
-        GlobalScriptsPage page(m_workspace->engine().configuration());
-        show(view);
-        view.findChild<ScriptSet *>()->setFocus();
-        shoot(view, "scripts-usual");
-        QVERIFY(document
-                    ->edit(u"x"_s,
-                           [](PropertyTree &tree) {
-                               tree.set(
-                                   "deployScript",
-                                   "// Numbers start anew each "
-                                   "day\nglobalChannelMap.put('counter', 0);\nvar today = "
-                                   "DateUtil.getCurrentDate('yyyyMMdd');\n$gc('day', today);\n");
-                               tree.set("undeployScript", "a();\nb(;");
-                           })
-                    .ok());
-        view.goTo({u"deploy"_s, u"2"_s});
-        QTRY_COMPARE(view.problemCount(), 1);
-        shoot(view, "scripts-light");
-        m_theme->setChoice(ThemeChoice::Dark);
-        view.goTo({u"undeploy"_s, u"2"_s});
-        QTest::qWait(50);
-        shoot(view, "scripts-dark");
-        show(page);
-        page.goTo({u"globalScripts"_s, {}, {u"preprocessor"_s, u"1"_s}});
-        QTest::keyClicks(area(page), u"return (;"_s);
-        page.save();
-        QTRY_VERIFY(!page.isModified());
-        QTest::qWait(100);
-        shoot(page, "global-dark");
-        m_theme->setChoice(ThemeChoice::Light);
-        QTest::qWait(50);
-        shoot(page, "global-light");
     }
 };
 

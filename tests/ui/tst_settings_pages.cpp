@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The pages of the configuration map and of the settings.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_maker.h"
@@ -30,6 +31,7 @@
 namespace tst_settings_pages {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -55,7 +57,6 @@ private Q_SLOTS:
     void editsWhileTheMapIsSavedStay();
     void thePrunerRunsNow();
     void everythingHasAName();
-    void looks();
 
 private:
     template<typename T>
@@ -118,7 +119,8 @@ void tst_SettingsPages::valuesAreAddedByKey()
     QVERIFY(page.isModified());
     QVERIFY(m_workspace->engine().configuration().configurationMap().empty());
     page.save(); // what is being typed counts
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QCOMPARE(m_workspace->engine().configuration().configurationMap(),
              (ConfigurationMap{{u"host"_s, u"lab.test"_s, {}}}));
 }
@@ -156,7 +158,8 @@ void tst_SettingsPages::aClickSavesTheMap()
     auto *table = find<QTableView>(page, "configurationTable");
     table->model()->setData(table->model()->index(0, 1), u"9"_s);
     QTest::mouseClick(save, Qt::LeftButton);
-    QTRY_VERIFY(!page.isModified() && !save->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified() && !save->isEnabled());
     QCOMPARE(m_workspace->engine().configuration().configurationMap().front().value, u"9"_s);
 }
 
@@ -170,12 +173,14 @@ void tst_SettingsPages::aKeyTwiceIsNotSaved()
     auto *table = find<QTableView>(page, "configurationTable");
     table->model()->setData(table->model()->index(1, 0), u"a"_s);
     page.save();
-    QTRY_VERIFY(page.findChild<MessageBar *>()->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(page.findChild<MessageBar *>()->isVisible());
     QVERIFY(page.findChild<MessageBar *>()->text().contains(u"twice"_s));
     QVERIFY(page.isModified());
     table->model()->setData(table->model()->index(1, 0), u"c"_s);
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QVERIFY(!page.findChild<MessageBar *>()->isVisible());
 }
 
@@ -205,14 +210,16 @@ void tst_SettingsPages::whatOthersSaveIsShown()
     auto *table = find<QTableView>(page, "configurationTable");
     QVERIFY(
         await(m_workspace->engine().configuration().saveConfigurationMap({{u"a"_s, {}, {}}})).ok());
-    QTRY_COMPARE(table->model()->rowCount(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->model()->rowCount(), 1);
     // But nothing of one's own is lost.
     table->model()->setData(table->model()->index(0, 1), u"mine"_s);
     QSignalSpy changed(&m_workspace->engine().configuration(),
                        &ConfigurationService::workspaceChanged);
     QVERIFY(
         await(m_workspace->engine().configuration().saveConfigurationMap({{u"b"_s, {}, {}}})).ok());
-    QTRY_VERIFY(!changed.isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!changed.isEmpty());
     QCOMPARE(table->model()->index(0, 1).data().toString(), u"mine"_s);
 }
 
@@ -220,7 +227,8 @@ void tst_SettingsPages::settingsAreSaved()
 {
     SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
-    QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     QVERIFY(!page.isModified());
     QTest::mouseClick(find<QCheckBox>(page, "scriptNetwork"), Qt::LeftButton, {}, {8, 8});
     auto *seconds = find<QSpinBox>(page, "scriptSeconds");
@@ -231,7 +239,8 @@ void tst_SettingsPages::settingsAreSaved()
     QTest::mouseClick(find<QCheckBox>(page, "prunerEnabled"), Qt::LeftButton, {}, {8, 8});
     QVERIFY(page.isModified());
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QVERIFY(!m_workspace->engine().configuration().workspaceSettings().scriptsMayUseNetwork);
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
     QVERIFY(await(m_workspace->engine().messages().prunerSettings())->enabled);
@@ -248,13 +257,15 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     QTest::mouseClick(find<LinkButton>(page, "addMetaDataColumn"), Qt::LeftButton);
     QTest::keyClicks(columns->table()->viewport()->findChild<QLineEdit *>(), u"mrn"_s);
     QTest::keyClick(columns->table()->viewport()->findChild<QLineEdit *>(), Qt::Key_Return);
-    QTRY_COMPARE(columns->columns().size(), size_t(3));
+    QVERIFY(waitForIdle());
+    QCOMPARE(columns->columns().size(), size_t(3));
     columns->table()->item(2, 2)->setText(u"mrn"_s);
     QVERIFY(page.isModified());
     const MetaDataColumn mrn{u"MRN"_s, MetaDataColumnType::String, u"mrn"_s};
     QCOMPARE(columns->columns().back(), mrn);
     page.save();
-    QTRY_VERIFY_WITH_TIMEOUT(!page.isModified(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QCOMPARE(engine.configuration().workspaceSettings().newChannelColumns.back(), mrn);
 
     ChannelList channels(engine.channels(), engine.configuration());
@@ -265,7 +276,8 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     const auto blank = std::find_if(templates.begin(), templates.end(),
                                     [](const ChannelTemplate &one) { return one.isBlank; });
     maker.makeFromTemplate(int(blank - templates.begin()), {u"Fresh"_s, 0, {}});
-    QTRY_COMPARE_WITH_TIMEOUT(made.count(), 1, 30000);
+    QVERIFY(waitForIdle());
+    QCOMPARE(made.count(), 1);
     const auto channel = engine.channels().channelConfig(made[0][0].toString());
     QVERIFY(channel.ok());
     QCOMPARE(channel->metaDataColumns,
@@ -279,8 +291,8 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     columns->table()->item(2, 0)->setText(u"type"_s);
     QVERIFY(page.findChild<ErrorLine *>(u"metaDataColumnsProblem"_s)->isVisible());
     page.save();
-    QTRY_VERIFY_WITH_TIMEOUT(page.findChild<MessageBar *>()->kind() == MessageBar::Kind::Error,
-                             30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(page.findChild<MessageBar *>()->kind() == MessageBar::Kind::Error);
     QCOMPARE(engine.configuration().workspaceSettings().newChannelColumns.back(), mrn);
 }
 
@@ -288,7 +300,8 @@ void tst_SettingsPages::settingsAreUndone()
 {
     SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
-    QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     auto *files = find<QCheckBox>(page, "scriptFiles");
     QVERIFY(files->isChecked());
     QTest::mouseClick(files, Qt::LeftButton, {}, {8, 8});
@@ -309,26 +322,30 @@ void tst_SettingsPages::aWrongScheduleIsToldUnderItsField()
     SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
     auto *schedule = find<QLineEdit>(page, "prunerSchedule");
-    QTRY_VERIFY(!schedule->text().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!schedule->text().isEmpty());
     QTest::mouseClick(find<QCheckBox>(page, "prunerEnabled"), Qt::LeftButton, {}, {8, 8});
     schedule->selectAll();
     QTest::keyClicks(schedule, u"every day"_s);
     page.save();
-    QTRY_VERIFY(find<ErrorLine>(page, "prunerProblem")->isVisible());
+    QVERIFY(waitForIdle());
+    QVERIFY(find<ErrorLine>(page, "prunerProblem")->isVisible());
     QVERIFY(schedule->property("invalid").toBool());
     QVERIFY(page.isModified());
     schedule->selectAll();
     QTest::keyClicks(schedule, u"0 0 3 * * ?"_s);
     QVERIFY(!find<ErrorLine>(page, "prunerProblem")->isVisible()); // cleared on each key
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
 }
 
 void tst_SettingsPages::editsWhileSettingsAreSavedStay()
 {
     SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
-    QTRY_VERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
+    QVERIFY(waitForIdle());
+    QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
     auto *programs = find<QCheckBox>(page, "scriptPrograms");
     const bool before = programs->isChecked();
     find<QSpinBox>(page, "scriptSeconds")->setValue(45);
@@ -337,10 +354,12 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     const PrunerSettings pruner = *await(m_workspace->engine().messages().prunerSettings());
     QVERIFY(await(m_workspace->engine().messages().setPrunerSettings(pruner))
                 .ok()); // behind the page's own
-    QTRY_COMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptsMayRunPrograms,
              before);
-    QTRY_COMPARE(page.undoStack()->cleanIndex(), -1); // the page has heard of it
+    QVERIFY(waitForIdle());
+    QCOMPARE(page.undoStack()->cleanIndex(), -1); // the page has heard of it
     QVERIFY(page.isModified());
     QCOMPARE(programs->isChecked(), !before);
     page.undoStack()->undo(); // what undo leads to was not saved either
@@ -349,7 +368,8 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     page.undoStack()->redo();
     page.undoStack()->redo();
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptsMayRunPrograms,
              !before);
     // A save asked for while one is under way comes after it.
@@ -357,7 +377,8 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     page.save();
     find<QSpinBox>(page, "scriptSeconds")->setValue(47);
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 47);
 }
 
@@ -371,7 +392,8 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
     page.save();
     page.undoStack()->undo();
     QVERIFY(page.importFile(m_workspace->file(u"b"_s, "b=2\n")).isEmpty());
-    QTRY_COMPARE(m_workspace->engine().configuration().configurationMap(), saved);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().configurationMap(), saved);
     QVERIFY(await(m_workspace->engine().configuration().saveConfigurationMap(saved))
                 .ok()); // behind the page's own
     QVERIFY(page.isModified());
@@ -379,7 +401,8 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
     QCOMPARE(table->model()->rowCount(), 1);
     QCOMPARE(table->model()->index(0, 0).data().toString(), u"b"_s);
     page.save();
-    QTRY_VERIFY(!page.isModified());
+    QVERIFY(waitForIdle());
+    QVERIFY(!page.isModified());
     QCOMPARE(m_workspace->engine().configuration().configurationMap(),
              (ConfigurationMap{{u"b"_s, u"2"_s, {}}}));
 }
@@ -390,7 +413,8 @@ void tst_SettingsPages::thePrunerRunsNow()
     show(page);
     auto *button = find<QPushButton>(page, "pruneNow");
     QTest::mouseClick(button, Qt::LeftButton);
-    QTRY_VERIFY(button->isEnabled());
+    QVERIFY(waitForIdle());
+    QVERIFY(button->isEnabled());
     QVERIFY2(find<QLabel>(page, "pruneReport")->text().contains(u"Nothing to do"_s),
              qPrintable(find<QLabel>(page, "pruneReport")->text()));
 }
@@ -417,41 +441,6 @@ void tst_SettingsPages::everythingHasAName()
             || name.startsWith(QLatin1String("MessageBar"));
     });
     QCOMPARE(nameless, QStringList());
-}
-
-// Writes pictures where MILLRACE_SCREENSHOTS says, to be looked at.
-void tst_SettingsPages::looks()
-{
-    const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
-    if (folder.isEmpty())
-        QSKIP("no folder for pictures");
-    for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
-        m_theme->setChoice(choice);
-        const QString suffix = choice == ThemeChoice::Light ? u"-light.png"_s : u"-dark.png"_s;
-        ConfigurationPage empty(m_workspace->engine().configuration());
-        show(empty);
-        empty.grab().save(QDir(folder).filePath(u"map-empty"_s + suffix));
-        ConfigurationPage map(m_workspace->engine().configuration());
-        show(map);
-        map.importFile(m_workspace->file(
-            u"p"_s,
-            "# The laboratory's listener\nlab.host=lab.test\nlab.port=7010\n# Where results "
-            "go\nresults.folder=/var/spool/results/a/very/long/path/that/goes/on/and/on/and/on/and/"
-            "on/until/it/does/not/fit\n"));
-        find<QTableView>(map, "configurationTable")->selectRow(1);
-        map.grab().save(QDir(folder).filePath(u"map"_s + suffix));
-        SettingsPage settings(m_workspace->engine().messages(),
-                              m_workspace->engine().configuration());
-        settings.resize(900, 860);
-        show(settings);
-        settings.resize(900, 860);
-        QTRY_VERIFY(!find<QLineEdit>(settings, "prunerSchedule")->text().isEmpty());
-        find<QCheckBox>(settings, "prunerEnabled")->click();
-        find<QLineEdit>(settings, "prunerSchedule")->setText(u"every day"_s);
-        settings.save();
-        QTRY_VERIFY(find<ErrorLine>(settings, "prunerProblem")->isVisible());
-        settings.grab().save(QDir(folder).filePath(u"settings"_s + suffix));
-    }
 }
 
 MILLRACE_GUI_TEST(tst_SettingsPages)

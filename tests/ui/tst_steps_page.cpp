@@ -4,6 +4,7 @@
 
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/drop.h"
 #include "tests/ui/workspace_fixture.h"
@@ -42,6 +43,7 @@
 namespace tst_steps_page {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -170,7 +172,8 @@ private:
                                setMessageTemplate(tree, sourceTransformer, side, content);
                            })
                     .ok());
-        QTRY_VERIFY(find<QTreeView>("sampleTree")->model()->rowCount() > 0);
+        QVERIFY(waitForIdle());
+        QVERIFY(find<QTreeView>("sampleTree")->model()->rowCount() > 0);
     }
     // The field at these rows.
     QModelIndex field(std::initializer_list<int> path) const
@@ -187,7 +190,7 @@ private:
             return;
         for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
             m_theme->setChoice(choice);
-            QTest::qWait(50);
+            QVERIFY(waitForIdle());
             m_page->grab().save(u"%1/steps-%2-%3.png"_s.arg(
                 folder, QLatin1String(name), choice == ThemeChoice::Dark ? u"dark"_s : u"light"_s));
         }
@@ -209,7 +212,8 @@ private Q_SLOTS:
             m_workspace->engine().channels().importXml(exampleChannel(freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
-        QTRY_VERIFY(m_channels->find(m_id));
+        QVERIFY(waitForIdle());
+        QVERIFY(m_channels->find(m_id));
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
                                                          m_workspace->engine().dataDir());
         m_problems = std::make_unique<ProblemList>(
@@ -271,8 +275,9 @@ private Q_SLOTS:
                     .ok());
         auto *name = m_page->findChild<QLineEdit *>(u"stepName"_s);
         const int text = name->fontMetrics().horizontalAdvance(u"Map patient and type"_s);
-        QTRY_VERIFY2(name->width() >= text + 12,
-                     qPrintable(u"%1 of %2"_s.arg(name->width()).arg(text)));
+        QVERIFY(waitForIdle());
+        QVERIFY2(name->width() >= text + 12,
+                 qPrintable(u"%1 of %2"_s.arg(name->width()).arg(text)));
     }
 
     void leadsToAStepAndItsLine()
@@ -318,7 +323,8 @@ private Q_SLOTS:
         editor->selectAll();
         QTest::keyClicks(editor, u"Renamed"_s);
         QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(rows(), u"a b[d Renamed]"_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(rows(), u"a b[d Renamed]"_s);
         for (int steps = m_document->undoStack()->index(); steps > 1; --steps)
             m_document->undoStack()->undo();
         QCOMPARE(rows(), u"a b[c] d"_s);
@@ -342,7 +348,8 @@ private Q_SLOTS:
         QCOMPARE(rows(), u"Mapper"_s);
         QVERIFY(find("stepsEmpty")->isHidden());
         auto *variable = find<QLineEdit>("step.variable");
-        QTRY_VERIFY(variable->hasFocus());
+        QVERIFY(waitForIdle());
+        QVERIFY(variable->hasFocus());
         QTest::keyClicks(variable, u"mrn"_s);
         QCOMPARE(rows(), u"mrn"_s); // named by what it sets
         QCOMPARE(element(sourceTransformer, {0}).value("name"), QByteArray("mrn"));
@@ -352,14 +359,16 @@ private Q_SLOTS:
         QTest::keyClick(mapping, Qt::Key_Tab);
         QVERIFY(mapping->property("invalid").toBool());
         QVERIFY(find<ErrorLine>("step.mapping.problem")->text().contains(u"JavaScript"_s));
-        QTRY_VERIFY(row({0}).data(ProblemRole).isValid());
+        QVERIFY(waitForIdle());
+        QVERIFY(row({0}).data(ProblemRole).isValid());
         shoot("error");
         mapping->setFocus();
         QTest::keyClick(mapping, Qt::Key_End);
         QTest::keyClicks(mapping, u")"_s);
         QVERIFY(!mapping->property("invalid").toBool());
         QCOMPARE(row({0}).data(SummaryRole).toString(), u"from PID-3.1"_s);
-        QTRY_VERIFY(!row({0}).data(ProblemRole).isValid());
+        QVERIFY(waitForIdle());
+        QVERIFY(!row({0}).data(ProblemRole).isValid());
 
         // A new one is not called wrong before anybody could fill it, wherever it stands.
         mapper->trigger();
@@ -402,11 +411,13 @@ private Q_SLOTS:
             QTest::keyClicks(values->findChildren<QLineEdit *>().last(), QLatin1String(text));
             QTest::keyClick(values->findChildren<QLineEdit *>().last(), Qt::Key_Return);
             ++rows;
-            QTRY_COMPARE(values->rowCount(), rows);
+            QVERIFY(waitForIdle());
+            QCOMPARE(values->rowCount(), rows);
             QCoreApplication::sendPostedEvents(nullptr,
                                                QEvent::DeferredDelete); // the editor of this cell
         }
-        QTRY_VERIFY_WITH_TIMEOUT(problem->isVisible(), 30000); // when the engine's check is back
+        QVERIFY(waitForIdle());
+        QVERIFY(problem->isVisible()); // when the engine's check is back
         QVERIFY2(problem->text().startsWith(u"ADT^A01 contains "_s), qPrintable(problem->text()));
         QVERIFY(!values->property("invalid").toBool()); // it may be right
         const std::vector<ChannelProblem> &all = m_problems->problemsOf(m_id);
@@ -422,7 +433,8 @@ private Q_SLOTS:
         m_document->undoStack()->undo();
         QCOMPARE(element(sourceFilter, {0}).child("values")->children[1].text,
                  QByteArray("ADT^A01"));
-        QTRY_VERIFY_WITH_TIMEOUT(problem->isVisible() && quotes->isVisible(), 30000);
+        QVERIFY(waitForIdle());
+        QVERIFY(problem->isVisible() && quotes->isVisible());
 
         // What is no JavaScript at all is wrong at once, and quotes are offered where it looks like
         // a text.
@@ -443,14 +455,16 @@ private Q_SLOTS:
             quotes = find<LinkButton>("step.values.quotes");
         };
         enter(u"Dr. O'Brien"_s);
-        QTRY_VERIFY(values->property("invalid").toBool() && problem->isVisible()
-                    && quotes->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(values->property("invalid").toBool() && problem->isVisible()
+                && quotes->isVisible());
         shoot("quotes-syntax");
         QTest::mouseClick(quotes, Qt::LeftButton);
         QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'Dr. O\\'Brien'"));
         QVERIFY(!values->property("invalid").toBool() && !quotes->isVisible());
         enter(u"msg['PID'"_s);
-        QTRY_VERIFY(problem->isVisible() && !quotes->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(problem->isVisible() && !quotes->isVisible());
     }
 
     void aMapperWithoutQuotesIsTold()
@@ -461,7 +475,8 @@ private Q_SLOTS:
                         {"mapping", "msg['PID']['PID.11'].toString()"},
                         {"defaultValue", "unknown"}})});
         auto *problem = find<ErrorLine>("step.defaultValue.problem");
-        QTRY_VERIFY_WITH_TIMEOUT(problem->isVisible(), 30000);
+        QVERIFY(waitForIdle());
+        QVERIFY(problem->isVisible());
         QVERIFY(!find<ErrorLine>("step.mapping.problem")->isVisible());
         QTest::mouseClick(find<LinkButton>("step.defaultValue.quotes"), Qt::LeftButton);
         QCOMPARE(element(sourceTransformer, {0}).value("defaultValue"), QByteArray("'unknown'"));
@@ -483,7 +498,8 @@ private Q_SLOTS:
         QVERIFY(editor);
         QTest::keyClicks(editor, u"'F'"_s);
         QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(values->rowCount(), 2);
+        QVERIFY(waitForIdle());
+        QCOMPARE(values->rowCount(), 2);
         QCOMPARE(row({0}).data(SummaryRole).toString(), u"PID-8 equals 'F'"_s);
         QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'F'"));
         values->setCurrentCell(0, 0);
@@ -511,7 +527,8 @@ private Q_SLOTS:
             QVERIFY(editor);
             editor->setText(QString::fromLatin1(value));
             QTest::keyClick(editor, Qt::Key_Return);
-            QTRY_VERIFY(values->hasFocus() && !values->findChild<QLineEdit *>());
+            QVERIFY(waitForIdle());
+            QVERIFY(values->hasFocus() && !values->findChild<QLineEdit *>());
         }
         QCOMPARE(values->currentRow(), 2);
         const PropertyTree list = *element(sourceFilter, {0}).child("values");
@@ -617,7 +634,8 @@ private Q_SLOTS:
             qPrintable(element(sourceTransformer, {1, 1}).string("mapping")));
 
         open(sourceFilter);
-        QTRY_VERIFY(tree->model()->rowCount() > 0);
+        QVERIFY(waitForIdle());
+        QVERIFY(tree->model()->rowCount() > 0);
         data.reset(tree->model()->mimeData({field({1, 2, 0})}));
         QVERIFY(drop(view()->viewport(), QPoint(20, view()->viewport()->height() - 4), *data,
                      Qt::CopyAction));
@@ -630,7 +648,8 @@ private Q_SLOTS:
         setSteps(sourceTransformer, {});
         auto *side = find<SegmentedSwitch>("sampleSide");
         QTest::mouseClick(side->segment(1), Qt::LeftButton);
-        QTRY_VERIFY(find("sampleState")->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(find("sampleState")->isVisible());
         setTemplate(sample, TemplateSide::Outbound);
         auto *tree = find<QTreeView>("sampleTree");
         tree->setFocus();
@@ -695,7 +714,8 @@ private Q_SLOTS:
         QWidget *area = script()->focusProxy();
         area->setFocus();
         QTest::keyClicks(area, u"if (a {"_s);
-        QTRY_VERIFY(row({0}).data(ProblemRole).isValid());
+        QVERIFY(waitForIdle());
+        QVERIFY(row({0}).data(ProblemRole).isValid());
         QVERIFY(row({0}).data(Qt::AccessibleTextRole).toString().contains(u"Line 1"_s));
         QVERIFY(!row({2}).data(ProblemRole).isValid());
     }
@@ -711,14 +731,17 @@ private Q_SLOTS:
         const auto expected = authoring::generatedScript(
             m_document->channel().source.transformer.steps.front());
         QVERIFY(expected.ok());
-        QTRY_COMPARE(generated->text(), QString::fromUtf8(*expected));
+        QVERIFY(waitForIdle());
+        QCOMPARE(generated->text(), QString::fromUtf8(*expected));
         shoot("generated");
         setUpLetters();
         select({1, 0});
-        QTRY_VERIFY(generated->text().contains(u"getArrayOrXmlLength"_s));
+        QVERIFY(waitForIdle());
+        QVERIFY(generated->text().contains(u"getArrayOrXmlLength"_s));
         QVERIFY(find("stepGeneratedNote")->isVisible());
         setSteps(sourceTransformer, {step(StepKind::MessageBuilder, StepPart::Transformer, {})});
-        QTRY_VERIFY(find<QLabel>("stepGeneratedNote")->text().contains(u"message segment"_s));
+        QVERIFY(waitForIdle());
+        QVERIFY(find<QLabel>("stepGeneratedNote")->text().contains(u"message segment"_s));
     }
 
     void anotherKindGoesOnDoingTheSame()
@@ -739,7 +762,8 @@ private Q_SLOTS:
     void templatesAreTextOfTheChannel()
     {
         auto *text = find<QPlainTextEdit>("sampleText");
-        QTRY_VERIFY(find("sampleState")->isVisible());
+        QVERIFY(waitForIdle());
+        QVERIFY(find("sampleState")->isVisible());
         text->setFocus();
         QApplication::clipboard()->setText(u"MSH|^~\\&|A\nPID|1||9"_s);
         QTest::keyClick(text, Qt::Key_V, Qt::ControlModifier);
@@ -747,19 +771,23 @@ private Q_SLOTS:
         m_page->save(); // at once
         QCOMPARE(m_document->channel().source.transformer.inboundTemplate,
                  QByteArray("MSH|^~\\&|A\rPID|1||99"));
-        QTRY_VERIFY(find<QTreeView>("sampleTree")->isVisible());
-        QTRY_COMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 2);
+        QVERIFY(waitForIdle());
+        QVERIFY(find<QTreeView>("sampleTree")->isVisible());
+        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 2);
         auto *filter = find<QLineEdit>("sampleFilter");
         filter->setFocus();
         QTest::keyClicks(filter, u"identifier list"_s);
-        QTRY_COMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 1);
         filter->selectAll();
         QTest::keyClicks(filter, u"pid-3"_s); // as lists of steps write it
-        QTRY_COMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 1);
         filter->selectAll();
         QTest::keyClicks(filter, u"pid-4"_s);
-        QTRY_COMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 0);
-        QTRY_VERIFY(!m_document->isSaving());
+        QVERIFY(waitForIdle());
+        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 0);
+        QVERIFY(!m_document->isSaving());
     }
 
     void aTemplateThatCannotBeReadSaysSo()
@@ -773,8 +801,9 @@ private Q_SLOTS:
                                                   "x");
                            })
                     .ok());
-        QTRY_VERIFY2(find<QLabel>("sampleState")->text().contains(u"can't be read"_s),
-                     qPrintable(find<QLabel>("sampleState")->text()));
+        QVERIFY(waitForIdle());
+        QVERIFY2(find<QLabel>("sampleState")->text().contains(u"can't be read"_s),
+                 qPrintable(find<QLabel>("sampleState")->text()));
     }
 
     void warnsAboutMalformedTemplate()
@@ -800,11 +829,13 @@ private Q_SLOTS:
         QVERIFY(await(m_workspace->engine().messages().send(m_id, message)).ok());
         auto *menu = find<QMenu>("sampleStored");
         menu->popup(m_page->mapToGlobal(QPoint(900, 100)));
-        QTRY_VERIFY(!menu->actions().isEmpty() && menu->actions().front()->isEnabled());
+        QVERIFY(waitForIdle());
+        QVERIFY(!menu->actions().isEmpty() && menu->actions().front()->isEnabled());
         menu->actions().front()->trigger();
         menu->close();
-        QTRY_COMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
-        QTRY_VERIFY(find<QTreeView>("sampleTree")->model()->rowCount() == 4);
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
+        QVERIFY(find<QTreeView>("sampleTree")->model()->rowCount() == 4);
         // What a destination gets is what the source encoded.
         const auto stored = await(m_workspace->engine().messages().loadMessage(m_id, 1));
         QVERIFY(stored.ok());
@@ -826,7 +857,8 @@ private Q_SLOTS:
         QCOMPARE(m_page->place().subpath.first(), u"0"_s);
         QSignalSpy gone(m_page.get(), &Page::subjectRemoved);
         QVERIFY(await(m_workspace->engine().channels().removeChannel(m_id)).ok());
-        QTRY_COMPARE(gone.count(), 1);
+        QVERIFY(waitForIdle());
+        QCOMPARE(gone.count(), 1);
     }
 
     void unknownStepsAreShownAsTheyAre()
@@ -838,7 +870,8 @@ private Q_SLOTS:
         auto *text = find<QPlainTextEdit>("stepUnknown");
         QVERIFY(text->isVisible());
         QVERIFY(text->toPlainText().contains(u"<secret>kept</secret>"_s));
-        QTRY_VERIFY(row({0}).data(ProblemRole).isValid());
+        QVERIFY(waitForIdle());
+        QVERIFY(row({0}).data(ProblemRole).isValid());
     }
 
     void everyWidgetHasANameForAll()
@@ -853,75 +886,6 @@ private Q_SLOTS:
             QVERIFY2(!widget->accessibleName().isEmpty() || (button && !button->text().isEmpty()),
                      qPrintable(widget->objectName()));
         }
-    }
-
-    // For eyes: the list, forms of all kinds, a sample.
-    void looks()
-    {
-        if (qEnvironmentVariableIsEmpty("MILLRACE_SCREENSHOTS"))
-            QSKIP("MILLRACE_SCREENSHOTS names no folder");
-        shoot("example");
-        const auto js = [](const char *name, const char *text) {
-            return step(StepKind::JavaScript, StepPart::Transformer,
-                        {{"name", name}, {"script", text}});
-        };
-        PropertyTree iterator = step(StepKind::Iterator, StepPart::Transformer,
-                                     {{"name", "Each OBX"}, {"properties/target", "msg['OBX']"}});
-        iterator.find("properties/prefixSubstitutions")->children = {
-            {"string", {}, "msg['OBX']", {}}};
-        iterator.find("properties/children")->children = {
-            js("Round value", "var v = msg['OBX'][i]['OBX.5']['OBX.5.1'];\nv = Math.round(v);\n")};
-        PropertyTree mapper = step(StepKind::Mapper, StepPart::Transformer,
-                                   {{"name", "mrn"},
-                                    {"variable", "mrn"},
-                                    {"mapping", "msg['PID']['PID.3']['PID.3.1'].toString()"}});
-        mapper.child("replacements")->children = {replacementElement("'^0+'", "''"),
-                                                  replacementElement("' '", "'_'")};
-        PropertyTree set = step(StepKind::DestinationSetFilter, StepPart::Transformer,
-                                {{"name", "No lab for men"},
-                                 {"field", "msg['PID']['PID.8']['PID.8.1'].toString()"},
-                                 {"condition", "EQUALS"}});
-        set.child("metaDataIds")->children = {{"int", {}, "1", {}}, {"int", {}, "9", {}}};
-        set.child("values")->children = {{"string", {}, "'M'", {}}};
-        PropertyTree disabled = step(
-            StepKind::ExternalScript, StepPart::Transformer,
-            {{"name", "Lab codes"}, {"scriptPath", "/opt/scripts/lab.js"}, {"enabled", "false"}});
-        const char *script =
-            "// Given name in mixed case; keep the rest as sent\nvar pid = msg['PID'];\nvar given "
-            "= pid['PID.5']['PID.5.2'].toString();\n"
-            "for each (var nk in msg..NK1) {\n    if (nk['NK1.3']['NK1.3.1'] == 'EMC') {\n        "
-            "channelMap.put('emergencyContact', nk['NK1.2']['NK1.2.1'].toString());\n    }\n}\n"
-            "tmp.appendChild(<ZNT><ZNT.1>{given}</ZNT.1></ZNT>);\n";
-        setSteps(
-            sourceTransformer,
-            {mapper, js("Normalise names", script), iterator, set, disabled,
-             step(StepKind::MessageBuilder, StepPart::Transformer,
-                  {{"messageSegment", "tmp['MSH']['MSH.5']['MSH.5.1']"}, {"mapping", "'LAB'"}}),
-             step(StepKind::Xslt, StepPart::Transformer,
-                  {{"sourceXml", "msg.toXMLString()"},
-                   {"resultVariable", "res"},
-                   {"template", "'<xsl:stylesheet/>'"}})});
-        setTemplate(sampleMessages().front().content);
-        const std::pair<const char *, StepPath> shots[] = {
-            {"mapper", {0}},       {"script", {1}},   {"iterator", {2}}, {"child", {2, 0}},
-            {"destinations", {3}}, {"external", {4}}, {"builder", {5}},  {"xslt", {6}}};
-        for (const auto &[name, path] : shots) {
-            select(path);
-            QTest::qWait(500);
-            shoot(name);
-        }
-        setSteps(sourceTransformer, {});
-        shoot("empty");
-        std::vector<PropertyTree> many;
-        for (int at = 0; at < 120; ++at)
-            many.push_back(js(qPrintable(u"A step with a rather long name that says "
-                                         "what it does in all detail, number %1"_s.arg(at)),
-                              script));
-        setSteps(sourceTransformer, many);
-        m_page->resize(900, 560);
-        select({3});
-        QTest::qWait(500);
-        shoot("overfull");
     }
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -29,6 +30,7 @@
 namespace tst_theme {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 
 class tst_Theme : public QObject
@@ -247,7 +249,8 @@ void tst_Theme::aBarTakesTheColourOfItsNewKind()
     QCoreApplication::processEvents();
     watch.isWhole = false;
     bar.show(MessageBar::Kind::Error, u"Saved"_s);
-    QTRY_VERIFY(watch.isWhole);
+    QVERIFY(waitForIdle());
+    QVERIFY(watch.isWhole);
 }
 
 void tst_Theme::chipsDiffer()

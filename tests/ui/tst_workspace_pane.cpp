@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace tree: groups, tags, the workspace's pages; by mouse, by key and by dragging.
 #include "engine/base/literals.h"
+#include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
@@ -27,6 +28,7 @@
 namespace tst_workspace_pane {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
@@ -98,7 +100,10 @@ ChannelId tst_WorkspacePane::import(const QString &name)
     const Result<ImportOutcome> outcome = await(m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
-    [&] { QTRY_VERIFY(m_channels->find(id)); }(); // the engine has told of it
+    [&] {
+        QVERIFY(waitForIdle());
+        QVERIFY(m_channels->find(id));
+    }(); // the engine has told of it
     return id;
 }
 
@@ -148,42 +153,49 @@ void tst_WorkspacePane::followsRowByRow()
     QCOMPARE(model.findChannel(lab)->parent(), model.findGroup(u"g"_s));
     QCOMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 1);
     QVERIFY(await(m_workspace->engine().channels().removeChannel(lab)).ok());
-    QTRY_VERIFY(!model.findChannel(lab));
-    QTRY_COMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 0);
+    QVERIFY(waitForIdle());
+    QVERIFY(!model.findChannel(lab));
+    QCOMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 0);
     QCOMPARE(reset.count(), 0);
 }
 
 void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
 {
     m_pane->newGroupAction()->trigger();
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
     auto *editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     editor->selectAll();
     QTest::keyClicks(editor, u"Admissions"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Admissions"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(1));
+    QCOMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Admissions"_s);
     // And by F2.
     m_pane->view()->setCurrentIndex(row(u"Admissions"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
     editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     editor->selectAll();
     QTest::keyClicks(editor, u"Wards"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Wards"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Wards"_s);
 }
 
 // The editor stands where the name does, and nothing of the old name is seen through it.
 void tst_WorkspacePane::aNewNameStandsInPlaceOfTheOld()
 {
     m_channels->saveGroups({{u"g"_s, u"Admissions and more"_s, {}, 1, {}}});
-    QTRY_VERIFY(row(u"Admissions and more"_s).isValid());
+    QVERIFY(waitForIdle());
+    QVERIFY(row(u"Admissions and more"_s).isValid());
     m_pane->view()->setCurrentIndex(row(u"Admissions and more"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
     auto *editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     const QRect row = m_pane->view()->visualRect(m_pane->view()->currentIndex());
     keepScreen(*m_pane, u"rename"_s);
@@ -221,11 +233,13 @@ void tst_WorkspacePane::withoutTagsTheDialogSaysSo()
 void tst_WorkspacePane::closedWhileAGroupIsNamed()
 {
     m_channels->saveGroups({{u"g"_s, u"Admissions"_s, {}, 1, {}}});
-    QTRY_VERIFY(row(u"Admissions"_s).isValid());
+    QVERIFY(waitForIdle());
+    QVERIFY(row(u"Admissions"_s).isValid());
     m_pane->view()->setCurrentIndex(row(u"Admissions"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
     QTest::keyClicks(m_pane->findChild<QLineEdit *>(u"groupName"_s), u"x"_s);
     m_pane.reset();
     QCOMPARE(m_channels->groups().front().name, u"Admissions"_s);
@@ -252,7 +266,8 @@ void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
             m_workspace->engine().configuration().channelGroups();
         return !stored.empty() && stored.front().name == QLatin1String("20");
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isStored(), 30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(isStored());
     QVERIFY(await(m_workspace->engine().messages().prunerSettings()).ok()); // a while longer
     shown.removeDuplicates(); // the engine's answer adds a revision to the last
     QCOMPARE(shown, wanted);
@@ -262,9 +277,11 @@ void tst_WorkspacePane::aNameTwiceIsRefused()
 {
     QSignalSpy failed(m_channels.get(), &ChannelList::failed);
     m_channels->saveGroups({{u"a"_s, u"A"_s, {}, 1, {}}, {u"b"_s, u"B"_s, {}, 1, {}}});
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(2));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelGroups().size(), size_t(2));
     m_pane->view()->model()->setData(row(u"B"_s), u"A"_s);
-    QTRY_COMPARE(failed.count(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(failed.count(), 1);
     QVERIFY(row(u"B"_s).isValid()); // it has its name again
 }
 
@@ -279,12 +296,14 @@ void tst_WorkspacePane::channelsAreDraggedToGroups()
     drop({two}, m_pane->view()->visualRect(row(u"One"_s)).center()); // onto a channel:
                                                                      // to its group
     QCOMPARE(parentOf(u"Two"_s), u"Group"_s);
-    QTRY_VERIFY(m_workspace->engine().configuration().channelGroups().size() == 1
-                && m_workspace->engine().configuration().channelGroups()[0].channels.size() == 2);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_workspace->engine().configuration().channelGroups().size() == 1
+            && m_workspace->engine().configuration().channelGroups()[0].channels.size() == 2);
     drop({one}, {20, m_pane->view()->viewport()->height() - 5}); // below all: out of its group
     QVERIFY(parentOf(u"One"_s).isEmpty());
-    QTRY_COMPARE(m_workspace->engine().configuration().channelGroups()[0].channels,
-                 std::vector<ChannelId>{two});
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelGroups()[0].channels,
+             std::vector<ChannelId>{two});
 }
 
 void tst_WorkspacePane::menuMovesAndTags()
@@ -300,18 +319,21 @@ void tst_WorkspacePane::menuMovesAndTags()
     menuAction(&menu, u"Group"_s)->trigger();
     QCOMPARE(parentOf(u"One"_s), u"Group"_s);
     menuAction(&menu, u"New tag…"_s)->trigger();
-    QTRY_VERIFY(m_pane->findChild<QInputDialog *>(u"newTag"_s));
+    QVERIFY(waitForIdle());
+    QVERIFY(m_pane->findChild<QInputDialog *>(u"newTag"_s));
     auto *dialog = m_pane->findChild<QInputDialog *>(u"newTag"_s);
     dialog->setTextValue(u"Urgent"_s);
     dialog->accept();
-    QTRY_COMPARE(m_workspace->engine().configuration().channelTags().size(), size_t(1));
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_workspace->engine().configuration().channelTags().size(), size_t(1));
     QVERIFY(m_workspace->engine().configuration().channelTags()[0].channels.contains(one));
     QMenu again;
     m_pane->fillMenu(&again, row(u"One"_s));
     QAction *tag = menuAction(&again, u"Urgent"_s);
     QVERIFY(tag->isChecked());
     tag->trigger();
-    QTRY_VERIFY(m_workspace->engine().configuration().channelTags()[0].channels.empty());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_workspace->engine().configuration().channelTags()[0].channels.empty());
 }
 
 // The dialog had put all back to what they were when it was opened.
@@ -396,9 +418,9 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
             return tag.name == QLatin1String("Production");
         });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isThere(m_workspace->engine().configuration().channelTags())
-                                 && isThere(m_channels->tags()),
-                             30000);
+    QVERIFY(waitForIdle());
+    QVERIFY(isThere(m_workspace->engine().configuration().channelTags())
+            && isThere(m_channels->tags()));
     const std::vector<ChannelTag> tags = m_channels->tags();
     const auto live = std::find_if(tags.begin(), tags.end(), [](const ChannelTag &tag) {
         return tag.id == QLatin1String("t1");
@@ -438,7 +460,8 @@ void tst_WorkspacePane::aGroupIsDeletedWithoutItsChannels()
     menuAction(&menu, u"Delete group, keep its channels"_s)->trigger();
     QVERIFY(!row(u"Group"_s).isValid());
     QVERIFY(row(u"One"_s).isValid());
-    QTRY_VERIFY(m_workspace->engine().configuration().channelGroups().empty());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_workspace->engine().configuration().channelGroups().empty());
 }
 
 void tst_WorkspacePane::filterFindsNamesTagsAndGroups()

@@ -7,6 +7,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/idle.h"
 
 #include <QApplication>
 #include <QDir>
@@ -42,9 +43,11 @@ public:
         close();
         EngineOptions options;
         options.dataDir = m_dir.filePath(u"data"_s);
+        options.lowestSuggestedPort = freePort(); // For the example and the templates.
         auto opened = Engine::open(options);
         Q_ASSERT_X(opened.ok(), "workspace", opened.ok() ? "" : qPrintable(opened.error().message));
         m_engine = std::move(*opened);
+        millrace::test::trackEngine(*m_engine);
     }
 
     Engine &engine() { return *m_engine; }
@@ -74,8 +77,7 @@ inline RawMessage someMessage()
 template<typename T>
 Result<T> await(QFuture<Result<T>> future)
 {
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(future.isFinished(), 30000); }();
-    if (!future.isFinished())
+    if (!millrace::test::waitForFinished(future))
         return Error{ErrorCode::Timeout, u"no answer"_s};
     return future.result();
 }

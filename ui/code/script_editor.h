@@ -110,9 +110,9 @@ private:
     bool m_isLoading = false;
     std::pair<int, int> m_caretPosition{1, 1}; ///< As last reported by cursorMoved().
 
-    QTimer m_checkTimer;
-    QTimer m_pauseTimer;
-    QTimer m_occurrenceTimer;
+    QTimer m_checkTimer{this};
+    QTimer m_pauseTimer{this};
+    QTimer m_occurrenceTimer{this};
     QFutureWatcher<std::optional<ScriptProblem>> m_check;
     SyntaxCheck m_syntaxCheck = SyntaxCheck::On;
     std::optional<CodeProblem> m_syntaxProblem;

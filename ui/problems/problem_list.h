@@ -105,7 +105,7 @@ private:
     std::map<ChannelId, Entry> m_entries;
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.
     std::set<ChannelId> m_edited; // wait for m_editTimer
-    QTimer m_editTimer;
+    QTimer m_editTimer{this};
     bool m_isChecking = false;
     int m_destinationChecks = 0;
     Count m_count;

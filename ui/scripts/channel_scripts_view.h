@@ -52,7 +52,7 @@ private:
     ChannelDocument &m_document;
     ConfigurationService &m_configurationService;
     ScriptSet *m_scripts;
-    QTimer m_namesTimer;
+    QTimer m_namesTimer{this};
     std::vector<CodeTemplate> m_templates; ///< The source of function completions.
     MapKeySources m_keyTexts; ///< The source of variable completions.
     int m_variablesRound = 0; ///< Identifies stale background results.

@@ -106,8 +106,8 @@ private:
     QSplitter *m_splitter;
     MessageBar *m_notice;
     MessageBar *m_treeWarning;
-    QTimer m_textTimer;
-    QTimer m_parseTimer;
+    QTimer m_textTimer{this};
+    QTimer m_parseTimer{this};
     bool m_isReading = false;
     bool m_isTextWaiting = false;
     QByteArray m_shownContent;

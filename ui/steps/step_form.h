@@ -107,7 +107,7 @@ private:
     std::optional<CodeContext> m_functionsFor; ///< The context of the completed functions.
     MapKeySources m_keyTexts; ///< The source of the completed variables.
     int m_variablesRound = 0; ///< Identifies stale background results.
-    QTimer m_scriptTimer;
+    QTimer m_scriptTimer{this};
     bool m_isScriptWaiting = false;
     bool m_isTaking = false;
 };

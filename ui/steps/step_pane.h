@@ -67,7 +67,7 @@ private:
     QLabel *m_generatedNote;
     ScriptEditor *m_generatedScript;
     QLabel *m_nothing;
-    QTimer m_generateTimer;
+    QTimer m_generateTimer{this};
     int m_generation = 0;
     QThreadPool m_pool;
 };

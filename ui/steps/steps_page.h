@@ -97,7 +97,7 @@ private:
     SamplePane *m_sample;
     QString m_statusText;
     bool m_isMoving = false;
-    QTimer m_checkTimer;
+    QTimer m_checkTimer{this};
     int m_checkRound = 0;
     QThreadPool m_pool;
 };
