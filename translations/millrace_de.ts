@@ -44,8 +44,8 @@
         <translation>MLLP-Eingang</translation>
     </message>
     <message>
-        <source>Channel Reader → File</source>
-        <translation>Channel Reader → Datei</translation>
+        <source>Channel → File</source>
+        <translation>Kanal → Datei</translation>
     </message>
     <message>
         <source>Reader to File</source>
@@ -2238,6 +2238,14 @@
         <source>This must not be empty.</source>
         <translation>Darf nicht leer sein.</translation>
     </message>
+    <message>
+        <source>To</source>
+        <translation>An</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -2268,21 +2276,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-</context>
-<context>
-    <name>SentProperties</name>
-    <message>
-        <source>To</source>
-        <translation>An</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Channel</source>
-        <translation>Kanal</translation>
     </message>
 </context>
 <context>
@@ -4148,8 +4141,8 @@
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>JavaScript Reader</source>
-        <translation>JavaScript Reader</translation>
+        <source>Receiver Scripts</source>
+        <translation>Receiver-Skripte</translation>
     </message>
     <message>
         <source>Filter and transformer</source>
@@ -4160,8 +4153,8 @@
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>JavaScript Writer</source>
-        <translation>JavaScript Writer</translation>
+        <source>Dispatcher Scripts</source>
+        <translation>Dispatcher-Skripte</translation>
     </message>
     <message>
         <source>Response transformer</source>

@@ -7,14 +7,14 @@ namespace millrace::authoring {
 
 const std::vector<ConnectorTypeInfo> &connectorTypes()
 {
-    static const auto all = [] {
-        const ConnectorRegistry registry = builtinConnectors();
-        std::vector<ConnectorTypeInfo> types;
-        for (const ConnectorType &type : registry.all())
-            types.push_back({type.transportName, type.mode, type.propertiesClass, type.properties});
-        return types;
-    }();
+    static const std::vector<ConnectorTypeInfo> all = builtinConnectors().typeInfos();
     return all;
+}
+
+QString connectorIconName(const QString &transportName, ConnectorMode mode)
+{
+    const ConnectorTypeInfo *type = findConnectorType(connectorTypes(), transportName, mode);
+    return type ? type->iconName : ConnectorTypeInfo().iconName;
 }
 
 } // namespace millrace::authoring

@@ -1,25 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_config.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/connector_type_info.h"
 
-namespace millrace {
+namespace millrace::authoring {
 
-/// Describes a connector type to editors.
-struct ConnectorTypeInfo
-{
-    QString transportName;
-    ConnectorMode mode = ConnectorMode::Source;
-    QByteArray propertiesClass; ///< The OIE class of its properties element.
-    std::vector<PropertySpec> properties;
-};
-
-namespace authoring {
-
-/// Returns all supported connector types. Thread-safe.
+/// Returns all supported connector types. Thread-safe; cannot fail.
 const std::vector<ConnectorTypeInfo> &connectorTypes();
 
-} // namespace authoring
+/// Returns the icon of a connector type, or a generic one if the type is not supported.
+QString connectorIconName(const QString &transportName, ConnectorMode mode);
 
-} // namespace millrace
+} // namespace millrace::authoring

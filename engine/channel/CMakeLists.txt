@@ -17,6 +17,7 @@ millrace_add_module(millrace_channel
         batch.cpp
         channel.cpp
         channel_builder.cpp
+        channel_connector_context.cpp
         channel_tasks.cpp
         content_removal.cpp
         destination.cpp
@@ -36,9 +37,10 @@ millrace_add_module(millrace_channel
         script_contexts.cpp
         script_data_types.cpp
         script_splitter.cpp
+        spi/connector_context.cpp
+        spi/connector_registry.cpp
         spi/poll_schedule.cpp
         spi/polling_source.cpp
-        spi/source_connector.cpp
         spi/template_text.cpp
         spi/template_values.cpp
         validation/channel_check.cpp

@@ -89,6 +89,8 @@ Channel::Channel(CompiledChannel parts)
 {
     if (!m_parts.sourceSettings.respondAfterProcessing)
         m_sourceQueue = std::make_unique<SourceQueue>(m_parts);
+    for (const auto &context : m_parts.connectorContexts)
+        context->attach(*this);
 }
 
 Channel::~Channel()
@@ -114,45 +116,21 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
         Log::warning("channel", warning.sentence(), {{"channel", config.name}});
     if (auto opened = build.parts.store->openChannel(config.id, config.metaDataColumns); !opened)
         return opened.error();
-    std::unique_ptr<Channel> channel(new Channel(std::move(build.parts)));
-    Channel *self = channel.get();
-    using Splitting = SourceConnector::Splitting;
-    SourceConnector &source = *channel->m_parts.source;
-    source.setDispatch([self](RawMessage raw) {
-        return self->dispatchPayload(std::move(raw), Admission::Normal);
-    });
-    source.setDispatchStream(
-        [self](RawMessage envelope, ByteSource &payload, const StreamOptions &options) {
-            return self->dispatchStream(std::move(envelope), payload, options);
-        },
-        !channel->m_parts.batching                                ? Splitting::Off
-            : channel->m_parts.batching->format.splitsConnections ? Splitting::Connections
-                                                                  : Splitting::Payloads);
-    source.setRunScript([self] { return self->runReaderScript(); });
-    source.setSharedMaps(sharedMaps(channel->m_parts));
-    return channel;
+    return std::unique_ptr<Channel>(new Channel(std::move(build.parts)));
 }
 
-// The messages exist only in the script's result, so all are dispatched even if one fails, and the
-// channel does not stop until then.
-Result<void> Channel::runReaderScript()
+Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
 {
-    if (!m_parts.readerScript.valid())
-        return {};
     const auto visit = enterBatch(Admission::Normal);
     if (!visit)
         return visit.error();
-    ScriptContext context = readerScriptContext(m_parts);
-    auto outcome = m_parts.scripts->runReader(m_parts.readerScript, context);
-    if (outcome.failure) {
-        const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
-        return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script,
-                     outcome.failure->text(m_parts.config.source.transportName)};
-    }
-    const size_t count = outcome.value->size();
+    Result<std::vector<RawMessage>> messages = fetch();
+    if (!messages)
+        return messages.error();
+    const size_t count = messages->size();
     size_t lost = 0;
     QString why;
-    for (RawMessage &message : *outcome.value) {
+    for (RawMessage &message : *messages) {
         const auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
         if (!result) {
             ++lost;

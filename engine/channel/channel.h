@@ -76,6 +76,8 @@ public:
     /// Like dispatchPayload(), but reads the content from `payload`.
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options);
+    /// Implements ConnectorContext::dispatchAll().
+    Result<void> dispatchAll(const ConnectorContext::Fetch &fetch);
 
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_parts.config; }
@@ -104,7 +106,6 @@ private:
     Result<Destination *> destinationToSwitch(MetaDataId metaDataId) const;
     std::stop_token haltToken();
     Result<FairSemaphore::Permit> admit(const RawMessage &raw, Admission admission);
-    Result<void> runReaderScript();
     // Requires m_mutex.
     bool isOpenFor(Admission admission) const;
     Error notOpen() const;

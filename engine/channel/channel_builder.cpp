@@ -211,22 +211,29 @@ private:
         return type;
     }
 
-    // Validates a connector's properties and compiles its scripts.
-    ScriptId settings(const ConnectorConfig &config, const ConnectorType &type,
-                      const std::optional<Error> &notMade, CodeContext context)
+    ChannelConnectorContext &addContext(const ConnectorConfig &config)
     {
+        return *m_parts.connectorContexts.emplace_back(std::make_unique<ChannelConnectorContext>(
+            m_parts.config, config, m_services.connectors.limits()));
+    }
+
+    // Validates a connector's properties and compiles its scripts into `context`.
+    void compileProperties(ChannelConnectorContext &context, const ConnectorType &type,
+                           const std::optional<Error> &factoryError, CodeContext codeContext)
+    {
+        const ConnectorConfig &config = context.config();
         const QString where = u"%1 (%2)"_s.arg(describeConnector(config), config.transportName);
-        if (notMade)
-            m_report.connector(config, type, where, *notMade);
+        if (factoryError)
+            m_report.connector(config, type, where, *factoryError);
         m_report.properties(config, type, where);
-        ScriptId script;
         for (const PropertySpec &spec : type.properties) {
-            if (spec.kind == PropertyKind::Script)
-                script = compile(
-                    {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
-                    describeConnector(config), config.properties.string(spec.key), context);
+            if (spec.kind != PropertyKind::Script)
+                continue;
+            const ScriptId script = compile(
+                {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
+                describeConnector(config), config.properties.string(spec.key), codeContext);
+            context.addScript(spec.key, script);
         }
-        return script;
     }
 
     void source()
@@ -246,12 +253,13 @@ private:
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return;
-        auto connector = type->createSource(m_parts.config, m_services.host);
+        ChannelConnectorContext &context = addContext(config);
+        auto connector = type->createSource(context);
         if (connector)
             m_parts.source = std::move(*connector);
-        m_parts.readerScript = settings(config, *type,
-                                        connector ? std::nullopt : std::optional(connector.error()),
-                                        CodeContext::SourceReceiver);
+        compileProperties(context, *type,
+                          connector ? std::nullopt : std::optional(connector.error()),
+                          CodeContext::SourceReceiver);
     }
 
     void warnOfResponse()
@@ -359,17 +367,18 @@ private:
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return {};
-        auto connector = type->createDestination(m_parts.config, config, m_services.host);
-        compiled.writerScript = settings(
-            config, *type, connector ? std::nullopt : std::optional(connector.error()),
-            CodeContext::DestinationDispatcher);
+        ChannelConnectorContext &context = addContext(config);
+        auto connector = type->createDestination(context);
+        compileProperties(context, *type,
+                          connector ? std::nullopt : std::optional(connector.error()),
+                          CodeContext::DestinationDispatcher);
         if (!connector || !compiled.filterTransformer || !compiled.responseTransformer)
             return {};
         compiled.connector = std::move(*connector);
 
         const QString threadPlace =
             u"%1, %2 (%3)"_s.arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
-        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->threadWord, threadPlace);
+        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName, threadPlace);
         const auto settings = DestinationSettings::from(config.properties);
         if (settings.queueEnabled) {
             compiled.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "engine/channel/attachment/attachment_handler.h"
+#include "engine/channel/channel_connector_context.h"
+#include "engine/channel/connector_host.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/spi/connector_registry.h"
@@ -63,7 +65,6 @@ struct CompiledChannel
     ScriptId postprocessor;
     ScriptId deployScript;
     ScriptId undeployScript;
-    ScriptId readerScript;
     ScriptId globalPreprocessor;
     ScriptId globalPostprocessor;
 
@@ -71,6 +72,8 @@ struct CompiledChannel
     std::unique_ptr<DataType> sourceInbound; ///< Generates acknowledgments.
     std::optional<Batching> batching;
     std::unique_ptr<FilterTransformer> sourceFilterTransformer;
+    /// Declared before the connectors, which refer to them.
+    std::vector<std::unique_ptr<ChannelConnectorContext>> connectorContexts;
     std::unique_ptr<SourceConnector> source;
     std::vector<std::unique_ptr<Destination>> destinations; ///< Enabled ones, in order.
     std::vector<Chain> chains;

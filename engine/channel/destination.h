@@ -31,7 +31,6 @@ public:
         std::unique_ptr<FilterTransformer> filterTransformer;
         std::unique_ptr<FilterTransformer> responseTransformer;
         std::unique_ptr<DestinationConnector> connector;
-        ScriptId writerScript;
         QString threadName; ///< Names the thread during a send.
         std::shared_ptr<DestinationQueue> queue; ///< Null if queueing is off.
     };
@@ -43,7 +42,6 @@ public:
     DestinationConnector &connector() const { return *m_compiled.connector; }
     const FilterTransformer &filterTransformer() const { return *m_compiled.filterTransformer; }
     const FilterTransformer &responseTransformer() const { return *m_compiled.responseTransformer; }
-    ScriptId writerScript() const { return m_compiled.writerScript; }
     const QString &threadName() const { return m_compiled.threadName; }
     /// Returns the queue, or null. It is shared because commit callbacks can outlive the
     /// destination.

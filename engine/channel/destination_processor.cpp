@@ -138,23 +138,8 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
     outgoing.message = &m_message;
     outgoing.heldChannels = m_processing.heldChannels;
-    outgoing.sharedMapValue = [maps = sharedMaps(m_parts)](const QString &key) {
-        return maps.shared(key);
-    };
-    if (!m_destination.writerScript().valid())
-        return outgoing;
-    outgoing.runScript = [this] {
-        ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
-        auto outcome = m_parts.scripts->runWriter(m_destination.writerScript(), context);
-        if (!outcome.failure)
-            return outcome.value->response;
-        const QString transport = m_destination.config().transportName;
-        return Response{MessageStatus::Error,
-                        {},
-                        u"Error evaluating %1"_s.arg(transport),
-                        outcome.failure->text(transport),
-                        ResponseCheck::None,
-                        outcome.failure->location};
+    outgoing.scriptScope = [this] {
+        return scriptContext(m_parts, m_message, m_processing, m_pending);
     };
     return outgoing;
 }

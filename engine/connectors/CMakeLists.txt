@@ -1,30 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_connectors UNITY_PER_FOLDER
+millrace_add_module(millrace_connector_support
     DEPENDS
-        millrace_base
-        millrace_text
-        millrace_model
-        millrace_net
-        millrace_script
         millrace_channel
-    PRIVATE_DEPENDS
+    SOURCES
+        shared_properties.cpp
+)
+
+millrace_add_module(millrace_connectors
+    DEPENDS
+        millrace_connector_support
     SOURCES
         builtin_connectors.cpp
-        channel/channel_reader.cpp
-        channel/channel_writer.cpp
-        file/file_listing.cpp
-        file/file_properties.cpp
-        file/file_reader.cpp
-        file/file_writer.cpp
-        file/local_file.cpp
-        http/http_request_builder.cpp
-        http/http_sender.cpp
-        javascript/javascript_reader.cpp
-        javascript/javascript_writer.cpp
-        shared_properties.cpp
-        tcp/frame_codec.cpp
-        tcp/frame_source.cpp
-        tcp/tcp_listener.cpp
-        tcp/tcp_sender.cpp
-        tcp/tcp_settings.cpp
 )
+
+# Each subfolder <name> defines the library millrace_connector_<name>.
+file(GLOB lists CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */CMakeLists.txt)
+foreach(list IN LISTS lists)
+    get_filename_component(name "${list}" DIRECTORY)
+    add_subdirectory(${name})
+    target_link_libraries(millrace_connectors PUBLIC millrace_connector_${name})
+endforeach()

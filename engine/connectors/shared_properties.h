@@ -55,4 +55,7 @@ QString fixedText(const PropertyTree &properties, QByteArrayView key,
 /// Returns the property as a port, or 0 if it is not a literal port number.
 quint16 fixedPort(const PropertyTree &properties, QByteArrayView key);
 
+/// Returns "host:port" from two properties, for ConnectorTypeInfo::summary.
+QString hostAndPort(const PropertyTree &properties, QByteArrayView hostKey, QByteArrayView portKey);
+
 } // namespace millrace

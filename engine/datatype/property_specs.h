@@ -39,8 +39,8 @@ inline PropertySpec batchScriptSpec()
     return {.key = "batchProperties/batchScript",
             .kind = PropertyKind::Script,
             .defaultValue = "",
-            .label = u"Batch script"_s,
-            .help = u"Returns the next message of the batch, or nothing at its end."_s};
+            .label = SpecText::tr("Batch script"),
+            .help = SpecText::tr("Returns the next message of the batch, or nothing at its end.")};
 }
 
 /// Returns `spec`, made visible only while `splitType` is selected.

@@ -43,7 +43,26 @@ enum class PropertyUse { Literal, Template };
 /// A form may collapse Rare settings, provided that it still shows their values.
 enum class PropertyRank { Usual, Rare };
 
-/// One option of a Choice setting.
+/// The section of a form in which a property appears.
+enum class PropertyGroup {
+    Automatic, ///< Derived from the property's parent element and kind.
+    Content, ///< With the message template and its encoding.
+};
+
+#define MILLRACE_DECLARE_TR_NOOP(context)                                                          \
+    static QString tr(const char *text)                                                            \
+    {                                                                                              \
+        return QString::fromUtf8(text);                                                            \
+    }
+
+/// `SpecText::tr("...")` marks a label or help text for lupdate and returns it untranslated. The
+/// engine's errors quote labels in English; the UI translates them for display.
+struct SpecText
+{
+    MILLRACE_DECLARE_TR_NOOP(PropertySpec)
+};
+
+/// One of the values that a property offers.
 struct PropertyChoice
 {
     QByteArray value; ///< As written in the channel file.
@@ -66,6 +85,7 @@ struct PropertySpec
     /// Returns an error message for an invalid value, or nothing for a valid one. May be null.
     std::function<std::optional<QString>(const QByteArray &)> validate = {};
     PropertyRank rank = PropertyRank::Usual;
+    PropertyGroup group = PropertyGroup::Automatic;
 };
 
 } // namespace millrace

@@ -8,6 +8,7 @@ millrace_add_module(millrace_net
         PkgConfig::libcurl
     SOURCES
         connection_pool.cpp
+        curl_session.cpp
         http_authentication.cpp
         http_client.cpp
         http_content.cpp

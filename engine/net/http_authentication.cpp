@@ -15,29 +15,32 @@ namespace {
 std::optional<QHash<QByteArray, QByteArray>> challenge(const HttpHeaders &headers,
                                                        QByteArrayView scheme)
 {
+    // One header can list several challenges, each a scheme followed by name=value parameters.
+    static const QRegularExpression item(
+        uR"re(([\w-]+)(\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s,"]*)))?)re"_s);
+    static const QRegularExpression escape(uR"(\\(.))"_s);
     for (const auto &[name, value] : headers) {
-        const QByteArray text = value.trimmed();
-        const bool isMeant = name.compare("WWW-Authenticate", Qt::CaseInsensitive) == 0
-            && QByteArrayView(text)
-                    .first(std::min(text.size(), scheme.size()))
-                    .compare(scheme, Qt::CaseInsensitive)
-                == 0
-            && (text.size() == scheme.size() || text[scheme.size()] == ' ');
-        if (!isMeant)
+        if (name.compare("WWW-Authenticate", Qt::CaseInsensitive) != 0)
             continue;
-        QHash<QByteArray, QByteArray> parameters;
-        static const QRegularExpression parameter(
-            u"([A-Za-z0-9_-]+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\\s,\"]+))"_s);
-        auto matches = parameter.globalMatch(QString::fromUtf8(text.mid(scheme.size())));
-        while (matches.hasNext()) {
+        const QString text = QString::fromUtf8(value);
+        std::optional<QHash<QByteArray, QByteArray>> parameters;
+        for (auto matches = item.globalMatch(text); matches.hasNext();) {
             const QRegularExpressionMatch match = matches.next();
-            QString content = match.captured(2);
-            static const QRegularExpression escape(u"\\\\(.)"_s);
-            content.replace(escape, u"\\1"_s);
-            parameters.insert(match.captured(1).toLower().toLatin1(),
-                              (match.captured(3).isEmpty() ? content : match.captured(3)).toUtf8());
+            const QByteArray token = match.captured(1).toLower().toLatin1();
+            const bool hasValue = match.capturedLength(2) > 0;
+            if (!parameters) {
+                if (!hasValue && token.compare(scheme, Qt::CaseInsensitive) == 0)
+                    parameters.emplace();
+            } else if (hasValue) {
+                const QString content = match.captured(3).replace(escape, u"\\1"_s)
+                    + match.captured(4);
+                parameters->insert(token, content.toUtf8());
+            } else if (QStringView(text).sliced(match.capturedEnd()).startsWith(u' ')) {
+                break; // The next challenge's parameters follow.
+            }
         }
-        return parameters;
+        if (parameters)
+            return parameters;
     }
     return std::nullopt;
 }

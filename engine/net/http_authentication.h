@@ -14,13 +14,6 @@
 
 namespace millrace {
 
-/// A user name and password in UTF-8.
-struct HttpCredentials
-{
-    QByteArray userName;
-    QByteArray password;
-};
-
 /// Returns the Authorization header value for Basic.
 QByteArray basicAuthorization(const HttpCredentials &credentials);
 /// Returns whether the headers of a 401 response contain a Basic challenge.

@@ -2,22 +2,24 @@
 #include "engine/net/http_client.h"
 
 #include "engine/base/literals.h"
+#include "engine/net/curl_session.h"
+#include "engine/net/http_authentication.h"
+
+#include <QUrl>
+#include <QUuid>
 
 #include <algorithm>
-
-#include <curl/curl.h>
 
 namespace millrace {
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
+constexpr int maxRedirects = 50;
 
-// Headers that say where the body ends are libcurl's.
-bool framesBody(QByteArrayView name)
+auto headerNamed(QByteArrayView name)
 {
-    return name.compare("Content-Length", Qt::CaseInsensitive) == 0
-        || name.compare("Transfer-Encoding", Qt::CaseInsensitive) == 0;
+    return
+        [name](const auto &header) { return name.compare(header.first, Qt::CaseInsensitive) == 0; };
 }
 
 bool isToken(const QByteArray &name)
@@ -27,13 +29,166 @@ bool isToken(const QByteArray &name)
     });
 }
 
-ErrorCode codeFor(CURLcode code)
+// Formats the headers for libcurl, where "Name;" is an empty header and "Name:" removes a default.
+Result<QByteArrayList> headerLines(HttpHeaders headers)
+{
+    removeHeader(headers, "Content-Length");
+    removeHeader(headers, "Transfer-Encoding");
+    QByteArrayList lines;
+    for (auto &[name, value] : headers) {
+        if (!isToken(name))
+            return Error{ErrorCode::Invalid,
+                         u"\"%1\" is not a valid header name"_s.arg(QString::fromUtf8(name))};
+        // A line break in a value would inject another header.
+        value = value.replace('\r', ' ').replace('\n', ' ').replace('\0', ' ').trimmed();
+        lines.append(value.isEmpty() ? QByteArray(name + ';') : QByteArray(name + ": " + value));
+    }
+    lines.append("Expect:"); // Avoids a one-second wait before a large body.
+    if (!hasHeader(headers, "Content-Type"))
+        lines.append("Content-Type:");
+    return lines;
+}
+
+void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
+{
+    constexpr long oneDay = 24L * 3600 * 1000; // To libcurl, 0 means five minutes.
+    const long connectTimeout = long(request.connectTimeout.count());
+    transfer.set(CURLOPT_CONNECTTIMEOUT_MS, connectTimeout > 0 ? connectTimeout : oneDay);
+    transfer.setIdleTimeout(request.idleTimeout);
+    transfer.set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
+    transfer.set(CURLOPT_PATH_AS_IS, 1L);
+    transfer.set(CURLOPT_PROXY, request.proxy.constData());
+    transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+    transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
+    if (!request.verifiesCertificate) {
+        transfer.set(CURLOPT_SSL_VERIFYPEER, 0L);
+        transfer.set(CURLOPT_SSL_VERIFYHOST, 0L);
+    }
+    const QByteArray &method = request.method;
+    if (method == "HEAD") {
+        transfer.set(CURLOPT_NOBODY, 1L);
+    } else if (request.body || method == "POST" || method == "PUT" || method == "PATCH") {
+        // Servers may require a Content-Length for these methods even if there is no body.
+        transfer.set(CURLOPT_POSTFIELDSIZE_LARGE,
+                     curl_off_t(request.body ? request.body->size() : 0));
+        transfer.set(CURLOPT_POSTFIELDS, request.body ? request.body->constData() : "");
+    }
+    transfer.set(CURLOPT_CUSTOMREQUEST, method.constData());
+}
+
+// Collects a response from libcurl's callbacks.
+struct ResponseCollector
+{
+    CurlTransfer &transfer;
+    qint64 maxBytes = 0;
+    HttpResponse response = {};
+    bool isTooLarge = false;
+
+    static size_t onBody(char *data, size_t, size_t size, void *target)
+    {
+        auto &self = *static_cast<ResponseCollector *>(target);
+        self.isTooLarge = self.maxBytes > 0
+            && self.response.body.size() + qint64(size) > self.maxBytes;
+        if (self.isTooLarge)
+            return 0;
+        self.transfer.noteActivity();
+        self.response.body.append(data, qsizetype(size));
+        return size;
+    }
+
+    static size_t onHeader(char *data, size_t, size_t size, void *target)
+    {
+        auto &self = *static_cast<ResponseCollector *>(target);
+        self.transfer.noteActivity();
+        const QByteArray line = QByteArray(data, qsizetype(size)).trimmed();
+        if (line.startsWith("HTTP/")) { // Any earlier lines belonged to an interim response.
+            self.response.statusLine = line;
+            self.response.headers.clear();
+        } else if (const qsizetype colon = line.indexOf(':'); colon > 0) {
+            self.response.headers.emplace_back(line.left(colon).trimmed(),
+                                               line.mid(colon + 1).trimmed());
+        }
+        return size;
+    }
+};
+
+HttpFailure failureFor(CURLcode code)
 {
     switch (code) {
-    case CURLE_OPERATION_TIMEDOUT: return ErrorCode::Timeout;
     case CURLE_URL_MALFORMAT:
-    case CURLE_UNSUPPORTED_PROTOCOL: return ErrorCode::Invalid;
-    default: return ErrorCode::Io;
+    case CURLE_UNSUPPORTED_PROTOCOL: return HttpFailure::InvalidRequest;
+    case CURLE_COULDNT_RESOLVE_HOST: return HttpFailure::UnknownHost;
+    case CURLE_COULDNT_CONNECT: return HttpFailure::ConnectionFailed;
+    case CURLE_PEER_FAILED_VERIFICATION:
+    case CURLE_SSL_CONNECT_ERROR:
+    case CURLE_SSL_CERTPROBLEM: return HttpFailure::Tls;
+    case CURLE_OPERATION_TIMEDOUT: return HttpFailure::Timeout;
+    case CURLE_GOT_NOTHING: return HttpFailure::NoResponse;
+    default: return HttpFailure::Other;
+    }
+}
+
+// Returns the path and query of `url`.
+QByteArray requestTarget(const QByteArray &url)
+{
+    const QByteArray address = url.left(url.indexOf('#') < 0 ? url.size() : url.indexOf('#'));
+    const qsizetype scheme = address.indexOf("://");
+    qsizetype start = scheme < 0 ? 0 : scheme + 3;
+    while (start < address.size() && address[start] != '/' && address[start] != '?')
+        ++start;
+    const QByteArray target = address.mid(start);
+    return target.startsWith('/') ? target : '/' + target;
+}
+
+std::optional<QByteArray> answerChallenge(const HttpRequest &request, const HttpHeaders &headers)
+{
+    std::optional<QByteArray> answer;
+    if (request.authentication != HttpAuthentication::Basic) {
+        answer = digestAuthorization(headers, request.credentials, request.method,
+                                     requestTarget(request.url),
+                                     QUuid::createUuid().toByteArray(QUuid::Id128));
+    }
+    if (!answer && request.authentication != HttpAuthentication::Digest && asksForBasic(headers))
+        answer = basicAuthorization(request.credentials);
+    return answer;
+}
+
+HttpRequest withAuthorization(HttpRequest request, const QByteArray &authorization)
+{
+    removeHeader(request.headers, "Authorization");
+    request.headers.emplace_back("Authorization", authorization);
+    return request;
+}
+
+bool shouldRedirect(const HttpRequest &request, const HttpResponse &response)
+{
+    if (request.redirects == HttpRedirects::None
+        || headerValue(response.headers, "Location").isEmpty())
+        return false;
+    const int status = response.statusCode;
+    if (status != 301 && status != 302 && status != 307 && status != 308)
+        return status == 303;
+    return request.redirects == HttpRedirects::All || request.method == "GET"
+        || request.method == "HEAD";
+}
+
+void applyRedirect(HttpRequest &request, const HttpResponse &response)
+{
+    const QUrl from = QUrl::fromEncoded(request.url);
+    const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
+    request.url = to.toEncoded();
+    if ((response.statusCode == 303 && request.method != "HEAD")
+        || (response.statusCode < 303 && request.method == "POST")) {
+        request.method = "GET";
+        request.body.reset();
+        std::erase_if(request.headers, [](const auto &header) {
+            return header.first.toLower().startsWith("content-");
+        });
+    }
+    if (from.scheme() != to.scheme() || from.host() != to.host() || from.port() != to.port()) {
+        request.authentication = HttpAuthentication::None;
+        for (const char *name : {"Authorization", "Cookie", "Host"})
+            removeHeader(request.headers, name);
     }
 }
 
@@ -41,188 +196,86 @@ ErrorCode codeFor(CURLcode code)
 
 QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name)
 {
-    const auto found = std::find_if(headers.begin(), headers.end(), [name](const auto &header) {
-        return name.compare(header.first, Qt::CaseInsensitive) == 0;
-    });
+    const auto found = std::find_if(headers.begin(), headers.end(), headerNamed(name));
     return found == headers.end() ? QByteArray() : found->second;
 }
 
-// What libcurl's callbacks fill.
-struct HttpClient::Transfer
+bool hasHeader(const HttpHeaders &headers, QByteArrayView name)
 {
-    HttpResponse response;
-    qint64 maxBytes = 0;
-    bool isTooLong = false;
-    std::chrono::milliseconds timeout{0};
-    Clock::time_point lastProgress = Clock::now();
-    curl_off_t moved = 0; // bytes, in both directions
-    curl_slist *headers = nullptr;
-    char errorText[CURL_ERROR_SIZE] = "";
-
-    Transfer() = default;
-    ~Transfer() { curl_slist_free_all(headers); }
-    Transfer(const Transfer &) = delete;
-    Transfer &operator=(const Transfer &) = delete;
-
-    static size_t takeBody(char *data, size_t size, size_t count, void *self)
-    {
-        auto &transfer = *static_cast<Transfer *>(self);
-        transfer.lastProgress = Clock::now();
-        transfer.isTooLong = transfer.maxBytes > 0
-            && qint64(transfer.response.body.size() + size * count) > transfer.maxBytes;
-        if (transfer.isTooLong)
-            return 0;
-        transfer.response.body.append(data, qsizetype(size * count));
-        return size * count;
-    }
-
-    static size_t takeHeader(char *data, size_t size, size_t count, void *self)
-    {
-        auto &transfer = *static_cast<Transfer *>(self);
-        HttpResponse &response = transfer.response;
-        transfer.lastProgress = Clock::now();
-        const QByteArray line = QByteArray(data, qsizetype(size * count)).trimmed();
-        if (line.startsWith("HTTP/")) { // what came before was a "100 Continue" or a proxy's answer
-            response.statusLine = line;
-            response.headers.clear();
-        } else if (const qsizetype colon = line.indexOf(':'); colon > 0) {
-            response.headers.emplace_back(line.left(colon).trimmed(),
-                                          line.mid(colon + 1).trimmed());
-        }
-        return size * count;
-    }
-
-    static int watchProgress(void *self, curl_off_t, curl_off_t received, curl_off_t,
-                             curl_off_t sent)
-    {
-        auto &transfer = *static_cast<Transfer *>(self);
-        if (received + sent != transfer.moved) {
-            transfer.moved = received + sent;
-            transfer.lastProgress = Clock::now();
-        }
-        return 0;
-    }
-
-    // Nothing: the peer has been silent for too long.
-    std::optional<std::chrono::milliseconds> remaining() const
-    {
-        constexpr std::chrono::milliseconds longest(1000);
-        if (timeout.count() == 0)
-            return longest;
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(lastProgress + timeout
-                                                                       - Clock::now());
-        return left.count() > 0 ? std::optional(std::min(longest, left)) : std::nullopt;
-    }
-};
-
-HttpClient::HttpClient()
-{
-    static const CURLcode ready = curl_global_init(CURL_GLOBAL_DEFAULT);
-    (void)ready;
-    m_multi = curl_multi_init();
-    m_easy = curl_easy_init();
+    return std::any_of(headers.begin(), headers.end(), headerNamed(name));
 }
 
-HttpClient::~HttpClient()
+void removeHeader(HttpHeaders &headers, QByteArrayView name)
 {
-    curl_easy_cleanup(m_easy);
-    curl_multi_cleanup(m_multi);
+    std::erase_if(headers, headerNamed(name));
 }
 
-Result<HttpResponse> HttpClient::exchange(const HttpRequest &request, std::stop_token stop)
+HttpClient::HttpClient() : m_session(std::make_unique<CurlSession>()) {}
+
+HttpClient::~HttpClient() = default;
+
+Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &cancellation)
 {
-    Transfer transfer;
-    if (const Result<void> prepared = prepare(request, transfer); !prepared)
-        return prepared.error();
-    curl_multi_add_handle(m_multi, m_easy);
-    const Result<void> ran = run(transfer, stop);
-    long code = 0;
-    curl_easy_getinfo(m_easy, CURLINFO_RESPONSE_CODE, &code);
-    curl_multi_remove_handle(m_multi,
-                             m_easy); // closes the connection where the exchange has not ended
-    curl_easy_reset(m_easy); // nothing points into `transfer` or `request` any more
-    if (!ran)
-        return ran.error();
-    transfer.response.statusCode = int(code);
-    return std::move(transfer.response);
+    if (!isToken(request.method)) {
+        return fail(HttpFailure::InvalidRequest,
+                    {ErrorCode::Invalid,
+                     u"\"%1\" is not a valid method"_s.arg(QString::fromUtf8(request.method))});
+    }
+    for (int redirects = 0; redirects <= maxRedirects; ++redirects) {
+        Result<HttpResponse> response = sendAuthenticated(request, cancellation);
+        if (!response || !shouldRedirect(request, *response))
+            return response;
+        applyRedirect(request, *response);
+    }
+    return fail(HttpFailure::TooManyRedirects,
+                {ErrorCode::Io, u"the server redirected more than %1 times"_s.arg(maxRedirects)});
 }
 
-Result<void> HttpClient::prepare(const HttpRequest &request, Transfer &transfer)
+Result<HttpResponse> HttpClient::sendAuthenticated(const HttpRequest &request,
+                                                   const Cancellation &cancellation)
 {
-    transfer.maxBytes = request.maxResponseBytes;
-    transfer.timeout = request.timeout;
-    for (const auto &[name, value] : request.headers) {
-        if (!isToken(name))
-            return Error{ErrorCode::Invalid,
-                         u"\"%1\" is not a valid header name"_s.arg(QString::fromUtf8(name))};
-        if (framesBody(name))
-            continue;
-        // A line end in a value would begin another header.
-        const QByteArray clean =
-            QByteArray(value).replace('\r', ' ').replace('\n', ' ').replace('\0', ' ').trimmed();
-        const QByteArray line = clean.isEmpty() ? name + ';' : name + ": " + clean;
-        transfer.headers = curl_slist_append(transfer.headers, line.constData());
-    }
-    transfer.headers = curl_slist_append(transfer.headers,
-                                         "Expect:"); // no second's wait before a large body
-
-    const auto set = [this](CURLoption option, auto value) {
-        curl_easy_setopt(m_easy, option, value);
-    };
-    set(CURLOPT_URL, request.url.constData());
-    set(CURLOPT_PROTOCOLS_STR, "http,https");
-    set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
-    set(CURLOPT_PATH_AS_IS, 1L);
-    set(CURLOPT_NOSIGNAL, 1L);
-    set(CURLOPT_PROXY, request.proxy.constData()); // "" keeps the environment's out
-    set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
-    set(CURLOPT_HTTPHEADER, transfer.headers);
-    set(CURLOPT_CONNECTTIMEOUT_MS,
-        long(request.timeout.count() > 0 ? request.timeout.count() : 24L * 3600 * 1000));
-    set(CURLOPT_ERRORBUFFER, static_cast<char *>(transfer.errorText));
-    set(CURLOPT_WRITEFUNCTION, &Transfer::takeBody);
-    set(CURLOPT_WRITEDATA, &transfer);
-    set(CURLOPT_HEADERFUNCTION, &Transfer::takeHeader);
-    set(CURLOPT_HEADERDATA, &transfer);
-    set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
-    set(CURLOPT_XFERINFOFUNCTION, &Transfer::watchProgress);
-    set(CURLOPT_XFERINFODATA, &transfer);
-    set(CURLOPT_NOPROGRESS, 0L);
-    if (request.body) {
-        set(CURLOPT_POST, 1L);
-        set(CURLOPT_POSTFIELDSIZE_LARGE, curl_off_t(request.body->size()));
-        set(CURLOPT_POSTFIELDS, request.body->constData());
-    }
-    set(CURLOPT_CUSTOMREQUEST, request.method.constData());
-    return {};
+    if (request.authentication == HttpAuthentication::PreemptiveBasic)
+        return sendOnce(withAuthorization(request, basicAuthorization(request.credentials)),
+                        cancellation);
+    Result<HttpResponse> response = sendOnce(request, cancellation);
+    if (!response || response->statusCode != 401
+        || request.authentication == HttpAuthentication::None)
+        return response;
+    const std::optional<QByteArray> answer = answerChallenge(request, response->headers);
+    return answer ? sendOnce(withAuthorization(request, *answer), cancellation) : response;
 }
 
-Result<void> HttpClient::run(Transfer &transfer, std::stop_token stop)
+Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
+                                          const Cancellation &cancellation)
 {
-    const std::stop_callback wake(stop, [this] { curl_multi_wakeup(m_multi); });
-    for (int running = 1;;) {
-        curl_multi_perform(m_multi, &running);
-        int left = 0;
-        if (const CURLMsg *message = curl_multi_info_read(m_multi, &left)) {
-            const CURLcode code = message->data.result;
-            if (code == CURLE_OK)
-                return {};
-            if (transfer.isTooLong)
-                return Error{
-                    ErrorCode::Io,
-                    u"the response exceeds the limit of %1 bytes"_s.arg(transfer.maxBytes)};
-            const char *const text = transfer.errorText[0] ? transfer.errorText
-                                                           : curl_easy_strerror(code);
-            return Error{codeFor(code), QString::fromUtf8(text)};
-        }
-        if (stop.stop_requested())
-            return Error{ErrorCode::Stopped, u"the channel was halted"_s};
-        const std::optional<std::chrono::milliseconds> wait = transfer.remaining();
-        if (!wait)
-            return Error{ErrorCode::Timeout,
-                         u"the peer sent no data for %1 ms"_s.arg(transfer.timeout.count())};
-        curl_multi_poll(m_multi, nullptr, 0, int(wait->count()), nullptr);
+    const Result<QByteArrayList> lines = headerLines(request.headers);
+    if (!lines)
+        return fail(HttpFailure::InvalidRequest, lines.error());
+    CurlTransfer transfer(*m_session, request.url, "http,https");
+    ResponseCollector collector{transfer, request.maxResponseBytes};
+    setRequestOptions(transfer, request);
+    transfer.setList(CURLOPT_HTTPHEADER, *lines);
+    transfer.set(CURLOPT_WRITEFUNCTION, &ResponseCollector::onBody);
+    transfer.set(CURLOPT_WRITEDATA, &collector);
+    transfer.set(CURLOPT_HEADERFUNCTION, &ResponseCollector::onHeader);
+    transfer.set(CURLOPT_HEADERDATA, &collector);
+
+    const Result<void> done = transfer.perform(cancellation);
+    if (collector.isTooLarge) {
+        return fail(HttpFailure::ResponseTooLarge,
+                    {ErrorCode::Io,
+                     u"the response is longer than %1 bytes, the limit"_s.arg(collector.maxBytes)});
     }
+    if (!done)
+        return fail(failureFor(transfer.code()), done.error());
+    collector.response.statusCode = transfer.responseCode();
+    return std::move(collector.response);
+}
+
+Error HttpClient::fail(HttpFailure failure, Error error)
+{
+    m_lastFailure = failure;
+    return error;
 }
 
 std::unique_ptr<HttpClient> HttpClientPool::take()

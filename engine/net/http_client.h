@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/net/cancellation.h"
 
 #include <QByteArray>
 
@@ -9,28 +10,55 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <stop_token>
-#include <utility>
 #include <vector>
 
 namespace millrace {
+
+class CurlSession;
 
 /// Header names and values in wire order. A name may repeat.
 using HttpHeaders = std::vector<std::pair<QByteArray, QByteArray>>;
 
 /// Returns the first value of header `name`, ignoring case, or an empty value.
 QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name);
+/// Returns whether header `name` is present, ignoring case.
+bool hasHeader(const HttpHeaders &headers, QByteArrayView name);
+/// Removes all values of header `name`, ignoring case.
+void removeHeader(HttpHeaders &headers, QByteArrayView name);
 
-/// A request and the limits for sending it.
+/// A user name and password in UTF-8.
+struct HttpCredentials
+{
+    QByteArray userName;
+    QByteArray password;
+};
+
+/// How credentials are sent. All but PreemptiveBasic wait for the server's challenge.
+enum class HttpAuthentication { None, PreemptiveBasic, Basic, Digest, DigestOrBasic };
+
+/// Which redirects are followed. Credentials and cookies are never sent to another origin.
+enum class HttpRedirects {
+    None,
+    Safe, ///< Those of GET and HEAD requests, and 303 See Other.
+    All, ///< Also those of other methods. A POST becomes a GET after 301 or 302.
+};
+
+/// A request and the options for sending it. A timeout or limit of 0 means none.
 struct HttpRequest
 {
     QByteArray method; ///< In upper case.
     QByteArray url;
-    HttpHeaders headers;
+    HttpHeaders headers; ///< Content-Length and Transfer-Encoding are replaced by the client's.
     std::optional<QByteArray> body;
+
+    HttpAuthentication authentication = HttpAuthentication::None;
+    HttpCredentials credentials;
+    HttpRedirects redirects = HttpRedirects::None;
     QByteArray proxy; ///< "host:port", or empty to connect directly.
-    std::chrono::milliseconds timeout{0}; ///< For connecting and for inactivity; 0 means none.
-    qint64 maxResponseBytes = 0; ///< A longer response fails; 0 means no limit.
+    bool verifiesCertificate = true;
+    std::chrono::milliseconds connectTimeout{0};
+    std::chrono::milliseconds idleTimeout{0}; ///< For each period of inactivity once connected.
+    qint64 maxResponseBytes = 0;
 };
 
 /// A complete response of any status.
@@ -42,28 +70,42 @@ struct HttpResponse
     QByteArray body; ///< Decompressed.
 };
 
-/// A blocking HTTP/1.1 client that keeps its connections open between requests. Use it from one
-/// thread at a time.
+/// Why a request failed, in more detail than ErrorCode gives.
+enum class HttpFailure {
+    Other,
+    InvalidRequest,
+    UnknownHost,
+    ConnectionFailed,
+    Tls,
+    Timeout,
+    NoResponse,
+    ResponseTooLarge,
+    TooManyRedirects,
+};
+
+/// The blocking HTTP/1.1 client of connectors and scripts. It keeps connections open between
+/// requests. Use it from one thread at a time.
 class HttpClient
 {
 public:
     HttpClient();
     ~HttpClient();
-    HttpClient(const HttpClient &) = delete;
-    HttpClient &operator=(const HttpClient &) = delete;
 
-    /// Sends `request` and returns the response, without following redirects or answering
-    /// challenges. Fails with Io (connection failure or oversized response), Timeout, Stopped
-    /// (`stop` was requested) or Invalid (bad URL or header name).
-    Result<HttpResponse> exchange(const HttpRequest &request, std::stop_token stop);
+    /// Sends `request`, answers authentication challenges, follows up to 50 redirects and returns
+    /// the final response. An HTTP error status is not a failure. Fails with Invalid (bad method,
+    /// URL or header name), Timeout, Stopped or Io.
+    Result<HttpResponse> send(HttpRequest request, const Cancellation &cancellation);
+    /// Returns the cause of the most recent error from send().
+    HttpFailure lastFailure() const { return m_lastFailure; }
 
 private:
-    struct Transfer;
-    Result<void> prepare(const HttpRequest &request, Transfer &transfer);
-    Result<void> run(Transfer &transfer, std::stop_token stop);
+    Result<HttpResponse> sendAuthenticated(const HttpRequest &request,
+                                           const Cancellation &cancellation);
+    Result<HttpResponse> sendOnce(const HttpRequest &request, const Cancellation &cancellation);
+    Error fail(HttpFailure failure, Error error);
 
-    void *m_multi;
-    void *m_easy;
+    const std::unique_ptr<CurlSession> m_session;
+    HttpFailure m_lastFailure = HttpFailure::Other;
 };
 
 /// Keeps idle clients so that their connections are reused. Thread-safe.

@@ -2,16 +2,13 @@
 #include "engine/net/smtp.h"
 
 #include "engine/base/literals.h"
+#include "engine/net/curl_session.h"
 #include "engine/text/charset.h"
 
 #include <QDateTime>
 #include <QLocale>
 
 #include <algorithm>
-#include <memory>
-#include <mutex>
-
-#include <curl/curl.h>
 
 namespace millrace {
 
@@ -55,45 +52,18 @@ QByteArray bareAddress(const QString &address)
         .toUtf8();
 }
 
-struct Sending
-{
-    const QByteArray &text;
-    size_t sent = 0;
-    const std::function<bool()> &shouldStop;
-};
-
 size_t readMail(char *buffer, size_t size, size_t count, void *context)
 {
-    auto *sending = static_cast<Sending *>(context);
-    const size_t length = std::min(size * count, size_t(sending->text.size()) - sending->sent);
-    std::copy_n(sending->text.constData() + sending->sent, length, buffer);
-    sending->sent += length;
-    return length;
-}
-
-int progress(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
-{
-    const auto *sending = static_cast<const Sending *>(context);
-    return sending->shouldStop && sending->shouldStop() ? 1 : 0;
+    auto &unsent = *static_cast<QByteArrayView *>(context);
+    const qsizetype length = std::min(qsizetype(size * count), unsent.size());
+    std::copy_n(unsent.data(), length, buffer);
+    unsent = unsent.sliced(length);
+    return size_t(length);
 }
 
 size_t dropReply(char *, size_t size, size_t count, void *)
 {
     return size * count;
-}
-
-void setSecurity(CURL *curl, const SmtpServer &server)
-{
-    const bool isTls = server.security == SmtpServer::Security::Tls;
-    const QByteArray url = (isTls ? "smtps://" : "smtp://") + server.host.toUtf8() + ':'
-        + QByteArray::number(server.port);
-    curl_easy_setopt(curl, CURLOPT_URL, url.constData());
-    if (server.security == SmtpServer::Security::StartTls)
-        curl_easy_setopt(curl, CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
-    if (server.user.isEmpty())
-        return;
-    curl_easy_setopt(curl, CURLOPT_USERNAME, server.user.toUtf8().constData());
-    curl_easy_setopt(curl, CURLOPT_PASSWORD, server.password.toUtf8().constData());
 }
 
 } // namespace
@@ -125,47 +95,38 @@ Result<QByteArray> mailText(const Mail &mail, const QString &date)
     return text;
 }
 
-Result<void> sendMail(const SmtpServer &server, const Mail &mail,
-                      const std::function<bool()> &shouldStop)
+Result<void> sendMail(const SmtpServer &server, const Mail &mail, const Cancellation &cancellation)
 {
-    static std::once_flag once;
-    std::call_once(once, [] { curl_global_init(CURL_GLOBAL_DEFAULT); });
     const Result<QByteArray> text = mailText(
         mail, QDateTime::currentDateTime().toString(Qt::RFC2822Date));
     if (!text)
         return text.error();
-    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(),
-                                                                   curl_easy_cleanup);
-    if (!curl)
-        return Error{ErrorCode::Io, u"There is no memory for a connection"_s};
-    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients(nullptr,
-                                                                           curl_slist_free_all);
+    QByteArrayView unsent = *text;
+    const QByteArray sender = '<' + bareAddress(mail.from) + '>';
+    QByteArrayList recipients;
     for (const QString &address : mail.to + mail.cc)
-        recipients.reset(curl_slist_append(recipients.release(),
-                                           ('<' + bareAddress(address) + '>').constData()));
-    Sending sending{*text, 0, shouldStop};
-    setSecurity(curl.get(), server);
-    curl_easy_setopt(curl.get(), CURLOPT_MAIL_FROM,
-                     ('<' + bareAddress(mail.from) + '>').constData());
-    curl_easy_setopt(curl.get(), CURLOPT_MAIL_RCPT, recipients.get());
-    curl_easy_setopt(curl.get(), CURLOPT_UPLOAD, 1L);
-    curl_easy_setopt(curl.get(), CURLOPT_READFUNCTION, readMail);
-    curl_easy_setopt(curl.get(), CURLOPT_READDATA, &sending);
-    curl_easy_setopt(curl.get(), CURLOPT_WRITEFUNCTION, dropReply);
-    curl_easy_setopt(curl.get(), CURLOPT_NOPROGRESS, 0L);
-    curl_easy_setopt(curl.get(), CURLOPT_XFERINFOFUNCTION, progress);
-    curl_easy_setopt(curl.get(), CURLOPT_XFERINFODATA, &sending);
-    curl_easy_setopt(curl.get(), CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(curl.get(), CURLOPT_TIMEOUT_MS, long(server.timeoutMillis));
-    char error[CURL_ERROR_SIZE] = "";
-    curl_easy_setopt(curl.get(), CURLOPT_ERRORBUFFER, error);
-    const CURLcode code = curl_easy_perform(curl.get());
-    if (code == CURLE_ABORTED_BY_CALLBACK)
-        return Error{ErrorCode::Stopped, u"The mail was not sent: the script was stopped"_s};
-    if (code != CURLE_OK)
-        return Error{ErrorCode::Io,
-                     u"The mail was not sent: %1"_s.arg(
-                         QString::fromUtf8(error[0] ? error : curl_easy_strerror(code)))};
+        recipients.append('<' + bareAddress(address) + '>');
+    const char *scheme = server.security == SmtpServer::Security::Tls ? "smtps" : "smtp";
+    const QByteArray url = QByteArray(scheme) + "://" + server.host.toUtf8() + ':'
+        + QByteArray::number(server.port);
+
+    CurlSession session;
+    CurlTransfer transfer(session, url, scheme);
+    if (server.security == SmtpServer::Security::StartTls)
+        transfer.set(CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
+    if (!server.user.isEmpty()) {
+        transfer.set(CURLOPT_USERNAME, server.user.toUtf8().constData());
+        transfer.set(CURLOPT_PASSWORD, server.password.toUtf8().constData());
+    }
+    transfer.set(CURLOPT_MAIL_FROM, sender.constData());
+    transfer.setList(CURLOPT_MAIL_RCPT, recipients);
+    transfer.set(CURLOPT_UPLOAD, 1L);
+    transfer.set(CURLOPT_READFUNCTION, &readMail);
+    transfer.set(CURLOPT_READDATA, &unsent);
+    transfer.set(CURLOPT_WRITEFUNCTION, &dropReply);
+    transfer.set(CURLOPT_TIMEOUT_MS, long(std::max(0, server.timeoutMillis)));
+    if (const Result<void> sent = transfer.perform(cancellation); !sent)
+        return Error{sent.error().code, u"The mail was not sent: %1"_s.arg(sent.error().message)};
     return {};
 }
 

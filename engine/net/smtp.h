@@ -1,30 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Sends a mail by SMTP, for SMTPConnectionFactory. By libcurl. Waits for the server; any thread.
-
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
+#include "engine/net/cancellation.h"
 
 #include <QByteArray>
 #include <QString>
 #include <QStringList>
 
-#include <functional>
-
 namespace millrace {
 
+/// The address and login of a mail server. StartTls and Tls never fall back to plain text.
 struct SmtpServer
 {
     QString host;
     int port = 25;
     enum class Security { None, StartTls, Tls };
     Security security = Security::None;
-    QString user; // empty: no login
+    QString user; ///< Empty to send without logging in.
     QString password;
     int timeoutMillis = 60000;
 };
 
+/// A plain-text email. Addresses may have the form "Name <user@host>".
 struct Mail
 {
     QString from;
@@ -35,13 +34,12 @@ struct Mail
     QString charset = u"UTF-8"_s;
 };
 
-// The mail as it goes over the wire: headers and body. Error: Invalid, for a line break in a
-// header, no recipient, or a character set that is not known.
+/// Formats `mail` as an RFC 5322 message. Fails with Invalid if it has no recipient, a line break
+/// in a header, or an unknown charset.
 Result<QByteArray> mailText(const Mail &mail, const QString &date);
 
-// `shouldStop` is asked while it waits. Errors: Invalid; Io, in the server's or libcurl's words;
-// Stopped.
-Result<void> sendMail(const SmtpServer &server, const Mail &mail,
-                      const std::function<bool()> &shouldStop);
+/// Sends `mail` and waits for the server to accept it. Fails with Invalid (see mailText()), Io,
+/// Timeout or Stopped. Can be called from any thread.
+Result<void> sendMail(const SmtpServer &server, const Mail &mail, const Cancellation &cancellation);
 
 } // namespace millrace

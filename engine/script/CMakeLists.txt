@@ -9,7 +9,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         QuickJs::QuickJs
     PRIVATE_DEPENDS
         PkgConfig::libxslt
-        PkgConfig::libcurl
         PkgConfig::libcrypto
         PkgConfig::zlib
     SOURCES

@@ -2,6 +2,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/spi/polling_source.h"
+#include "tests/support/fake_channel.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
@@ -79,7 +80,7 @@ private:
     bool m_wasSetBack = false;
 };
 
-class TestHost : public ConnectorHost
+class TestHost : public test::FakeChannel
 {
 public:
     Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage) override
@@ -108,10 +109,9 @@ using Poll = std::function<Result<void>(const std::stop_token &)>;
 class TestSource : public PollingSource
 {
 public:
-    TestSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
-               std::unique_ptr<PollClock> clock, Poll poll)
-        : PollingSource(channel, host, std::move(schedule), std::move(clock)),
-          m_poll(std::move(poll))
+    TestSource(ConnectorContext &context, PollSchedule schedule, std::unique_ptr<PollClock> clock,
+               Poll poll)
+        : PollingSource(context, std::move(schedule), std::move(clock)), m_poll(std::move(poll))
     {}
     ~TestSource() override { stop(); }
     QString endpoint() const override { return u"here"_s; }
@@ -197,8 +197,9 @@ private:
     {
         auto clock = std::make_unique<TestClock>(0);
         m_clock = clock.get();
-        m_source = std::make_unique<TestSource>(m_channel, m_host, schedule(properties),
-                                                std::move(clock), std::move(poll));
+        m_source = std::make_unique<TestSource>(m_host.sourceContext(m_channel),
+                                                schedule(properties), std::move(clock),
+                                                std::move(poll));
     }
 
 private Q_SLOTS:

@@ -6,6 +6,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "tests/support/fake_channel.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -46,7 +47,7 @@ inline PropertyTree defaultProperties(const QString &className)
     return readElement(xml);
 }
 
-class RecordingHost : public ConnectorHost
+class RecordingHost : public FakeChannel
 {
 public:
     struct Event

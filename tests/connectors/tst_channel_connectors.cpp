@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
@@ -35,8 +36,8 @@ private:
         const ConnectorRegistry registry = builtinConnectors();
         const auto connector =
             registry.find(text(transportName), ConnectorMode::Destination)
-                ->createDestination(channel, destinationConfig(text(transportName), m_properties),
-                                    m_host);
+                ->createDestination(
+                    m_host.context(channel, destinationConfig(text(transportName), m_properties)));
         m_outgoing.properties = &m_properties;
         m_outgoing.message = &m_message;
         return connector.value()->send(m_outgoing, {});
@@ -56,6 +57,8 @@ private Q_SLOTS:
         m_message = {};
         m_message.messageId = 7;
         m_outgoing = {};
+        m_host.maps = {};
+        m_host.destinationScript = {};
         m_host.setAnswer(std::optional<Response>());
     }
 
@@ -165,9 +168,8 @@ private Q_SLOTS:
             map->insert(text("c"),
                         map == &m_message.responseMap ? text("response wins") : text("channel"));
         m_message.sourceMap.insert(text("d"), ValueList{1, 2});
-        m_outgoing.sharedMapValue = [](const QString &key) {
-            return key == text("g") ? Value(text("global")) : Value();
-        };
+        m_host.maps.configuration = std::make_shared<const ValueMap>(
+            ValueMap{{u"g"_s, u"global"_s}});
         send("Channel Writer");
         const ValueMap map = routedSourceMap();
         QCOMPARE(map.value(text("a")).toText(), text("response"));
@@ -182,7 +184,7 @@ private Q_SLOTS:
     {
         m_properties = defaultProperties(text("JavaScriptDispatcherProperties"));
         int runs = 0;
-        m_outgoing.runScript = [&] {
+        m_host.destinationScript = [&] {
             ++runs;
             Response response;
             response.status = MessageStatus::Error;
@@ -210,7 +212,7 @@ private Q_SLOTS:
         const ChannelConfig channel = channelWithSource(
             text("Channel Reader"), defaultProperties(text("VmReceiverProperties")));
         const auto reader = registry.find(channel.source.transportName, ConnectorMode::Source)
-                                ->createSource(channel, m_host);
+                                ->createSource(m_host.sourceContext(channel));
         QVERIFY(reader.ok());
         QVERIFY(reader.value()->start().ok());
         QCOMPARE(reader.value()->connectionCount(), -1);

@@ -167,13 +167,12 @@ private:
     Result<std::unique_ptr<SourceConnector>> make(const QByteArrayList &changes)
     {
         const ConnectorRegistry registry = builtinConnectors();
-        auto made = registry.find(u"File Reader"_s, ConnectorMode::Source)
-                        ->createSource(channelWithSource(u"File Reader"_s, settings(changes)),
-                                       *m_host);
-        if (made)
-            (*made)->setDispatch(
-                [this](RawMessage message) { return m_received->take(std::move(message)); });
-        return made;
+        m_host->dispatch = [this](RawMessage message) {
+            return m_received->take(std::move(message));
+        };
+        return registry.find(u"File Reader"_s, ConnectorMode::Source)
+            ->createSource(
+                m_host->sourceContext(channelWithSource(u"File Reader"_s, settings(changes))));
     }
 
     void start(const QByteArrayList &changes)
@@ -290,7 +289,7 @@ private Q_SLOTS:
         ScriptMaps maps;
         maps.global = &globalMap;
         m_reader = std::move(made).value();
-        m_reader->setSharedMaps(maps);
+        m_host->maps = maps;
         QVERIFY(m_reader->start().ok());
         if (!names.isEmpty())
             QVERIFY(m_received->waitFor(size_t(names.size())));
@@ -608,16 +607,16 @@ private Q_SLOTS:
         }
         const PropertyTree properties = settings(
             {"checkFileAge=false", "sortBy=name", "afterProcessingAction=DELETE"});
-        WatchedReader reader(channelWithSource(u"File Reader"_s, properties), *m_host,
+        WatchedReader reader(m_host->sourceContext(channelWithSource(u"File Reader"_s, properties)),
                              PollSchedule::from(properties).value(),
                              FileReaderSettings::from(properties).value(),
                              Charset::named({}).value());
         Gate first;
-        reader.setDispatch([&](RawMessage message) {
+        m_host->dispatch = [&](RawMessage message) {
             first.open();
             reader.waitForStop(); // the message at hand ends after the stop was asked for
             return m_received->take(std::move(message));
-        });
+        };
         QVERIFY(reader.start().ok());
         QVERIFY(first.wait());
         reader.stop();

@@ -35,11 +35,12 @@ private:
     QString path(const char *name) const { return m_dir.filePath(QString::fromUtf8(name)); }
 
     static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
-                                                              ConnectorHost &host)
+                                                              FakeChannel &host)
     {
         const ConnectorRegistry registry = builtinConnectors();
         return registry.find(u"File Writer"_s, ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(u"File Writer"_s, properties), host);
+            ->createDestination(host.context({}, destinationConfig(u"File Writer"_s, properties),
+                                             registry.limits()));
     }
 
     PropertyTree settings(const QByteArray &name, const QByteArray &content,

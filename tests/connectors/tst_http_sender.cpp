@@ -54,16 +54,17 @@ private:
     ConnectorMessage m_message;
 
     static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
-                                                              ConnectorHost &host,
-                                                              const ConnectorOptions &options = {})
+                                                              FakeChannel &host,
+                                                              const ConnectorLimits &options = {})
     {
         const ConnectorRegistry registry = builtinConnectors(options);
         return registry.find(u"HTTP Sender"_s, ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(u"HTTP Sender"_s, properties), host);
+            ->createDestination(host.context({}, destinationConfig(u"HTTP Sender"_s, properties),
+                                             registry.limits()));
     }
 
     void use(const QByteArray &url, const QByteArrayList &changes = {},
-             const ConnectorOptions &options = {})
+             const ConnectorLimits &options = {})
     {
         m_properties = defaultProperties(u"HttpDispatcherProperties"_s);
         m_properties.set("host", url);
@@ -413,6 +414,17 @@ private Q_SLOTS:
         QVERIFY(old && old->contains("response=\"1949323746fe6a43ef61f9606e7febea\""));
         QVERIFY(!digestAuthorization({{"WWW-Authenticate", "Basic realm=\"x\""}}, mufasa, "GET",
                                      "/", {}));
+    }
+
+    void separatesChallengesInOneHeader()
+    {
+        const HttpHeaders both = {
+            {"WWW-Authenticate", "Digest realm=\"a\", nonce=\"n\", Basic realm=\"b\""}};
+        QVERIFY(asksForBasic(both));
+        QVERIFY(digestAuthorization(both, {"u", "p"}, "GET", "/", "c")
+                    .value_or(QByteArray())
+                    .contains("realm=\"a\""));
+        QVERIFY(!asksForBasic({{"WWW-Authenticate", "Digest realm=\"a, Basic b\", nonce=Basic"}}));
     }
 
     void digestAuthentication()

@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY(type);
         QCOMPARE(bool(type->createSource), type->mode == ConnectorMode::Source);
         QCOMPARE(bool(type->createDestination), type->mode == ConnectorMode::Destination);
-        QVERIFY(!type->threadWord.isEmpty());
+        QVERIFY(!type->transportName.isEmpty());
 
         const PropertyTree defaults = defaultProperties(QString::fromLatin1(
             type->propertiesClass.mid(type->propertiesClass.lastIndexOf('.') + 1)));
@@ -72,6 +72,7 @@ private Q_SLOTS:
         for (const PropertySpec &spec : type->properties)
             keys.append(spec.key);
         QCOMPARE(keys, expected);
+        QCOMPARE(keys.contains(type->payloadKey), type->mode == ConnectorMode::Destination);
 
         for (const PropertySpec &spec : type->properties) {
             QCOMPARE(spec.defaultValue, defaults.value(spec.key));

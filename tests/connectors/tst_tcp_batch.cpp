@@ -21,7 +21,7 @@ public:
     enum class Answer { First, Last };
 
     explicit BatchListener(Answer answer = Answer::Last, const QByteArrayList &changes = {},
-                           const ConnectorOptions &options = {})
+                           const ConnectorLimits &options = {})
     {
         PropertyTree properties = defaultProperties(u"TcpReceiverProperties"_s);
         properties.set("listenerConnectorProperties/host", "127.0.0.1");
@@ -32,18 +32,16 @@ public:
         const ConnectorRegistry registry = builtinConnectors(options);
         const ChannelConfig channel = channelWithSource(u"TCP Listener"_s, properties);
         auto created = registry.find(channel.source.transportName, ConnectorMode::Source)
-                           ->createSource(channel, host);
+                           ->createSource(host.sourceContext(channel, registry.limits()));
         if (!created) {
             error = created.error();
             return;
         }
         connector = std::move(created).value();
-        connector->setDispatchStream(
-            [this, answer](const RawMessage &envelope, ByteSource &payload,
-                           const StreamOptions &stream) {
-                return split(envelope, payload, stream, answer);
-            },
-            SourceConnector::Splitting::Connections);
+        host.dispatchStream = [this, answer](const RawMessage &envelope, ByteSource &payload,
+                                             const StreamOptions &stream) {
+            return split(envelope, payload, stream, answer);
+        };
         if (const Result<void> started = connector->start(); !started)
             error = started.error();
     }
@@ -206,7 +204,7 @@ private Q_SLOTS:
     // The limit of a frame is that of a message here: a batch of any length goes through.
     void aMessageOverTheLimitClosesTheConnection()
     {
-        ConnectorOptions options;
+        ConnectorLimits options;
         options.maxFrameBytes = 200000;
         BatchListener listener(Answer::Last, {}, options);
         MllpClient client(listener.port);

@@ -26,7 +26,7 @@ QString decimal(qint64 number)
 class Listener
 {
 public:
-    explicit Listener(QByteArrayList changes = {}, const ConnectorOptions &options = {})
+    explicit Listener(QByteArrayList changes = {}, const ConnectorLimits &options = {})
     {
         properties = defaultProperties(u"TcpReceiverProperties"_s);
         properties.set("listenerConnectorProperties/host", "127.0.0.1");
@@ -37,20 +37,20 @@ public:
         const ChannelConfig channel = channelWithSource(u"TCP Listener"_s, properties);
         Result<std::unique_ptr<SourceConnector>> created =
             registry.find(channel.source.transportName, ConnectorMode::Source)
-                ->createSource(channel, host);
+                ->createSource(host.sourceContext(channel, registry.limits()));
         if (!created) {
             error = created.error();
             return;
         }
         connector = std::move(created).value();
-        connector->setDispatch([this](RawMessage message) -> Result<DispatchResult> {
+        host.dispatch = [this](RawMessage message) -> Result<DispatchResult> {
             {
                 const std::lock_guard lock(mutex);
                 messages.push_back(message);
                 threads.push_back(ThreadName::current());
             }
             return answer(message);
-        });
+        };
         if (const Result<void> started = connector->start(); !started)
             error = started.error();
     }

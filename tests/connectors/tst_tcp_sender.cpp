@@ -34,12 +34,13 @@ private:
     PropertyTree m_properties;
 
     static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
-                                                              ConnectorHost &host,
-                                                              const ConnectorOptions &options = {})
+                                                              FakeChannel &host,
+                                                              const ConnectorLimits &options = {})
     {
         const ConnectorRegistry registry = builtinConnectors(options);
         return registry.find(u"TCP Sender"_s, ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(u"TCP Sender"_s, properties), host);
+            ->createDestination(host.context({}, destinationConfig(u"TCP Sender"_s, properties),
+                                             registry.limits()));
     }
 
     static PropertyTree settings(quint16 port, const QByteArrayList &changes = {})
@@ -52,7 +53,7 @@ private:
         return properties;
     }
 
-    void use(quint16 port, const QByteArrayList &changes = {}, const ConnectorOptions &options = {})
+    void use(quint16 port, const QByteArrayList &changes = {}, const ConnectorLimits &options = {})
     {
         m_properties = settings(port, changes);
         m_sender = make(m_properties, m_host, options).value();

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(rules_tests
+    DEPENDS
+        millrace_connectors
     SOURCES
         include_rules.cpp
         type_rules.cpp

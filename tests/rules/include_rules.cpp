@@ -21,7 +21,9 @@ const QStringList foundation = {"engine/base/", "engine/text/", "engine/xml/", "
 const QStringList belowChannel = foundation + QStringList{"engine/events/",   "engine/channel_xml/",
                                                           "engine/store/",    "engine/script/",
                                                           "engine/datatype/", "engine/template/"};
-const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/", "engine/net/"};
+const QStringList belowSpi = foundation
+    + QStringList{"engine/script/", "engine/datatype/", "engine/template/"};
+const QStringList belowConnectors = belowSpi + QStringList{"engine/channel/spi/", "engine/net/"};
 // What is seen of the engine from outside.
 const QStringList publicEngine = {"engine/base/", "engine/model/", "engine/authoring/",
                                   "engine/api/"};
@@ -54,6 +56,7 @@ const std::vector<Module> modules = {
     {"engine/script_database/",
      foundation + QStringList{"engine/db/", "engine/script/"},
      {"QtCore", "QtSql"}},
+    {"engine/channel/spi/", belowSpi, {"QtCore"}},
     {"engine/channel/", belowChannel, {"QtCore"}},
     {"engine/connectors/database/", belowConnectors, {"QtCore", "QtSql"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
@@ -97,6 +100,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
     {QRegularExpression("^CLI/"), "app/command_line.cpp"},
+    {QRegularExpression("^curl/"), "engine/net/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
@@ -143,6 +147,9 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
         return {};
     if (!header.contains('/'))
         return "is not included by its path from the top";
+    if (header == "engine/net/curl_session.h"
+        && !(from.startsWith("engine/net/") && from.endsWith(".cpp")))
+        return "only engine/net/ sources may include it";
     if (const QString theirs = connectorFolder(header); !theirs.isEmpty()) {
         const QString ours = connectorFolder(from);
         if (!ours.isEmpty() && ours != theirs)

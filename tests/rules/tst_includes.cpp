@@ -171,7 +171,14 @@ void IncludesTest::checkerTellsBreaches_data()
         "through engine/authoring");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
     row("connector and pipeline", "engine/connectors/tcp/a.cpp",
-        "#include \"engine/channel/spi/source_connector.h\"", "");
+        "#include \"engine/channel/spi/connector.h\"", "");
+    row("connector and channel internals", "engine/connectors/tcp/a.cpp",
+        "#include \"engine/channel/channel.h\"", "may not include it");
+    row("spi and channel internals", "engine/channel/spi/a.h",
+        "#include \"engine/channel/channel.h\"", "may not include it");
+    row("curl outside net", "engine/script/a.cpp", "#include <curl/curl.h>", "only engine/net/");
+    row("curl wrapper outside net", "engine/script/a.cpp", "#include \"engine/net/curl_session.h\"",
+        "only engine/net/");
     row("connector and itself", "engine/connectors/tcp/a.cpp",
         "#include \"engine/connectors/tcp/mllp.h\"", "");
     row("connector and another", "engine/connectors/tcp/a.cpp",

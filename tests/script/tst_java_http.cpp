@@ -84,7 +84,8 @@ private:
                 + " body=" + request.mid(request.indexOf("\r\n\r\n") + 4);
             const QByteArray status = path == "/404" ? "404 Not Found"
                 : path == "/redirect"                ? "302 Found\r\nLocation: /"
-                                                     : "200 OK";
+                : path == "/401" ? "401 Unauthorized\r\nWWW-Authenticate: Negotiate, Basic realm=x"
+                                 : "200 OK";
             const QByteArray answer = "HTTP/1.1 " + status
                 + "\r\nContent-Type: text/plain; charset=UTF-8\r\nX-Answer: yes\r\nConnection: "
                   "close\r\nContent-Length: "
@@ -165,6 +166,22 @@ private Q_SLOTS:
              HTTP "try { C.execute(new M.HttpGet('http://127.0.0.1:1/')); } catch (e) { return "
                   "e.javaException.getClass().getName(); }",
              "java.net.ConnectException"},
+            {"answers a challenge",
+             "var P = new org.apache.http.impl.client.BasicCredentialsProvider(); "
+             "P.setCredentials(org.apache.http.auth.AuthScope.ANY, new "
+             "org.apache.http.auth.UsernamePasswordCredentials('u', 'p'));" HTTP "C = "
+             "org.apache.http.impl.client.HttpClients.custom().setDefaultCredentialsProvider(P)."
+             "build(); return U.toString(C.execute(new M.HttpGet('@URL@/401')).getEntity());",
+             "GET /401 type=- x=- auth=Basic dTpw body="},
+            {"a redirected POST is not repeated without its body",
+             "var c = new java.net.URL('@URL@/redirect').openConnection(); c.setDoOutput(true); "
+             "c.getOutputStream().write(65); return new java.io.BufferedReader(new "
+             "java.io.InputStreamReader(c.getInputStream())).readLine();",
+             "GET / type=- x=- auth=- body="},
+            {"read timeout",
+             "var c = new java.net.URL('@URL@/hang').openConnection(); c.setReadTimeout(50); try { "
+             "c.getResponseCode(); } catch (e) { return e.javaException.getClass().getName(); }",
+             "java.net.SocketTimeoutException"},
             {"no such host",
              HTTP "try { C.execute(new M.HttpGet('http://no-such-host.invalid/')); } catch (e) { "
                   "return e.javaException.getClass().getName(); }",

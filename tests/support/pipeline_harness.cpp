@@ -32,8 +32,8 @@ private:
 class TestSource : public SourceConnector
 {
 public:
-    TestSource(const ChannelConfig &channel, PipelineHarness &harness)
-        : SourceConnector(channel, harness), m_harness(harness)
+    TestSource(ConnectorContext &context, PipelineHarness &harness)
+        : SourceConnector(context), m_harness(harness)
     {}
     Result<void> start() override { return {}; }
     void stop() override {}
@@ -52,9 +52,8 @@ private:
 class TestDestination : public DestinationConnector
 {
 public:
-    TestDestination(const ChannelConfig &channel, const ConnectorConfig &config,
-                    ConnectorHost &host, Send send)
-        : DestinationConnector(channel, config, host), m_send(std::move(send))
+    TestDestination(ConnectorContext &context, Send send)
+        : DestinationConnector(context), m_send(std::move(send))
     {}
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
@@ -70,26 +69,26 @@ std::vector<ConnectorType> testConnectors(PipelineHarness &harness,
                                           const std::map<MetaDataId, Send> &sends,
                                           std::vector<ConnectorType> others)
 {
-    ConnectorType source{
-        u"Test Source"_s, ConnectorMode::Source, "test.Source", u"Test Source"_s, {}};
-    source.createSource = [&harness](const ChannelConfig &channel,
-                                     ConnectorHost &) -> Result<std::unique_ptr<SourceConnector>> {
-        return std::unique_ptr<SourceConnector>(std::make_unique<TestSource>(channel, harness));
+    ConnectorType source;
+    source.transportName = u"Test Source"_s;
+    source.mode = ConnectorMode::Source;
+    source.propertiesClass = "test.Source";
+    source.createSource =
+        [&harness](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
+        return std::unique_ptr<SourceConnector>(std::make_unique<TestSource>(context, harness));
     };
-    ConnectorType destination{u"Test Destination"_s,
-                              ConnectorMode::Destination,
-                              "test.Destination",
-                              u"Test Destination"_s,
-                              {}};
+    ConnectorType destination;
+    destination.transportName = u"Test Destination"_s;
+    destination.mode = ConnectorMode::Destination;
+    destination.propertiesClass = "test.Destination";
     PropertySpec text;
     text.key = "template";
     text.use = PropertyUse::Template;
     destination.properties.push_back(text);
     destination.createDestination =
-        [&sends](const ChannelConfig &channel, const ConnectorConfig &config,
-                 ConnectorHost &host) -> Result<std::unique_ptr<DestinationConnector>> {
+        [&sends](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         return std::unique_ptr<DestinationConnector>(
-            std::make_unique<TestDestination>(channel, config, host, sends.at(config.metaDataId)));
+            std::make_unique<TestDestination>(context, sends.at(context.config().metaDataId)));
     };
     others.push_back(std::move(source));
     others.push_back(std::move(destination));

@@ -77,6 +77,7 @@ public:
                            const QString &text) override;
     /// Returns the connection log as lines like "FAILURE: no such folder". Thread-safe.
     QStringList events() const;
+    ConfigurationValues &configurationMap() { return m_configurationMap; }
     SharedMap &globalMap() { return m_globalMap; }
 
 private:

@@ -4,8 +4,12 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "engine/channel/spi/connector_registry.h"
+#include "tests/support/pigeon_sender.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "ui/channel/connector_pane.h"
+#include "ui/channel/connector_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
@@ -15,6 +19,7 @@
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/forms/template_variables.h"
+#include "ui/messages/viewer/sent_properties.h"
 #include "ui/theme/theme.h"
 #include "workspace_fixture.h"
 
@@ -119,6 +124,34 @@ private Q_SLOTS:
         m_documents.reset();
         m_channels.reset();
         m_workspace.reset();
+    }
+
+    void inventedConnectorGetsItsFormAndSummary()
+    {
+        const auto types =
+            ConnectorRegistry({millrace::test::PigeonSender::descriptor()}).typeInfos();
+        const auto added = m_document->edit(u"Add"_s, [&](PropertyTree &document) {
+            m_id = addDestination(document, u"Post"_s, types.front());
+        });
+        QVERIFY(added.ok());
+        QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
+        QCOMPARE(formGroups(types.front().properties).back().specs.back().key, QByteArray("note"));
+
+        ConnectorPane pane(*m_document, types, *m_channels);
+        pane.setConnector(m_id);
+        const PropertyField *field = pane.form()->field("properties/loft/town");
+        QVERIFY(field);
+        auto *town = qobject_cast<QLineEdit *>(field->editor());
+        QCOMPARE(town->text(), u"Ghent"_s);
+        typeOver(town, u"Lille"_s);
+        QCOMPARE(endpointText(types, *m_document->channel().connector(m_id), *m_channels),
+                 u"Loft in Lille"_s);
+
+        const auto sent = readSentProperties(
+            "<test.Pigeon><loft><town>Metz</town></loft><note>coo</note></test.Pigeon>", types);
+        QVERIFY(sent);
+        QCOMPARE(sent->payload, QByteArray("coo"));
+        QCOMPARE(sent->addresses.at(0).value, u"Loft in Metz"_s);
     }
 
     // A field's own memory of what was typed would be a second one, beside the channel's.

@@ -10,7 +10,6 @@
 #include "tests/ui/workspace_fixture.h"
 
 #include <QRegularExpression>
-#include <QSet>
 #include <QTest>
 
 namespace tst_translations {
@@ -68,7 +67,7 @@ QStringList filePatterns(const QString &text)
     return parts(text, u"\\(\\*[^)]*\\)"_s);
 }
 
-QStringList variableSources()
+QStringList specTexts()
 {
     QStringList texts;
     const auto collect = [&texts](const std::vector<PropertySpec> &specs) {
@@ -78,19 +77,16 @@ QStringList variableSources()
                 texts << choice.label;
         }
     };
-    for (const ConnectorTypeInfo &type : authoring::connectorTypes())
+    for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
         collect(type.properties);
+        texts << type.summaryLabel;
+    }
     for (const DataTypeDescription &type : authoring::dataTypes())
         collect(type.properties);
     texts.removeAll(QString());
     texts.removeDuplicates();
     texts.sort();
     return texts;
-}
-
-QByteArray escaped(const QString &text)
-{
-    return text.toUtf8().replace('\\', "\\\\").replace('"', "\\\"");
 }
 
 } // namespace
@@ -134,31 +130,16 @@ void tst_Translations::isWhole()
     QVERIFY2(flaws.isEmpty(), qPrintable(QLatin1Char('\n') + flaws.join(QLatin1Char('\n'))));
 }
 
-// The engine's settings are plain text there, and lupdate reads them in a header that holds nothing
-// else. This keeps it true; MILLRACE_WRITE_TEXTS=1 writes it anew.
+// lupdate finds only the texts that are marked with SpecText::tr().
 void tst_Translations::settingsOfTheEngineAreThere()
 {
-    Workspace workspace;
-    QByteArray header =
-        "// SPDX-License-Identifier: GPL-3.0-or-later\n"
-        "// For lupdate only: the labels and helps of the engine's settings, which are shown by "
-        "specText (ui/forms/property_check.h).\n"
-        "// Written by `MILLRACE_WRITE_TEXTS=1 tst_translations settingsOfTheEngineAreThere`.\n\n";
-    for (const QString &text : variableSources())
-        header += "QT_TRANSLATE_NOOP(\"PropertySpec\", \"" + escaped(text) + "\")\n";
-    QFile file(sourceFile(u"translations/property_texts.h"_s));
-    if (qEnvironmentVariableIsSet("MILLRACE_WRITE_TEXTS")) {
-        QVERIFY(file.open(QIODevice::WriteOnly));
-        QCOMPARE(file.write(header), header.size());
-        return;
+    QStringList missing = specTexts();
+    QVERIFY(!missing.isEmpty());
+    for (const Translation &one : readTranslations(sourceFile(u"translations/millrace_de.ts"_s))) {
+        if (one.context == u"PropertySpec"_s)
+            missing.removeAll(one.source);
     }
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QList<QByteArray> there = file.readAll().split('\n');
-    const QList<QByteArray> wanted = header.split('\n');
-    const QSet<QByteArray> thereSet(there.begin(), there.end());
-    for (const QByteArray &line : wanted)
-        QVERIFY2(thereSet.contains(line), "missing: " + line);
-    QCOMPARE(there.size(), wanted.size());
+    QVERIFY2(missing.isEmpty(), qPrintable(missing.join(u'\n')));
 }
 
 MILLRACE_GUI_TEST(tst_Translations)

@@ -39,15 +39,6 @@ const QString sourceTab = u"source"_s;
 const QString destinationsTab = u"destinations"_s;
 const QString scriptsTab = u"scripts"_s;
 
-const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types,
-                                  const ConnectorConfig &connector)
-{
-    const auto found = std::find_if(types.begin(), types.end(), [&](const ConnectorTypeInfo &type) {
-        return type.transportName == connector.transportName && type.mode == connector.mode;
-    });
-    return found == types.end() ? nullptr : &*found;
-}
-
 // Qt appends new widgets to the end of the tab order. Moves those in `made` to follow `before`.
 void insertIntoTabOrder(QWidget *before, QWidget *made)
 {
@@ -197,7 +188,7 @@ QWidget *ChannelPage::makeSummary()
 
 QWidget *ChannelPage::makeSource()
 {
-    m_source = new ConnectorPane(*m_document, m_channels);
+    m_source = new ConnectorPane(*m_document, m_types, m_channels);
     m_source->setConnector(sourceMetaDataId);
     m_source->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_source, &ConnectorPane::stepsRequested, this,
@@ -337,7 +328,8 @@ void ChannelPage::showProblems()
     std::map<MetaDataId, int> atConnectors;
     QString blocked;
     const auto checkFields = [&](const ConnectorConfig &connector) {
-        const ConnectorTypeInfo *type = findType(m_types, connector);
+        const ConnectorTypeInfo *type = findConnectorType(m_types, connector.transportName,
+                                                          connector.mode);
         if (!type)
             return;
         for (const PropertyProblem &problem :

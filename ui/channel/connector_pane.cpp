@@ -2,7 +2,6 @@
 #include "ui/channel/connector_pane.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/connector_text.h"
 #include "ui/channel/data_types_dialog.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
@@ -58,13 +57,13 @@ QString stepsPartName(StepsPart part)
     return {};
 }
 
-ConnectorPane::ConnectorPane(ChannelDocument &document, const ChannelList &channels,
-                             QWidget *parent)
-    : QWidget(parent), m_document(document), m_channels(channels),
-      m_types(authoring::connectorTypes()), m_dataTypes(authoring::dataTypes()),
-      m_title(new QLabel(this)), m_type(new QComboBox(this)), m_problems(new ErrorLine(this)),
-      m_scroll(new QScrollArea(this)), m_form(new PropertyForm(document, channels)),
-      m_unknown(new QLabel), m_help(new FieldHelp(this))
+ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTypeInfo> types,
+                             const ChannelList &channels, QWidget *parent)
+    : QWidget(parent), m_document(document), m_channels(channels), m_types(std::move(types)),
+      m_dataTypes(authoring::dataTypes()), m_title(new QLabel(this)), m_type(new QComboBox(this)),
+      m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
+      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel),
+      m_help(new FieldHelp(this))
 {
     m_title->setFont(semibold(font()));
     m_title->setTextFormat(Qt::PlainText);
@@ -182,16 +181,14 @@ void ConnectorPane::rebuild()
     const ConnectorConfig *connector = config();
     if (!connector)
         return;
-    const auto type = std::find_if(
-        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-            return info.transportName == connector->transportName && info.mode == connector->mode;
-        });
+    const ConnectorTypeInfo *type = findConnectorType(m_types, connector->transportName,
+                                                      connector->mode);
     m_type->clear();
     for (const ConnectorTypeInfo &info : m_types) {
         if (info.mode == connector->mode)
-            m_type->addItem(icon(connectorIcon(info.transportName)), info.transportName);
+            m_type->addItem(icon(info.iconName), info.transportName);
     }
-    const bool isKnown = type != m_types.end();
+    const bool isKnown = type != nullptr;
     if (!isKnown)
         m_type->addItem(icon(u"plug"_s), connector->transportName);
     m_type->setCurrentIndex(m_type->findText(connector->transportName));
@@ -258,20 +255,15 @@ void ConnectorPane::changeType(int row)
 {
     const ConnectorConfig *connector = config();
     const QString name = m_type->itemText(row);
-    const auto type = std::find_if(
-        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-            return connector && info.transportName == name && info.mode == connector->mode;
-        });
-    if (type == m_types.end() || name == connector->transportName)
+    const ConnectorTypeInfo *type = connector ? findConnectorType(m_types, name, connector->mode)
+                                              : nullptr;
+    if (!type || name == connector->transportName)
         return;
-    const auto before = std::find_if(
-        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-            return info.transportName == connector->transportName && info.mode == connector->mode;
-        });
+    const ConnectorTypeInfo *before = findConnectorType(m_types, connector->transportName,
+                                                        connector->mode);
     [[maybe_unused]] const auto done = m_document.edit(
-        tr("Change connector type to %1").arg(name), [&](PropertyTree &document) {
-            setConnectorType(document, m_id, *type, before == m_types.end() ? nullptr : &*before);
-        });
+        tr("Change connector type to %1").arg(name),
+        [&](PropertyTree &document) { setConnectorType(document, m_id, *type, before); });
     Q_ASSERT(done.ok());
 }
 

@@ -39,8 +39,8 @@ class ConnectorPane : public QWidget
     Q_OBJECT
 
 public:
-    ConnectorPane(ChannelDocument &document, const ChannelList &channels,
-                  QWidget *parent = nullptr);
+    ConnectorPane(ChannelDocument &document, std::vector<ConnectorTypeInfo> types,
+                  const ChannelList &channels, QWidget *parent = nullptr);
 
     /// Shows connector `id`, or nothing for -1.
     void setConnector(MetaDataId id);

@@ -15,59 +15,21 @@ struct ConnectorTextTr
     Q_DECLARE_TR_FUNCTIONS(ConnectorText)
 };
 
-QString hostAndPort(const PropertyTree &properties, const char *host, const char *port)
-{
-    return u"%1:%2"_s.arg(properties.trimmed(host), properties.trimmed(port));
-}
-
 } // namespace
 
-QString connectorIcon(const QString &transportName)
+QString endpointText(const std::vector<ConnectorTypeInfo> &types, const ConnectorConfig &connector,
+                     const ChannelList &channels)
 {
-    const std::pair<const char *, const char *> icons[] = {
-        {"File", "file"},         {"HTTP", "globe"},      {"Web Service", "globe"},
-        {"JavaScript", "script"}, {"Channel", "channel"}, {"Database", "database"},
-        {"SMTP", "send"},         {"Document", "file"}};
-    for (const auto &[prefix, name] : icons) {
-        if (transportName.startsWith(QLatin1String(prefix)))
-            return QString::fromLatin1(name);
-    }
-    return u"plug"_s;
-}
-
-QString endpointText(const ConnectorConfig &connector, const ChannelList &channels)
-{
-    const PropertyTree &properties = connector.properties;
-    const QString type = connector.transportName;
-    if (type == QLatin1String("TCP Listener")) {
-        return properties.flag("serverMode", true)
-            ? hostAndPort(properties, "listenerConnectorProperties/host",
-                          "listenerConnectorProperties/port")
-            : hostAndPort(properties, "remoteAddress", "remotePort");
-    }
-    if (type == QLatin1String("TCP Sender"))
-        return hostAndPort(properties, "remoteAddress", "remotePort");
-    if (type == QLatin1String("File Writer") || type == QLatin1String("File Reader")) {
-        const QString name = properties.trimmed(connector.isSource() ? "fileFilter"
-                                                                     : "outputPattern");
-        const QString folder = properties.trimmed("host");
-        return folder.isEmpty() || name.isEmpty() ? folder + name
-                                                  : folder + QLatin1Char('/') + name;
-    }
-    if (type == QLatin1String("HTTP Sender"))
-        return u"%1 %2"_s.arg(properties.trimmed("method", u"post"_s).toUpper(),
-                              properties.trimmed("host"));
-    if (type == QLatin1String("Channel Writer")) {
-        const QString id = properties.trimmed("channelId", u"none"_s);
-        const QString name = channels.name(id);
-        return !name.isEmpty()            ? name
-            : id == QLatin1String("none") ? ConnectorTextTr::tr("no channel")
-                                          : id;
-    }
-    if (properties.find("listenerConnectorProperties/port"))
-        return hostAndPort(properties, "listenerConnectorProperties/host",
-                           "listenerConnectorProperties/port");
-    return {};
+    const ConnectorTypeInfo *type = findConnectorType(types, connector.transportName,
+                                                      connector.mode);
+    if (!type || !type->summary)
+        return {};
+    const QString summary = type->summary(connector.properties);
+    if (type->summaryKind != PropertyKind::Channel)
+        return summary;
+    if (const QString name = channels.name(summary); !name.isEmpty())
+        return name;
+    return summary == u"none"_s ? ConnectorTextTr::tr("no channel") : summary;
 }
 
 QString queueText(const ConnectorConfig &connector)

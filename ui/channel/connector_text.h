@@ -6,13 +6,16 @@
 /// table. The functions cannot fail. UI thread only.
 
 #include "engine/model/channel_config.h"
+#include "engine/model/connector_type_info.h"
 
 namespace millrace::ui {
 
 class ChannelList;
 
-QString connectorIcon(const QString &transportName);
-QString endpointText(const ConnectorConfig &connector, const ChannelList &channels);
+/// Returns the summary that the connector's type gives, such as "lab.test:6660", or an empty string
+/// if the type has none or is not in `types`.
+QString endpointText(const std::vector<ConnectorTypeInfo> &types, const ConnectorConfig &connector,
+                     const ChannelList &channels);
 /// Returns when the destination queues messages: never, on failure or always.
 QString queueText(const ConnectorConfig &connector);
 /// Describes response handling, such as "Validated, 2 steps", or returns a dash.

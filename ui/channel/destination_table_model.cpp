@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/destination_table_model.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
 #include "ui/core/channel_list.h"
@@ -106,7 +107,7 @@ QString DestinationTableModel::text(const ConnectorConfig &destination, int colu
     case Id: return u"D%1"_s.arg(destination.metaDataId);
     case Name: return destination.name;
     case Type: return destination.transportName;
-    case Endpoint: return endpointText(destination, m_channels);
+    case Endpoint: return endpointText(authoring::connectorTypes(), destination, m_channels);
     case Queue: return queueText(destination);
     case Filter: return ruleCountText(int(destination.filter.rules.size()));
     case Transformer: return stepCountText(int(destination.transformer.steps.size()));

@@ -2,7 +2,6 @@
 #include "ui/channel/destinations_view.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/connector_text.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/document/channel_document.h"
@@ -33,7 +32,8 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
                                    QWidget *parent)
     : QWidget(parent), m_document(document), m_types(authoring::connectorTypes()),
       m_model(new DestinationTableModel(document, channels, this)),
-      m_table(new DestinationTable(*m_model)), m_pane(new ConnectorPane(document, channels)),
+      m_table(new DestinationTable(*m_model)),
+      m_pane(new ConnectorPane(document, m_types, channels)),
       m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
       m_addMenu(new QMenu(tr("Add destination"), this))
 {
@@ -177,7 +177,7 @@ void DestinationsView::fillAddMenu()
     m_addMenu->setObjectName(u"addDestinationMenu"_s);
     for (const ConnectorTypeInfo &type : m_types) {
         if (type.mode == ConnectorMode::Destination)
-            m_addMenu->addAction(icon(connectorIcon(type.transportName)), type.transportName, this,
+            m_addMenu->addAction(icon(type.iconName), type.transportName, this,
                                  [this, &type] { add(type); });
     }
 }

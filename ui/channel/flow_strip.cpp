@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/flow_strip.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
 #include "ui/core/message_text.h"
@@ -178,8 +179,8 @@ void FlowNode::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const Tokens &tokens = Tokens::of(palette());
-    const int room = scaled(dotSide / 2, this);
-    const QRect box = rect().adjusted(0, room, -room / 2, -room);
+    const int inset = scaled(dotSide / 2, this);
+    const QRect box = rect().adjusted(0, inset, -inset / 2, -inset);
     QPen border(tokens[m_isCurrent ? Token::Accent : Token::Control], m_isCurrent ? 1.5 : 1);
     if (!m_isActive)
         border.setDashPattern({3, 2});
@@ -309,9 +310,11 @@ void FlowStrip::update(const ChannelConfig &channel)
     for (FlowNode *node : m_nodes) {
         switch (node->subpath().part) {
         case Source:
-            node->setTexts(connectorIcon(channel.source.transportName), tr("Source"),
-                           channel.source.transportName);
-            if (const QString endpoint = endpointText(channel.source, m_channels);
+            node->setTexts(
+                authoring::connectorIconName(channel.source.transportName, channel.source.mode),
+                tr("Source"), channel.source.transportName);
+            if (const QString endpoint = endpointText(authoring::connectorTypes(), channel.source,
+                                                      m_channels);
                 !endpoint.isEmpty())
                 node->setToolTip(u"%1\n%2"_s.arg(channel.source.transportName, endpoint));
             break;
@@ -330,9 +333,10 @@ void FlowStrip::update(const ChannelConfig &channel)
         case Destination:
             if (const ConnectorConfig *destination = channel.connector(
                     node->subpath().metaDataId)) {
-                node->setTexts(connectorIcon(destination->transportName),
-                               connectorLabel(destination->metaDataId, destination->name),
-                               destination->enabled ? destination->transportName : tr("disabled"));
+                node->setTexts(
+                    authoring::connectorIconName(destination->transportName, destination->mode),
+                    connectorLabel(destination->metaDataId, destination->name),
+                    destination->enabled ? destination->transportName : tr("disabled"));
                 node->setActive(destination->enabled);
             }
             break;

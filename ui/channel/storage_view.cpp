@@ -291,8 +291,8 @@ void StorageView::syncWithDocument()
         m_removals[at]->setChecked(flags[at]);
     m_removals[2]->setEnabled(channel.removeContentOnCompletion);
     m_slider->setAccessibleDescription(sentence());
-    QAccessibleEvent told(m_slider, QAccessible::DescriptionChanged);
-    QAccessible::updateAccessibility(&told);
+    QAccessibleEvent change(m_slider, QAccessible::DescriptionChanged);
+    QAccessible::updateAccessibility(&change);
     showConflicts();
     showCost();
     Q_EMIT sentenceChanged();

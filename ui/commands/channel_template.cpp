@@ -41,7 +41,7 @@ std::vector<ChannelTemplate> channelTemplates()
          ChannelTemplateTr::tr("MLLP to File"), true, true},
         {ChannelTemplateTr::tr("MLLP only"), u":/templates/mllp_to_nowhere.xml"_s,
          ChannelTemplateTr::tr("MLLP in"), true, false},
-        {ChannelTemplateTr::tr("Channel Reader → File"), u":/templates/reader_to_file.xml"_s,
+        {ChannelTemplateTr::tr("Channel → File"), u":/templates/reader_to_file.xml"_s,
          ChannelTemplateTr::tr("Reader to File"), false, true},
         {ChannelTemplateTr::tr("Blank"), u":/templates/blank.xml"_s,
          ChannelTemplateTr::tr("New channel"), false, false, true},

@@ -2,6 +2,7 @@
 millrace_add_module(millrace_ui_dashboard AUTOMOC
     DEPENDS
         millrace_model
+        millrace_authoring
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/connector_labels.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "ui/theme/status_chip.h"
 
@@ -26,18 +27,10 @@ QString connectorName(const ConnectorSnapshot &connector)
 
 QString connectorIcon(const ConnectorSnapshot &connector)
 {
-    const QString &type = connector.transportName;
-    if (type.contains(QLatin1String("TCP")))
-        return u"plug"_s;
-    if (type.contains(QLatin1String("File")) || type.contains(QLatin1String("Document")))
-        return u"file"_s;
-    if (type.contains(QLatin1String("HTTP")) || type.contains(QLatin1String("Web Service")))
-        return u"globe"_s;
-    if (type.contains(QLatin1String("Database")))
-        return u"database"_s;
-    if (type.contains(QLatin1String("JavaScript")))
-        return u"script"_s;
-    return u"channel"_s;
+    const ConnectorMode mode = connector.metaDataId == sourceMetaDataId
+        ? ConnectorMode::Source
+        : ConnectorMode::Destination;
+    return authoring::connectorIconName(connector.transportName, mode);
 }
 
 QString connectionStateText(const ConnectorSnapshot &connector)

@@ -102,9 +102,10 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
                                           {{"string", {}, "Default Resource", {}},
                                            {"string", {}, "[Default Resource]", {}}}}}});
     }
-    if (PropertyTree *frame = properties.child("transmissionModeProperties"))
-        frame->attributes = {
-            {"class", "com.mirth.connect.model.transmission.framemode.FrameModeProperties"}};
+    for (const auto &[path, className] : type.elementClasses) {
+        if (PropertyTree *part = properties.find(path))
+            part->attributes = {{"class", className}};
+    }
     return properties;
 }
 

@@ -35,8 +35,7 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
     if (head == "responseValidationProperties")
         return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
     const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script
-        || spec.kind == PropertyKind::Encoding || spec.key == "dataTypeBinary"
-        || spec.key == "binary" || spec.key == "contentType" || spec.key == "multipart";
+        || spec.kind == PropertyKind::Encoding || spec.group == PropertyGroup::Content;
     if (isContent)
         return {FormGroupsTr::tr("Content"), FormColumn::Right, {}};
     return {FormGroupsTr::tr("Connection"), FormColumn::Left, {}};

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings of a form in groups with a heading, each for one of two columns. A connector's and a
-// data type's groups follow from the first part of their keys, so that a new connector needs no
-// window code. Pure functions: any thread.
-
 #include "engine/model/property_spec.h"
 
 namespace millrace::ui {
 
+/// The column of a two-column form.
 enum class FormColumn { Left, Right };
 
+/// A section of a form, with its translated heading.
 struct FormGroup
 {
     QString title;
@@ -18,7 +16,9 @@ struct FormGroup
     std::vector<PropertySpec> specs;
 };
 
-// In order of first appearance; at least one stands left.
+/// Groups the properties of a connector or data type by their parent element, kind and
+/// PropertySpec::group, in order of first appearance. At least one group is in the left column.
+/// Cannot fail and can be called from any thread.
 std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs);
 
 } // namespace millrace::ui

@@ -58,12 +58,12 @@ std::vector<std::pair<QString, std::vector<ContextRow>>> contextRows()
           {CodeContext::Attachment, CodeTemplateForm::tr("Attachment handler")},
           {CodeContext::Batch, CodeTemplateForm::tr("Batch splitter")}}},
         {CodeTemplateForm::tr("Source"),
-         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("JavaScript Reader")},
+         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("Receiver Scripts")},
           {CodeContext::SourceFilterTransformer, CodeTemplateForm::tr("Filter and transformer")}}},
         {CodeTemplateForm::tr("Destinations"),
          {{CodeContext::DestinationFilterTransformer,
            CodeTemplateForm::tr("Filter and transformer")},
-          {CodeContext::DestinationDispatcher, CodeTemplateForm::tr("JavaScript Writer")},
+          {CodeContext::DestinationDispatcher, CodeTemplateForm::tr("Dispatcher Scripts")},
           {CodeContext::ResponseTransformer, CodeTemplateForm::tr("Response transformer")}}},
     };
 }

@@ -1,76 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One row a connector: its name in channel files, what its form shows, how it is made. channel/
-// knows connectors only through this table; the table itself is connectors/builtin_connectors.cpp.
-// Const after construction: any thread.
-
-#include "engine/base/literals.h"
-#include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/external_resource.h"
-#include "engine/channel/spi/source_connector.h"
-#include "engine/model/property_spec.h"
-
-#include <QStringList>
-
-#include <functional>
-#include <memory>
-#include <optional>
-#include <vector>
+#include "engine/channel/spi/connector_type.h"
 
 namespace millrace {
 
-struct ConnectorType
-{
-    QString transportName; // "TCP Listener": what channel files say
-    ConnectorMode mode = ConnectorMode::Source;
-    QByteArray propertiesClass; // "com.mirth.connect.connectors.tcp.TcpReceiverProperties"
-    QString
-        threadWord; // seed 001's "<connector type>" in thread names: "TCP Receiver", "File Writer"
-    std::vector<PropertySpec> properties;
-    // Exactly one of the two. Error: Invalid, naming the property (a port that is no number, an
-    // encoding nobody knows).
-    std::function<Result<std::unique_ptr<SourceConnector>>(const ChannelConfig &, ConnectorHost &)>
-        createSource = {};
-    std::function<Result<std::unique_ptr<DestinationConnector>>(
-        const ChannelConfig &, const ConnectorConfig &, ConnectorHost &)>
-        createDestination = {};
-    // What it uses outside, told from its <properties>; what depends on the message is left out.
-    std::function<std::vector<ExternalResource>(const PropertyTree &)> externalResources = {};
-    // The keys of its source map, where they are always the same: a source's.
-    std::optional<QStringList> sourceMapKeys = {};
-};
-
+/// The connector types that channels can use, and the limits they run under. Immutable, so it can
+/// be used from any thread.
 class ConnectorRegistry
 {
 public:
-    explicit ConnectorRegistry(std::vector<ConnectorType> types) : m_types(std::move(types)) {}
+    explicit ConnectorRegistry(std::vector<ConnectorType> types, ConnectorLimits limits = {})
+        : m_types(std::move(types)), m_limits(limits)
+    {}
 
-    const ConnectorType *find(const QString &transportName, ConnectorMode mode) const
-    {
-        for (const ConnectorType &type : m_types) {
-            if (type.transportName == transportName && type.mode == mode)
-                return &type;
-        }
-        return nullptr;
-    }
-    // "127.0.0.1:6661", "/data/out": where the connector will be, as far as its settings tell
-    // without a message; else empty.
-    QString fixedEndpoint(const ConnectorConfig &connector) const
-    {
-        const ConnectorType *type = find(connector.transportName, connector.mode);
-        const std::vector<ExternalResource> uses = type && type->externalResources
-            ? type->externalResources(connector.properties)
-            : std::vector<ExternalResource>();
-        if (uses.empty())
-            return {};
-        return uses.front().port != 0 ? u"%1:%2"_s.arg(uses.front().host).arg(uses.front().port)
-                                      : uses.front().target;
-    }
+    /// Returns the type with this name and mode, or null if there is none.
+    const ConnectorType *find(const QString &transportName, ConnectorMode mode) const;
     const std::vector<ConnectorType> &all() const { return m_types; }
+    /// Returns the descriptions of all types, for the UI.
+    std::vector<ConnectorTypeInfo> typeInfos() const { return {m_types.begin(), m_types.end()}; }
+    const ConnectorLimits &limits() const { return m_limits; }
+
+    /// Returns the address that `connector` will use, such as "127.0.0.1:6661" or "/data/out".
+    /// Returns an empty string if the type is unknown or the address depends on the message.
+    QString fixedEndpoint(const ConnectorConfig &connector) const;
 
 private:
     std::vector<ConnectorType> m_types;
+    ConnectorLimits m_limits;
 };
 
 } // namespace millrace

@@ -36,11 +36,12 @@ private:
 
 } // namespace
 
-PollingSource::PollingSource(const ChannelConfig &channel, ConnectorHost &host,
-                             PollSchedule schedule, std::unique_ptr<PollClock> clock)
-    : SourceConnector(channel, host), m_threadName(u"%1 Polling Thread on %2 (%3)"_s.arg(
-                                          channel.source.transportName, channel.name, channel.id)),
-      m_transportName(channel.source.transportName), m_schedule(std::move(schedule)),
+PollingSource::PollingSource(ConnectorContext &context, PollSchedule schedule,
+                             std::unique_ptr<PollClock> clock)
+    : SourceConnector(context),
+      m_threadName(u"%1 Polling Thread on %2 (%3)"_s.arg(
+          context.config().transportName, context.channelName(), context.channelId())),
+      m_transportName(context.config().transportName), m_schedule(std::move(schedule)),
       m_clock(clock ? std::move(clock) : std::make_unique<SystemClock>())
 {}
 
@@ -100,8 +101,8 @@ void PollingSource::pollOnce(const std::stop_token &stop)
     const QString &why = polled.error().message;
     if (std::exchange(m_failure, why) != why) { // Report a repeated failure only once.
         Log::error(logger, m_transportName + u" could not poll: "_s + why,
-                   {{"channel", channelName()}});
-        reportError(why);
+                   {{"channel", context().channelName()}});
+        context().reportSourceError(why);
     }
     report(ConnectionState::Failure, why);
 }
@@ -117,7 +118,7 @@ void PollingSource::report(ConnectionState state, const QString &text)
         return;
     m_state = state;
     m_text = text;
-    connectionChanged(state, text);
+    context().connectionChanged(state, text);
 }
 
 } // namespace millrace

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/connector.h"
 #include "engine/channel/spi/poll_clock.h"
 #include "engine/channel/spi/poll_schedule.h"
-#include "engine/channel/spi/source_connector.h"
 
 #include <memory>
 #include <thread>
@@ -19,7 +19,7 @@ class PollingSource : public SourceConnector
 {
 public:
     /// Uses the system clock if `clock` is null.
-    PollingSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+    PollingSource(ConnectorContext &context, PollSchedule schedule,
                   std::unique_ptr<PollClock> clock = {});
     ~PollingSource() override;
 

@@ -40,8 +40,6 @@ bool isShown(const ConnectorType &type, const PropertySpec &spec, const Property
     return isOn && (!switchSpec || isShown(type, *switchSpec, properties));
 }
 
-constexpr QByteArrayView messageKey = "template";
-
 // An empty number means the default, whereas empty text is a value.
 bool hasDefaultWhenEmpty(const PropertySpec &spec)
 {
@@ -150,7 +148,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
-        if (isEmpty && spec.key == messageKey) // OIE allows this.
+        if (isEmpty && type.expectsPayload && spec.key == type.payloadKey) // OIE allows this.
             warning(ProblemKind::Property, place, field,
                     u"this setting is empty, so the destination will send empty content."_s);
         // A value that varies by message cannot be validated here.

@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The source connector "Channel Reader": receives nothing by itself; messages come from Channel
-// Writers, scripts and people. All functions: the lifecycle thread.
-
-#include "engine/channel/spi/source_connector.h"
-#include "engine/model/property_spec.h"
+#include "engine/channel/spi/connector_type.h"
 
 #include <memory>
 
 namespace millrace {
 
+/// The Channel Reader source. It does no I/O and cannot fail: its channel receives messages only
+/// from Channel Writers, scripts and the user.
 class ChannelReader : public SourceConnector
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
-                                                           ConnectorHost &host);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
     using SourceConnector::SourceConnector;
-    Result<void> start() override { return {}; }
-    void stop() override {}
-    QString endpoint() const override { return {}; }
+
+private:
+    static std::vector<PropertySpec> propertySpecs();
+    static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
 };
 
 } // namespace millrace

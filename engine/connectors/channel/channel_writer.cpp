@@ -22,18 +22,26 @@ Value history(const ValueMap &sourceMap, const QString &listKey, const QString &
     return ids;
 }
 
-Value lookUp(const OutgoingMessage &outgoing, const QString &key)
-{
-    const ConnectorMessage &message = *outgoing.message;
-    for (const ValueMap *const map :
-         {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
-        if (map->contains(key))
-            return map->value(key);
-    }
-    return outgoing.sharedMapValue ? outgoing.sharedMapValue(key) : Value();
-}
-
 } // namespace
+
+ConnectorType ChannelWriter::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"Channel Writer"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.vm.VmDispatcherProperties";
+    type.properties = propertySpecs();
+    type.iconName = u"channel"_s;
+    type.summary = [](const PropertyTree &properties) {
+        return properties.trimmed("channelId", u"none"_s);
+    };
+    type.summaryLabel = SpecText::tr("Channel");
+    type.summaryKind = PropertyKind::Channel;
+    type.payloadKey = "channelTemplate";
+    type.externalResources = externalResources;
+    type.createDestination = create;
+    return type;
+}
 
 std::vector<PropertySpec> ChannelWriter::propertySpecs()
 {
@@ -41,21 +49,22 @@ std::vector<PropertySpec> ChannelWriter::propertySpecs()
         {.key = "channelId",
          .kind = PropertyKind::Channel,
          .defaultValue = "none",
-         .label = u"Channel"_s,
-         .help = u"The ID of the target channel. If none is selected, the message is discarded."_s,
+         .label = SpecText::tr("Channel"),
+         .help = SpecText::tr(
+             "The ID of the target channel. If none is selected, the message is discarded."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "channelTemplate",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
-         .label = u"Template"_s,
-         .help = u"The content to send to the target channel."_s,
+         .label = SpecText::tr("Template"),
+         .help = SpecText::tr("The content to send to the target channel."),
          .use = PropertyUse::Template},
         {.key = "mapVariables",
          .kind = PropertyKind::TextList,
          .defaultValue = "",
-         .label = u"Message metadata"_s,
-         .help = u"Map variables to copy into the source map of the target channel."_s},
+         .label = SpecText::tr("Message metadata"),
+         .help = SpecText::tr("Map variables to copy into the source map of the target channel.")},
     };
     return joinSpecs({destinationConnectorSpecs(), own});
 }
@@ -68,12 +77,9 @@ std::vector<ExternalResource> ChannelWriter::externalResources(const PropertyTre
     return {{.kind = ExternalResource::Kind::SendsTo, .key = "channelId", .target = target}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(const ChannelConfig &channel,
-                                                                    const ConnectorConfig &config,
-                                                                    ConnectorHost &host)
+Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(ConnectorContext &context)
 {
-    return std::unique_ptr<DestinationConnector>(
-        std::make_unique<ChannelWriter>(channel, config, host));
+    return std::unique_ptr<DestinationConnector>(std::make_unique<ChannelWriter>(context));
 }
 
 ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
@@ -83,18 +89,19 @@ ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
     const ValueMap &own = message.message->sourceMap;
     ValueMap map;
     if (own.contains(idKey)) {
-        map.insert(u"sourceChannelIds"_s, history(own, u"sourceChannelIds"_s, idKey, channelId()));
+        map.insert(u"sourceChannelIds"_s,
+                   history(own, u"sourceChannelIds"_s, idKey, context().channelId()));
         map.insert(u"sourceMessageIds"_s,
                    history(own, u"sourceMessageIds"_s, messageKey, message.message->messageId));
     }
-    map.insert(idKey, channelId());
+    map.insert(idKey, context().channelId());
     map.insert(messageKey, message.message->messageId);
 
     const PropertyTree *const variables = message.properties->child("mapVariables");
     for (const PropertyTree &variable :
          variables ? variables->children : std::vector<PropertyTree>()) {
         const QString key = QString::fromUtf8(variable.text);
-        const Value value = lookUp(message, key);
+        const Value value = context().variable(*message.message, key);
         if (!value.isNull())
             map.insert(key, value);
     }
@@ -113,7 +120,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.content = message.value("channelTemplate");
     raw.sourceMap = sourceMapFor(message);
     raw.heldChannels = message.heldChannels;
-    const Result<std::optional<Response>> routed = host().routeMessage(target, std::move(raw));
+    const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {
         return sendFailure(MessageStatus::Queued, u"Channel Writer"_s,
                            u"Error routing message to channel id: "_s + target,

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/external_resource.h"
-#include "engine/model/property_spec.h"
+#include "engine/channel/spi/connector_type.h"
 
 #include <memory>
 
@@ -15,17 +13,18 @@ namespace millrace {
 class ChannelWriter : public DestinationConnector
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
-                                                                const ConnectorConfig &config,
-                                                                ConnectorHost &host);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
     using DestinationConnector::DestinationConnector;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
     QString endpoint() const override { return properties().trimmed("channelId"); }
 
 private:
+    static std::vector<PropertySpec> propertySpecs();
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
+    static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
+
     ValueMap sourceMapFor(const OutgoingMessage &message) const;
 };
 

@@ -19,8 +19,8 @@ PropertySpec schemeSpec(const QString &label)
             .kind = PropertyKind::Choice,
             .defaultValue = "FILE",
             .label = label,
-            .help = u"Only local files are supported."_s,
-            .choices = {{"FILE", u"Local file"_s}}};
+            .help = SpecText::tr("Only local files are supported."),
+            .choices = {{"FILE", SpecText::tr("Local file")}}};
 }
 
 std::vector<PropertySpec> accountSpecs()
@@ -29,30 +29,30 @@ std::vector<PropertySpec> accountSpecs()
         {.key = "anonymous",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Anonymous"_s,
-         .help = u"Logs in to the server without an account."_s,
+         .label = SpecText::tr("Anonymous"),
+         .help = SpecText::tr("Logs in to the server without an account."),
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "username",
          .defaultValue = "anonymous",
-         .label = u"Username"_s,
-         .help = u"The account on the server."_s,
+         .label = SpecText::tr("Username"),
+         .help = SpecText::tr("The account on the server."),
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "password",
          .kind = PropertyKind::Password,
          .defaultValue = "anonymous",
-         .label = u"Password"_s,
-         .help = u"The account's password."_s,
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The account's password."),
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "timeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "10000",
-         .label = u"Timeout"_s,
-         .help = u"Milliseconds to wait for the server."_s,
+         .label = SpecText::tr("Timeout"),
+         .help = SpecText::tr("Milliseconds to wait for the server."),
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
@@ -65,22 +65,22 @@ std::vector<PropertySpec> protocolSpecs()
         {.key = "secure",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Secure mode"_s,
-         .help = u"Uses the encrypted form of the protocol."_s,
+         .label = SpecText::tr("Secure mode"),
+         .help = SpecText::tr("Uses the encrypted form of the protocol."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"WEBDAV"}},
         {.key = "passive",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Passive mode"_s,
-         .help = u"The server chooses the port for the data connection."_s,
+         .label = SpecText::tr("Passive mode"),
+         .help = SpecText::tr("The server chooses the port for the data connection."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
         {.key = "validateConnection",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Validate connection"_s,
-         .help = u"Tests a connection before reusing it."_s,
+         .label = SpecText::tr("Validate connection"),
+         .help = SpecText::tr("Tests a connection before reusing it."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
     };
@@ -92,6 +92,15 @@ Result<void> checkScheme(const PropertyTree &properties)
     if (scheme == QLatin1String("FILE"))
         return {};
     return Error{ErrorCode::Invalid, u"scheme is %1, but only FILE is supported"_s.arg(scheme)};
+}
+
+QString pathSummary(const PropertyTree &properties, QByteArrayView nameKey)
+{
+    QString folder = properties.trimmed("host");
+    const QString name = properties.trimmed(nameKey);
+    if (!folder.isEmpty() && !name.isEmpty() && !folder.endsWith(u'/'))
+        folder += u'/';
+    return folder + name;
 }
 
 } // namespace millrace

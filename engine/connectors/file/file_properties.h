@@ -24,4 +24,7 @@ std::vector<PropertySpec> protocolSpecs();
 /// Fails with Invalid, naming the scheme, unless it is FILE.
 Result<void> checkScheme(const PropertyTree &properties);
 
+/// Returns the folder joined with the file name or pattern in property `nameKey`.
+QString pathSummary(const PropertyTree &properties, QByteArrayView nameKey);
+
 } // namespace millrace

@@ -199,121 +199,143 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     return s;
 }
 
+ConnectorType FileReader::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"File Reader"_s;
+    type.mode = ConnectorMode::Source;
+    type.propertiesClass = "com.mirth.connect.connectors.file.FileReceiverProperties";
+    type.properties = propertySpecs();
+    type.iconName = u"file"_s;
+    type.summary = [](const PropertyTree &properties) {
+        return pathSummary(properties, "fileFilter");
+    };
+    type.externalResources = externalResources;
+    type.sourceMapKeys = QStringList{u"originalFilename"_s, u"fileDirectory"_s, u"fileSize"_s,
+                                     u"fileLastModified"_s, u"pollId"_s,        u"pollSequenceId"_s,
+                                     u"pollComplete"_s};
+    type.createSource = create;
+    return type;
+}
+
 std::vector<PropertySpec> FileReader::propertySpecs()
 {
     const QByteArray move = "MOVE";
-    const std::vector<PropertyChoice> actions = {
-        {"NONE", u"None"_s}, {move, u"Move"_s}, {"DELETE", u"Delete"_s}};
+    const std::vector<PropertyChoice> actions = {{"NONE", SpecText::tr("None")},
+                                                 {move, SpecText::tr("Move")},
+                                                 {"DELETE", SpecText::tr("Delete")}};
     const std::vector<PropertySpec> where = {
-        schemeSpec(u"Method"_s),
+        schemeSpec(SpecText::tr("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = u"Directory"_s,
-         .help = u"The directory to read files from."_s,
+         .label = SpecText::tr("Directory"),
+         .help = SpecText::tr("The directory to read files from."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "fileFilter",
          .defaultValue = "*",
-         .label = u"Filename filter pattern"_s,
-         .help = u"The files to read: comma-separated patterns with * and ?, or a "
-                 "regular expression that matches the whole name."_s,
+         .label = SpecText::tr("Filename filter pattern"),
+         .help = SpecText::tr("The files to read: comma-separated patterns with * and ?, or a "
+                              "regular expression that matches the whole name."),
          .use = PropertyUse::Template},
         {.key = "regex",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Regular expression"_s,
-         .help = u"Treats the filename filter pattern as a regular expression."_s},
+         .label = SpecText::tr("Regular expression"),
+         .help = SpecText::tr("Treats the filename filter pattern as a regular expression.")},
         {.key = "directoryRecursion",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Include all subdirectories"_s,
-         .help = u"Also reads files in subdirectories, recursively."_s},
+         .label = SpecText::tr("Include all subdirectories"),
+         .help = SpecText::tr("Also reads files in subdirectories, recursively.")},
         {.key = "ignoreDot",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Ignore . files"_s,
-         .help = u"Files whose name begins with a dot are not read."_s,
+         .label = SpecText::tr("Ignore . files"),
+         .help = SpecText::tr("Files whose name begins with a dot are not read."),
          .rank = PropertyRank::Rare},
     };
     const std::vector<PropertySpec> own = {
         {.key = "afterProcessingAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
-         .label = u"After processing"_s,
-         .help = u"The action for a processed file. A file that is left in place is "
-                 "read again at the next poll."_s,
+         .label = SpecText::tr("After processing"),
+         .help = SpecText::tr("The action for a processed file. A file that is left in place is "
+                              "read again at the next poll."),
          .choices = actions},
         {.key = "moveToDirectory",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = u"Move-to directory"_s,
-         .help =
-             u"Missing directories are created. Leave empty to use the file's current directory."_s,
+         .label = SpecText::tr("Move-to directory"),
+         .help = SpecText::tr(
+             "Missing directories are created. Leave empty to use the file's current directory."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move}},
         {.key = "moveToFileName",
          .defaultValue = "",
-         .label = u"Move-to file name"_s,
-         .help =
-             u"An existing file with this name is replaced. Leave empty to keep the original name."_s,
+         .label = SpecText::tr("Move-to file name"),
+         .help = SpecText::tr(
+             "An existing file with this name is replaced. Leave empty to keep the original name."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move}},
         {.key = "errorReadingAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
-         .label = u"Error reading action"_s,
-         .help = u"The action for a file that cannot be read or converted to a message."_s,
+         .label = SpecText::tr("Error reading action"),
+         .help = SpecText::tr(
+             "The action for a file that cannot be read or converted to a message."),
          .choices = actions},
         {.key = "errorResponseAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "AFTER_PROCESSING",
-         .label = u"Error in response action"_s,
-         .help = u"The action for a file whose message gets an error response."_s,
-         .choices = {{"AFTER_PROCESSING", u"After processing action"_s},
-                     {move, u"Move"_s},
-                     {"DELETE", u"Delete"_s}}},
+         .label = SpecText::tr("Error in response action"),
+         .help = SpecText::tr("The action for a file whose message gets an error response."),
+         .choices = {{"AFTER_PROCESSING", SpecText::tr("After processing action")},
+                     {move, SpecText::tr("Move")},
+                     {"DELETE", SpecText::tr("Delete")}}},
         {.key = "errorMoveToDirectory",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = u"Error move-to directory"_s,
-         .help =
-             u"Missing directories are created. Leave empty to use the file's current directory."_s,
+         .label = SpecText::tr("Error move-to directory"),
+         .help = SpecText::tr(
+             "Missing directories are created. Leave empty to use the file's current directory."),
          .use = PropertyUse::Template},
         {.key = "errorMoveToFileName",
          .defaultValue = "",
-         .label = u"Error move-to file name"_s,
-         .help =
-             u"An existing file with this name is replaced. Leave empty to keep the original name."_s,
+         .label = SpecText::tr("Error move-to file name"),
+         .help = SpecText::tr(
+             "An existing file with this name is replaced. Leave empty to keep the original name."),
          .use = PropertyUse::Template},
         {.key = "checkFileAge",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Check file age"_s,
-         .help =
-             u"Skips recently modified files, which may still be incomplete, until a later poll."_s},
+         .label = SpecText::tr("Check file age"),
+         .help = SpecText::tr(
+             "Skips recently modified files, which may still be incomplete, until a later poll.")},
         {.key = "fileAge",
          .kind = PropertyKind::Duration,
          .defaultValue = "1000",
-         .label = u"File age"_s,
-         .help = u"The minimum time since the file was last modified, in milliseconds."_s,
+         .label = SpecText::tr("File age"),
+         .help = SpecText::tr(
+             "The minimum time since the file was last modified, in milliseconds."),
          .shownWhenKey = "checkFileAge",
          .shownWhenValues = {"true"},
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "fileSizeMinimum",
          .kind = PropertyKind::Number,
          .defaultValue = "0",
-         .label = u"Minimum file size"_s,
-         .help = u"Minimum size in bytes. Smaller files are skipped."_s,
+         .label = SpecText::tr("Minimum file size"),
+         .help = SpecText::tr("Minimum size in bytes. Smaller files are skipped."),
          .validate = numberBetween(0, std::numeric_limits<qint64>::max()),
          .rank = PropertyRank::Rare},
         {.key = "fileSizeMaximum",
          .kind = PropertyKind::Number,
          .defaultValue = "",
-         .label = u"Maximum file size"_s,
-         .help = u"Maximum size in bytes. Larger files are skipped."_s,
+         .label = SpecText::tr("Maximum file size"),
+         .help = SpecText::tr("Maximum size in bytes. Larger files are skipped."),
          .shownWhenKey = "ignoreFileSizeMaximum",
          .shownWhenValues = {"false"},
          .validate = numberBetween(0, std::numeric_limits<qint64>::max()),
@@ -321,21 +343,24 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "ignoreFileSizeMaximum",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Ignore maximum size"_s,
-         .help = u"If off, files above the maximum size are skipped."_s,
+         .label = SpecText::tr("Ignore maximum size"),
+         .help = SpecText::tr("If off, files above the maximum size are skipped."),
          .rank = PropertyRank::Rare},
         {.key = "sortBy",
          .kind = PropertyKind::Choice,
          .defaultValue = "date",
-         .label = u"Sort files by"_s,
-         .help = u"The order in which files are processed, ascending."_s,
-         .choices = {{"date", u"Date"_s}, {"name", u"Name"_s}, {"size", u"Size"_s}}},
+         .label = SpecText::tr("Sort files by"),
+         .help = SpecText::tr("The order in which files are processed, ascending."),
+         .choices = {{"date", SpecText::tr("Date")},
+                     {"name", SpecText::tr("Name")},
+                     {"size", SpecText::tr("Size")}}},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Binary data"_s,
-         .help = u"Reads files as binary data and stores them as Base64."_s,
-         .rank = PropertyRank::Rare},
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Reads files as binary data and stores them as Base64."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         charsetSpec(),
     };
     return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), where, accountSpecs(),
@@ -349,16 +374,9 @@ std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &
              .target = fixedText(properties, "host")}};
 }
 
-QStringList FileReader::sourceMapKeys()
+Result<std::unique_ptr<SourceConnector>> FileReader::create(ConnectorContext &context)
 {
-    return {u"originalFilename"_s, u"fileDirectory"_s,  u"fileSize"_s,    u"fileLastModified"_s,
-            u"pollId"_s,           u"pollSequenceId"_s, u"pollComplete"_s};
-}
-
-Result<std::unique_ptr<SourceConnector>> FileReader::create(const ChannelConfig &channel,
-                                                            ConnectorHost &host)
-{
-    const PropertyTree &properties = channel.source.properties;
+    const PropertyTree &properties = context.config().properties;
     Result<PollSchedule> schedule = PollSchedule::from(properties);
     if (!schedule)
         return schedule.error();
@@ -369,20 +387,20 @@ Result<std::unique_ptr<SourceConnector>> FileReader::create(const ChannelConfig 
     if (!charset)
         return charset.error();
     return std::unique_ptr<SourceConnector>(
-        std::make_unique<FileReader>(channel, host, std::move(schedule).value(),
+        std::make_unique<FileReader>(context, std::move(schedule).value(),
                                      std::move(settings).value(), std::move(charset).value()));
 }
 
-FileReader::FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
                        FileReaderSettings settings, Charset charset)
-    : PollingSource(channel, host, std::move(schedule)), m_settings(std::move(settings)),
+    : PollingSource(context, std::move(schedule)), m_settings(std::move(settings)),
       m_charset(std::move(charset))
 {}
 
 Result<void> FileReader::poll(const std::stop_token &stop)
 {
-    const QByteArray folder = withoutSlash(render(m_settings.folder).trimmed());
-    const auto filter = nameFilter(QString::fromUtf8(render(m_settings.filter)),
+    const QByteArray folder = withoutSlash(context().render(m_settings.folder).trimmed());
+    const auto filter = nameFilter(QString::fromUtf8(context().render(m_settings.filter)),
                                    m_settings.filterIsExpression);
     if (!filter)
         return filter.error();
@@ -424,8 +442,8 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
             return {};
         }
     }
-    const auto how = splitting() == Splitting::Off ? takeWhole(file, sourceMap)
-                                                   : takeBatch(file, sourceMap);
+    const auto how = context().splitting() == Splitting::Off ? takeWhole(file, sourceMap)
+                                                             : takeBatch(file, sourceMap);
     if (!how)
         return how.error();
     if (*how)
@@ -444,7 +462,7 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
     message.content = message.form == ContentForm::Binary ? std::move(*content)
                                                           : m_charset.toUtf8(*content);
     message.sourceMap = sourceMap;
-    const Result<DispatchResult> result = dispatch(std::move(message));
+    const Result<DispatchResult> result = context().dispatch(std::move(message));
     if (!result)
         return refused(file, result.error());
     if (!result->response)
@@ -466,14 +484,15 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     Utf8Source text(bytes, m_charset);
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
-    const Result<DispatchResult> result = dispatchStream(std::move(envelope), text);
+    const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text, {});
     if (bytes.error())
         return unreadable(file, *bytes.error());
     if (!result)
         return refused(file, result.error());
     if (result->messageId == 0)
-        Log::warning(logger, u"A file contained no message"_s,
-                     {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
+        Log::warning(
+            logger, u"A file contained no message"_s,
+            {{"channel", context().channelName()}, {"file", QFile::decodeName(file.path())}});
     return &m_settings.afterProcessing;
 }
 
@@ -481,7 +500,7 @@ const AfterProcessingAction *FileReader::unreadable(const FoundFile &file, const
 {
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
         Log::info(logger, u"A file is left for the next poll: "_s + error.message,
-                  {{"channel", channelName()}});
+                  {{"channel", context().channelName()}});
         return nullptr;
     }
     failed(file, error.message);
@@ -532,7 +551,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     const QByteArray path = file.path();
     if (stateOf(path) != file.state) {
         Log::info(logger, u"A file was changed after it was read, and is left for the next poll"_s,
-                  {{"channel", channelName()}, {"file", QFile::decodeName(path)}});
+                  {{"channel", context().channelName()}, {"file", QFile::decodeName(path)}});
         return;
     }
     const Result<void> done = how.action == FileAction::Delete ? deleteFile(path)
@@ -548,9 +567,10 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
                               const ValueMap &sourceMap) const
 {
     FoundFile target = file;
-    if (const QByteArray folder = render(how.folder, sourceMap).trimmed(); !folder.isEmpty())
+    if (const QByteArray folder = context().render(how.folder, sourceMap).trimmed();
+        !folder.isEmpty())
         target.folder = withoutSlash(folder);
-    if (const QByteArray name = render(how.name, sourceMap).trimmed(); !name.isEmpty())
+    if (const QByteArray name = context().render(how.name, sourceMap).trimmed(); !name.isEmpty())
         target.name = name;
     return moveFile(file.path(), target.path());
 }
@@ -569,9 +589,10 @@ void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)
 void FileReader::failed(const FoundFile &file, const QString &why)
 {
     Log::error(logger, u"A file failed: "_s + why,
-               {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
-    connectionChanged(ConnectionState::Failure, QFile::decodeName(file.path()) + u": "_s + why);
-    reportError(QFile::decodeName(file.path()) + u": "_s + why);
+               {{"channel", context().channelName()}, {"file", QFile::decodeName(file.path())}});
+    context().connectionChanged(ConnectionState::Failure,
+                                QFile::decodeName(file.path()) + u": "_s + why);
+    context().reportSourceError(QFile::decodeName(file.path()) + u": "_s + why);
 }
 
 } // namespace millrace

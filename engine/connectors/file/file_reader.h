@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/external_resource.h"
+#include "engine/channel/spi/connector_type.h"
 #include "engine/channel/spi/polling_source.h"
 #include "engine/connectors/file/file_listing.h"
-#include "engine/model/property_spec.h"
 #include "engine/text/charset.h"
 
 #include <map>
@@ -47,14 +46,11 @@ struct FileReaderSettings
 class FileReader : public PollingSource
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static QStringList sourceMapKeys();
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
-                                                           ConnectorHost &host);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
-    FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
-               FileReaderSettings settings, Charset charset);
+    FileReader(ConnectorContext &context, PollSchedule schedule, FileReaderSettings settings,
+               Charset charset);
     ~FileReader() override { stop(); }
 
     QString endpoint() const override { return properties().trimmed("host"); }
@@ -63,6 +59,10 @@ protected:
     Result<void> poll(const std::stop_token &stop) override;
 
 private:
+    static std::vector<PropertySpec> propertySpecs();
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
+    static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
+
     /// A processed file that could not be moved or deleted. Only the action is retried.
     struct Leftover
     {

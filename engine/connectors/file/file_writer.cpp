@@ -73,21 +73,40 @@ private:
     const ino_t m_inode;
 };
 
+ConnectorType FileWriter::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"File Writer"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.file.FileDispatcherProperties";
+    type.properties = propertySpecs();
+    type.iconName = u"file"_s;
+    type.summary = [](const PropertyTree &properties) {
+        return pathSummary(properties, "outputPattern");
+    };
+    type.summaryLabel = SpecText::tr("File");
+    type.payloadKey = "template";
+    type.expectsPayload = true;
+    type.externalResources = externalResources;
+    type.createDestination = create;
+    return type;
+}
+
 std::vector<PropertySpec> FileWriter::propertySpecs()
 {
     const std::vector<PropertySpec> where = {
-        schemeSpec(u"Method"_s),
+        schemeSpec(SpecText::tr("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = u"Directory"_s,
-         .help = u"Missing directories are created."_s,
+         .label = SpecText::tr("Directory"),
+         .help = SpecText::tr("Missing directories are created."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "outputPattern",
          .defaultValue = "",
-         .label = u"File name"_s,
-         .help = u"Usually contains a variable, such as ${message.messageId}.hl7."_s,
+         .label = SpecText::tr("File name"),
+         .help = SpecText::tr("Usually contains a variable, such as ${message.messageId}.hl7."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
     };
@@ -95,15 +114,16 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Keep connection open"_s,
-         .help = u"If off, a new connection is opened for each file."_s,
+         .label = SpecText::tr("Keep connection open"),
+         .help = SpecText::tr("If off, a new connection is opened for each file."),
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "maxIdleTime",
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
-         .label = u"Max idle time"_s,
-         .help = u"Closes an idle connection after this many milliseconds. 0 keeps it open."_s,
+         .label = SpecText::tr("Max idle time"),
+         .help = SpecText::tr(
+             "Closes an idle connection after this many milliseconds. 0 keeps it open."),
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max()),
@@ -113,31 +133,32 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
         {.key = "outputAppend",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Append"_s,
-         .help = u"Appends to an existing file. If off, the file is overwritten."_s},
+         .label = SpecText::tr("Append"),
+         .help = SpecText::tr("Appends to an existing file. If off, the file is overwritten.")},
         {.key = "errorOnExists",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Error if file exists"_s,
-         .help = u"Sending fails if the file already exists."_s},
+         .label = SpecText::tr("Error if file exists"),
+         .help = SpecText::tr("Sending fails if the file already exists.")},
         {.key = "temporary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Create temp file"_s,
-         .help = u"Writes to a temporary file and renames it when complete. Always "
-                 "overwrites; never appends."_s},
+         .label = SpecText::tr("Create temp file"),
+         .help = SpecText::tr("Writes to a temporary file and renames it when complete. Always "
+                              "overwrites; never appends.")},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Binary data"_s,
-         .help = u"Decodes the template from Base64 before writing it."_s,
-         .rank = PropertyRank::Rare},
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Decodes the template from Base64 before writing it."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         charsetSpec(),
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "",
-         .label = u"Template"_s,
-         .help = u"The content to write."_s,
+         .label = SpecText::tr("Template"),
+         .help = SpecText::tr("The content to write."),
          .use = PropertyUse::Template},
     };
     return joinSpecs(
@@ -151,22 +172,19 @@ std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &
              .target = fixedText(properties, "host")}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> FileWriter::create(const ChannelConfig &channel,
-                                                                 const ConnectorConfig &config,
-                                                                 ConnectorHost &host)
+Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContext &context)
 {
-    if (const auto local = checkScheme(config.properties); !local)
+    if (const auto local = checkScheme(context.config().properties); !local)
         return local.error();
-    Result<Charset> charset = Charset::named(config.properties.string("charsetEncoding"));
+    Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
     return std::unique_ptr<DestinationConnector>(
-        std::make_unique<FileWriter>(channel, config, host, std::move(charset).value()));
+        std::make_unique<FileWriter>(context, std::move(charset).value()));
 }
 
-FileWriter::FileWriter(const ChannelConfig &channel, const ConnectorConfig &config,
-                       ConnectorHost &host, Charset charset)
-    : DestinationConnector(channel, config, host), m_charset(std::move(charset))
+FileWriter::FileWriter(ConnectorContext &context, Charset charset)
+    : DestinationConnector(context), m_charset(std::move(charset))
 {}
 
 FileWriter::~FileWriter() = default;

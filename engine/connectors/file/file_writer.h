@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/external_resource.h"
-#include "engine/model/property_spec.h"
+#include "engine/channel/spi/connector_type.h"
 #include "engine/text/charset.h"
 
 #include <memory>
@@ -19,14 +17,10 @@ namespace millrace {
 class FileWriter : public DestinationConnector
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
-                                                                const ConnectorConfig &config,
-                                                                ConnectorHost &host);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
-    FileWriter(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
-               Charset charset);
+    FileWriter(ConnectorContext &context, Charset charset);
     ~FileWriter() override;
 
     void stop() override;
@@ -34,6 +28,10 @@ public:
     QString endpoint() const override { return properties().trimmed("host"); }
 
 private:
+    static std::vector<PropertySpec> propertySpecs();
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
+    static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
+
     class OpenFile;
 
     Result<void> write(const QByteArray &path, const QByteArray &content,

@@ -6,7 +6,6 @@
 #include "engine/script/script_array.h"
 #include "engine/text/deflate.h"
 
-#include <QUrl>
 #include <QUuid>
 
 #include <algorithm>
@@ -16,11 +15,6 @@ namespace millrace {
 namespace {
 
 constexpr qint64 defaultTimeout = 30000;
-
-bool isNamed(const std::pair<QByteArray, QByteArray> &header, QByteArrayView name)
-{
-    return name.compare(header.first, Qt::CaseInsensitive) == 0;
-}
 
 // Reads <entry><string>name</string><list><string>value</string>...</list></entry>. Files older
 // than 3.2 have no <list>.
@@ -37,17 +31,6 @@ HttpHeaders pairsOf(const PropertyTree *map)
             pairs.emplace_back(entry.children[0].text, value.text);
     }
     return pairs;
-}
-
-// The order of $('name').
-Value variable(const OutgoingMessage &message, const QString &name)
-{
-    const ConnectorMessage &m = *message.message;
-    for (const ValueMap *map : {&m.responseMap, &m.connectorMap, &m.channelMap, &m.sourceMap}) {
-        if (const auto found = map->find(name); found != map->end())
-            return *found;
-    }
-    return message.sharedMapValue ? message.sharedMapValue(name) : Value();
 }
 
 const ValueObject *objectOf(const Value &value)
@@ -79,11 +62,24 @@ HttpHeaders pairsOf(const Value &value)
     return pairs;
 }
 
-HttpHeaders tableOf(const OutgoingMessage &message, QByteArrayView useVariable,
-                    QByteArrayView variableName, QByteArrayView table)
+HttpAuthentication authenticationOf(const PropertyTree &properties)
+{
+    if (!properties.flag("useAuthentication", false))
+        return HttpAuthentication::None;
+    // Digest cannot be preemptive, because it needs the server's nonce.
+    if (properties.trimmed("authenticationType").compare(u"Digest"_s, Qt::CaseInsensitive) == 0)
+        return HttpAuthentication::Digest;
+    return properties.flag("usePreemptiveAuthentication", false)
+        ? HttpAuthentication::PreemptiveBasic
+        : HttpAuthentication::Basic;
+}
+
+HttpHeaders tableOf(const ConnectorContext &context, const OutgoingMessage &message,
+                    QByteArrayView useVariable, QByteArrayView variableName, QByteArrayView table)
 {
     if (message.properties->flag(useVariable, false))
-        return pairsOf(variable(message, message.properties->trimmed(variableName)));
+        return pairsOf(
+            context.variable(*message.message, message.properties->trimmed(variableName)));
     return pairsOf(message.properties->find(table));
 }
 
@@ -138,8 +134,7 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
     const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
     if (encoding == "gzip" || encoding == "x-gzip")
         request.body = deflateBytes(*request.body, DeflateFormat::Gzip);
-    std::erase_if(request.headers,
-                  [](const auto &header) { return isNamed(header, "Content-Type"); });
+    removeHeader(request.headers, "Content-Type");
     request.headers.emplace_back("Content-Type", contentType);
     return {};
 }
@@ -157,7 +152,8 @@ Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
     return std::optional(std::move(*charset));
 }
 
-Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message)
+Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
+                                     const OutgoingMessage &message)
 {
     const PropertyTree &properties = *message.properties;
     HttpRequest request;
@@ -166,7 +162,13 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message)
     if (request.url.isEmpty())
         return Error{ErrorCode::Invalid, u"host is empty"_s};
     const qint64 timeout = properties.number("socketTimeout", defaultTimeout);
-    request.timeout = std::chrono::milliseconds(std::clamp<qint64>(timeout, 0, 24LL * 3600 * 1000));
+    request.connectTimeout = std::chrono::milliseconds(
+        std::clamp<qint64>(timeout, 0, 24LL * 3600 * 1000));
+    request.idleTimeout = request.connectTimeout;
+    request.maxResponseBytes = context.limits().maxFrameBytes;
+    request.redirects = HttpRedirects::Safe;
+    request.authentication = authenticationOf(properties);
+    request.credentials = {properties.value("username"), properties.value("password")};
     if (properties.flag("useProxyServer", false))
         request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':'
             + properties.trimmed("proxyPort").toUtf8();
@@ -180,11 +182,10 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message)
     if (charsetName == "DEFAULT_ENCODING")
         charsetName = "UTF-8";
 
-    request.headers = tableOf(message, "useHeadersVariable", "headersVariable", "headers");
-    const HttpHeaders parameters = tableOf(message, "useParametersVariable", "parametersVariable",
-                                           "parameters");
-    if (std::none_of(request.headers.begin(), request.headers.end(),
-                     [](const auto &header) { return isNamed(header, "User-Agent"); }))
+    request.headers = tableOf(context, message, "useHeadersVariable", "headersVariable", "headers");
+    const HttpHeaders parameters = tableOf(context, message, "useParametersVariable",
+                                           "parametersVariable", "parameters");
+    if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
         if (const Result<void> added = addBody(request, message, parameters, textCharset,
@@ -195,51 +196,6 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message)
         request.url = withQuery(request.url, encodedForm(parameters, textCharset));
     }
     return request;
-}
-
-QByteArray requestTarget(const QByteArray &url)
-{
-    const QByteArray address = url.left(url.indexOf('#') < 0 ? url.size() : url.indexOf('#'));
-    const qsizetype scheme = address.indexOf("://");
-    qsizetype start = scheme < 0 ? 0 : scheme + 3;
-    while (start < address.size() && address[start] != '/' && address[start] != '?')
-        ++start;
-    const QByteArray target = address.mid(start);
-    return target.startsWith('/') ? target : '/' + target;
-}
-
-QByteArray redirectTarget(const HttpRequest &request, const HttpResponse &response)
-{
-    switch (response.statusCode) {
-    case 301:
-    case 302:
-    case 307:
-    case 308:
-        return request.method == "GET" ? headerValue(response.headers, "Location") : QByteArray();
-    case 303: return headerValue(response.headers, "Location");
-    default: return {};
-    }
-}
-
-bool followRedirect(HttpRequest &request, const HttpResponse &response, const QByteArray &target)
-{
-    const QUrl from = QUrl::fromEncoded(request.url);
-    const QUrl to = from.resolved(QUrl::fromEncoded(target));
-    request.url = to.toEncoded();
-    if (response.statusCode == 303) {
-        request.method = "GET";
-        request.body.reset();
-        std::erase_if(request.headers, [](const auto &header) {
-            return header.first.toLower().startsWith("content-");
-        });
-    }
-    const bool isElsewhere = from.scheme() != to.scheme() || from.host() != to.host()
-        || from.port() != to.port();
-    if (isElsewhere)
-        std::erase_if(request.headers, [](const auto &header) {
-            return isNamed(header, "Authorization") || isNamed(header, "Cookie");
-        });
-    return isElsewhere;
 }
 
 } // namespace millrace

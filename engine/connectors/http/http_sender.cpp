@@ -7,7 +7,6 @@
 #include "engine/connectors/shared_properties.h"
 
 #include <QUrl>
-#include <QUuid>
 
 #include <algorithm>
 
@@ -15,16 +14,15 @@ namespace millrace {
 
 namespace {
 
-constexpr int maxRedirects = 50;
 constexpr char defaultBinaryMimeTypes[] = "application/.*(?<!json|xml)$|image/.*|video/.*|audio/.*";
 
 const std::vector<PropertyChoice> &methods()
 {
-    static const std::vector<PropertyChoice> all = {{"post", u"POST"_s},
-                                                    {"get", u"GET"_s},
-                                                    {"put", u"PUT"_s},
-                                                    {"delete", u"DELETE"_s},
-                                                    {"patch", u"PATCH"_s}};
+    static const std::vector<PropertyChoice> all = {{"post", SpecText::tr("POST")},
+                                                    {"get", SpecText::tr("GET")},
+                                                    {"put", SpecText::tr("PUT")},
+                                                    {"delete", SpecText::tr("DELETE")},
+                                                    {"patch", SpecText::tr("PATCH")}};
     return all;
 }
 
@@ -41,21 +39,21 @@ std::vector<PropertySpec> requestSpecs()
         {.key = "host",
          .kind = PropertyKind::Text,
          .defaultValue = "",
-         .label = u"URL"_s,
-         .help = u"The request URL, starting with http:// or https://."_s,
+         .label = SpecText::tr("URL"),
+         .help = SpecText::tr("The request URL, starting with http:// or https://."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "useProxyServer",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Use proxy server"_s,
-         .help = u"Sends the request through a proxy server."_s,
+         .label = SpecText::tr("Use proxy server"),
+         .help = SpecText::tr("Sends the request through a proxy server."),
          .rank = PropertyRank::Rare},
         {.key = "proxyAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "",
-         .label = u"Proxy address"_s,
-         .help = u"The host name or address of the proxy server."_s,
+         .label = SpecText::tr("Proxy address"),
+         .help = SpecText::tr("The host name or address of the proxy server."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useProxyServer",
          .shownWhenValues = {"true"},
@@ -63,8 +61,8 @@ std::vector<PropertySpec> requestSpecs()
         {.key = "proxyPort",
          .kind = PropertyKind::Port,
          .defaultValue = "",
-         .label = u"Proxy port"_s,
-         .help = u"The port on that host."_s,
+         .label = SpecText::tr("Proxy port"),
+         .help = SpecText::tr("The port on that host."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useProxyServer",
          .shownWhenValues = {"true"},
@@ -73,38 +71,39 @@ std::vector<PropertySpec> requestSpecs()
         {.key = "method",
          .kind = PropertyKind::Choice,
          .defaultValue = "post",
-         .label = u"Method"_s,
-         .help = u"GET and DELETE send no content."_s,
+         .label = SpecText::tr("Method"),
+         .help = SpecText::tr("GET and DELETE send no content."),
          .choices = methods()},
         {.key = "headers",
          .kind = PropertyKind::NameValues,
          .defaultValue = "",
-         .label = u"Headers"_s,
-         .help = u"Sent with the request. Content-Encoding: gzip compresses the content."_s,
+         .label = SpecText::tr("Headers"),
+         .help = SpecText::tr(
+             "Sent with the request. Content-Encoding: gzip compresses the content."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useHeadersVariable",
          .shownWhenValues = {"false"}},
         {.key = "parameters",
          .kind = PropertyKind::NameValues,
          .defaultValue = "",
-         .label = u"Query parameters"_s,
-         .help = u"Appended to the URL, or sent as the body if the content type is "
-                 "application/x-www-form-urlencoded."_s,
+         .label = SpecText::tr("Query parameters"),
+         .help = SpecText::tr("Appended to the URL, or sent as the body if the content type is "
+                              "application/x-www-form-urlencoded."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useParametersVariable",
          .shownWhenValues = {"false"}},
         {.key = "useHeadersVariable",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Use map for headers"_s,
-         .help = u"Reads the headers from a map variable that maps each name to a "
-                 "value or a list of values."_s,
+         .label = SpecText::tr("Use map for headers"),
+         .help = SpecText::tr("Reads the headers from a map variable that maps each name to a "
+                              "value or a list of values."),
          .rank = PropertyRank::Rare},
         {.key = "headersVariable",
          .kind = PropertyKind::Text,
          .defaultValue = "",
-         .label = u"Headers variable"_s,
-         .help = u"The name of the map variable."_s,
+         .label = SpecText::tr("Headers variable"),
+         .help = SpecText::tr("The name of the map variable."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useHeadersVariable",
          .shownWhenValues = {"true"},
@@ -112,15 +111,15 @@ std::vector<PropertySpec> requestSpecs()
         {.key = "useParametersVariable",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Use map for query parameters"_s,
-         .help = u"Reads the parameters from a map variable that maps each name to a "
-                 "value or a list of values."_s,
+         .label = SpecText::tr("Use map for query parameters"),
+         .help = SpecText::tr("Reads the parameters from a map variable that maps each name to a "
+                              "value or a list of values."),
          .rank = PropertyRank::Rare},
         {.key = "parametersVariable",
          .kind = PropertyKind::Text,
          .defaultValue = "",
-         .label = u"Parameters variable"_s,
-         .help = u"The name of the map variable."_s,
+         .label = SpecText::tr("Parameters variable"),
+         .help = SpecText::tr("The name of the map variable."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useParametersVariable",
          .shownWhenValues = {"true"},
@@ -134,36 +133,36 @@ std::vector<PropertySpec> responseSpecs()
         {.key = "responseXmlBody",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Response as XML"_s,
-         .help = u"The response is wrapped in an <HttpResponse> element."_s},
+         .label = SpecText::tr("Response as XML"),
+         .help = SpecText::tr("The response is wrapped in an <HttpResponse> element.")},
         {.key = "responseParseMultipart",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Parse multipart"_s,
-         .help = u"Creates a separate element for each part."_s,
+         .label = SpecText::tr("Parse multipart"),
+         .help = SpecText::tr("Creates a separate element for each part."),
          .shownWhenKey = "responseXmlBody",
          .shownWhenValues = {"true"},
          .rank = PropertyRank::Rare},
         {.key = "responseIncludeMetadata",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Include metadata"_s,
-         .help = u"Includes the status line and headers of the response in the XML."_s,
+         .label = SpecText::tr("Include metadata"),
+         .help = SpecText::tr("Includes the status line and headers of the response in the XML."),
          .shownWhenKey = "responseXmlBody",
          .shownWhenValues = {"true"},
          .rank = PropertyRank::Rare},
         {.key = "responseBinaryMimeTypes",
          .kind = PropertyKind::Text,
          .defaultValue = defaultBinaryMimeTypes,
-         .label = u"Binary MIME types"_s,
-         .help = u"Responses of these types are encoded as Base64."_s,
+         .label = SpecText::tr("Binary MIME types"),
+         .help = SpecText::tr("Responses of these types are encoded as Base64."),
          .use = PropertyUse::Template,
          .rank = PropertyRank::Rare},
         {.key = "responseBinaryMimeTypesRegex",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Regular expression"_s,
-         .help = u"If off, the MIME types are a comma-separated list of prefixes."_s,
+         .label = SpecText::tr("Regular expression"),
+         .help = SpecText::tr("If off, the MIME types are a comma-separated list of prefixes."),
          .rank = PropertyRank::Rare},
     };
 }
@@ -174,87 +173,108 @@ std::vector<PropertySpec> contentSpecs()
         {.key = "multipart",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Multipart"_s,
-         .help = u"The content is sent as a file in a multipart/form-data body."_s,
+         .label = SpecText::tr("Multipart"),
+         .help = SpecText::tr("The content is sent as a file in a multipart/form-data body."),
          .shownWhenKey = "method",
          .shownWhenValues = {"post"},
-         .rank = PropertyRank::Rare},
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         {.key = "useAuthentication",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Use authentication"_s,
-         .help = u"Sends credentials when the server requests them."_s},
+         .label = SpecText::tr("Use authentication"),
+         .help = SpecText::tr("Sends credentials when the server requests them.")},
         {.key = "authenticationType",
          .kind = PropertyKind::Choice,
          .defaultValue = "Basic",
-         .label = u"Authentication type"_s,
-         .help = u"Basic sends the password unencrypted. Digest sends only a hash."_s,
-         .choices = {{"Basic", u"Basic"_s}, {"Digest", u"Digest"_s}},
+         .label = SpecText::tr("Authentication type"),
+         .help = SpecText::tr("Basic sends the password unencrypted. Digest sends only a hash."),
+         .choices = {{"Basic", SpecText::tr("Basic")}, {"Digest", SpecText::tr("Digest")}},
          .shownWhenKey = "useAuthentication",
          .shownWhenValues = {"true"}},
         {.key = "usePreemptiveAuthentication",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Preemptive"_s,
-         .help = u"Sends Basic credentials with the first request. Digest always "
-                 "waits for a challenge."_s,
+         .label = SpecText::tr("Preemptive"),
+         .help = SpecText::tr("Sends Basic credentials with the first request. Digest always "
+                              "waits for a challenge."),
          .shownWhenKey = "authenticationType",
          .shownWhenValues = {"Basic"},
          .rank = PropertyRank::Rare},
         {.key = "username",
          .kind = PropertyKind::Text,
          .defaultValue = "",
-         .label = u"Username"_s,
-         .help = u"The username for authentication."_s,
+         .label = SpecText::tr("Username"),
+         .help = SpecText::tr("The username for authentication."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useAuthentication",
          .shownWhenValues = {"true"}},
         {.key = "password",
          .kind = PropertyKind::Password,
          .defaultValue = "",
-         .label = u"Password"_s,
-         .help = u"The password for authentication."_s,
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The password for authentication."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useAuthentication",
          .shownWhenValues = {"true"}},
         {.key = "content",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "",
-         .label = u"Content"_s,
-         .help = u"The request body."_s,
+         .label = SpecText::tr("Content"),
+         .help = SpecText::tr("The request body."),
          .use = PropertyUse::Template,
          .shownWhenKey = "method",
          .shownWhenValues = {"post", "put", "patch"}},
         {.key = "contentType",
          .kind = PropertyKind::Text,
          .defaultValue = "text/plain",
-         .label = u"Content type"_s,
-         .help = u"The character set is appended unless one is specified."_s,
+         .label = SpecText::tr("Content type"),
+         .help = SpecText::tr("The character set is appended unless one is specified."),
          .use = PropertyUse::Template,
          .shownWhenKey = "method",
-         .shownWhenValues = {"post", "put", "patch"}},
+         .shownWhenValues = {"post", "put", "patch"},
+         .group = PropertyGroup::Content},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Binary data"_s,
-         .help = u"Decodes the content from Base64 before sending it."_s,
-         .rank = PropertyRank::Rare},
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Decodes the content from Base64 before sending it."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         {.key = "charset",
          .kind = PropertyKind::Encoding,
          .defaultValue = "UTF-8",
-         .label = u"Encoding"_s,
-         .help = u"The character set of the request, and of a response that declares "
-                 "none. NONE omits it from the content type."_s},
+         .label = SpecText::tr("Encoding"),
+         .help = SpecText::tr("The character set of the request, and of a response that declares "
+                              "none. NONE omits it from the content type.")},
         {.key = "socketTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "30000",
-         .label = u"Timeout"_s,
-         .help = u"The connect and read timeout in milliseconds. 0 means no timeout."_s,
+         .label = SpecText::tr("Timeout"),
+         .help = SpecText::tr("The connect and read timeout in milliseconds. 0 means no timeout."),
          .use = PropertyUse::Template},
     };
 }
 
 } // namespace
+
+ConnectorType HttpSender::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"HTTP Sender"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.http.HttpDispatcherProperties";
+    type.properties = propertySpecs();
+    type.iconName = u"globe"_s;
+    type.summary = [](const PropertyTree &properties) {
+        return u"%1 %2"_s.arg(properties.trimmed("method", u"post"_s).toUpper(),
+                              properties.trimmed("host"));
+    };
+    type.payloadKey = "content";
+    type.externalResources = externalResources;
+    type.createDestination = create;
+    return type;
+}
 
 std::vector<PropertySpec> HttpSender::propertySpecs()
 {
@@ -274,33 +294,27 @@ std::vector<ExternalResource> HttpSender::externalResources(const PropertyTree &
     return {{ExternalResource::Kind::Connects, "host", url.host(), quint16(port)}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> HttpSender::create(const ChannelConfig &channel,
-                                                                 const ConnectorConfig &config,
-                                                                 ConnectorHost &host,
-                                                                 qint64 maxResponseBytes)
+Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContext &context)
 {
-    const QString method = config.properties.trimmed("method", u"post"_s).toLower();
+    const QString method = context.config().properties.trimmed("method", u"post"_s).toLower();
     if (std::none_of(methods().begin(), methods().end(), [&method](const PropertyChoice &choice) {
             return method == QLatin1String(choice.value);
         }))
         return Error{
             ErrorCode::Invalid,
             u"method is \"%1\", but it must be post, get, put, delete or patch"_s.arg(method)};
-    if (const Result<std::optional<Charset>> charset = httpCharset(config.properties); !charset)
+    if (const Result<std::optional<Charset>> charset = httpCharset(context.config().properties);
+        !charset)
         return charset.error();
-    if (!config.properties.value("responseBinaryMimeTypes")
+    if (!context.config()
+             .properties.value("responseBinaryMimeTypes")
              .contains("${")) { // else only known for each message
-        if (const Result<BinaryMimeTypes> binary = binaryMimeTypes(config.properties); !binary)
+        if (const Result<BinaryMimeTypes> binary = binaryMimeTypes(context.config().properties);
+            !binary)
             return binary.error();
     }
-    return std::unique_ptr<DestinationConnector>(
-        std::make_unique<HttpSender>(channel, config, host, maxResponseBytes));
+    return std::unique_ptr<DestinationConnector>(std::make_unique<HttpSender>(context));
 }
-
-HttpSender::HttpSender(const ChannelConfig &channel, const ConnectorConfig &config,
-                       ConnectorHost &host, qint64 maxResponseBytes)
-    : DestinationConnector(channel, config, host), m_maxResponseBytes(maxResponseBytes)
-{}
 
 void HttpSender::stop()
 {
@@ -314,82 +328,19 @@ QString HttpSender::endpoint() const
 
 Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    Result<HttpRequest> request = buildHttpRequest(message);
+    Result<HttpRequest> request = buildHttpRequest(context(), message);
     if (!request)
         return failure(MessageStatus::Error, request.error().message);
-    request->maxResponseBytes = m_maxResponseBytes;
-    connectionChanged(ConnectionState::Sending, endpoint());
-    const Result<HttpResponse> answer = exchange(std::move(*request),
-                                                 authenticationOf(*message.properties), stop);
+    context().connectionChanged(ConnectionState::Sending, endpoint());
+    std::unique_ptr<HttpClient> client = m_clients.take();
+    const Result<HttpResponse> answer = client->send(std::move(*request), {.token = stop});
+    if (!answer && answer.error().code == ErrorCode::Stopped)
+        return failure(MessageStatus::Queued, u"the channel was halted"_s);
     if (!answer)
         return failure(MessageStatus::Queued, answer.error().message);
-    connectionChanged(ConnectionState::Idle, endpoint());
+    m_clients.put(std::move(client));
+    context().connectionChanged(ConnectionState::Idle, endpoint());
     return responseOf(*answer, message);
-}
-
-Result<HttpResponse> HttpSender::exchange(HttpRequest request,
-                                          std::optional<Authentication> authentication,
-                                          std::stop_token stop)
-{
-    std::unique_ptr<HttpClient> client = m_clients.take();
-    for (int redirects = 0; redirects <= maxRedirects; ++redirects) {
-        Result<HttpResponse> answer = authenticated(*client, request, authentication, stop);
-        if (!answer)
-            return answer;
-        const QByteArray target = redirectTarget(request, *answer);
-        if (target.isEmpty()) {
-            m_clients.put(std::move(client));
-            return answer;
-        }
-        if (followRedirect(request, *answer, target))
-            authentication.reset();
-    }
-    return Error{ErrorCode::Io, u"the server redirected more than %1 times"_s.arg(maxRedirects)};
-}
-
-Result<HttpResponse> HttpSender::authenticated(HttpClient &client, const HttpRequest &request,
-                                               const std::optional<Authentication> &authentication,
-                                               std::stop_token stop)
-{
-    if (!authentication)
-        return client.exchange(request, stop);
-    HttpRequest signedRequest = request;
-    std::erase_if(signedRequest.headers, [](const auto &header) {
-        return header.first.compare("Authorization", Qt::CaseInsensitive) == 0;
-    });
-    if (authentication->isPreemptive && !authentication->isDigest) {
-        signedRequest.headers.emplace_back("Authorization",
-                                           basicAuthorization(authentication->credentials));
-        return client.exchange(signedRequest, stop);
-    }
-    Result<HttpResponse> answer = client.exchange(request, stop);
-    if (!answer || answer->statusCode != 401)
-        return answer;
-    std::optional<QByteArray> authorization;
-    if (authentication->isDigest) {
-        authorization = digestAuthorization(answer->headers, authentication->credentials,
-                                            request.method, requestTarget(request.url),
-                                            QUuid::createUuid().toByteArray(QUuid::Id128));
-    } else if (asksForBasic(answer->headers)) {
-        authorization = basicAuthorization(authentication->credentials);
-    }
-    if (!authorization)
-        return answer;
-    signedRequest.headers.emplace_back("Authorization", *authorization);
-    return client.exchange(signedRequest, stop);
-}
-
-std::optional<HttpSender::Authentication> HttpSender::authenticationOf(
-    const PropertyTree &properties)
-{
-    if (!properties.flag("useAuthentication", false))
-        return std::nullopt;
-    return Authentication{
-        .credentials = {properties.value("username"), properties.value("password")},
-        .isDigest = properties.trimmed("authenticationType")
-                        .compare(QLatin1String("Digest"), Qt::CaseInsensitive)
-            == 0,
-        .isPreemptive = properties.flag("usePreemptiveAuthentication", false)};
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const
@@ -443,7 +394,8 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
 
 Response HttpSender::failure(MessageStatus status, const QString &detail)
 {
-    connectionChanged(ConnectionState::Failure, endpoint() + QLatin1String(": ") + detail);
+    context().connectionChanged(ConnectionState::Failure,
+                                endpoint() + QLatin1String(": ") + detail);
     return sendFailure(status, u"HTTP Sender"_s, u"Error connecting to HTTP server"_s, detail);
 }
 

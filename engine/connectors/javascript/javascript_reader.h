@@ -1,30 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The source connector "JavaScript Reader": runs a script at each poll, and what it returns are
-// messages. The channel compiles the script at deploy and supplies the run
-// (SourceConnector::runScript). spec/channels.md.
-
+#include "engine/channel/spi/connector_type.h"
 #include "engine/channel/spi/polling_source.h"
-#include "engine/model/property_spec.h"
 
 namespace millrace {
 
+/// The JavaScript Reader source. Runs its script on the polling thread at each poll and dispatches
+/// the messages that it returns. A script error is reported, and polling continues.
 class JavaScriptReader : public PollingSource
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    // Error: Invalid, naming the property.
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
-                                                           ConnectorHost &host);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
     using PollingSource::PollingSource;
     ~JavaScriptReader() override { stop(); }
 
-    QString endpoint() const override { return {}; }
-
 protected:
     Result<void> poll(const std::stop_token &stop) override;
+
+private:
+    static std::vector<PropertySpec> propertySpecs();
+    static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
 };
 
 } // namespace millrace

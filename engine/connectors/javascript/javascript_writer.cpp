@@ -6,36 +6,42 @@
 
 namespace millrace {
 
+ConnectorType JavaScriptWriter::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"JavaScript Writer"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.js.JavaScriptDispatcherProperties";
+    type.properties = propertySpecs();
+    type.iconName = u"script"_s;
+    type.payloadKey = "script";
+    type.createDestination = create;
+    return type;
+}
+
 std::vector<PropertySpec> JavaScriptWriter::propertySpecs()
 {
     const std::vector<PropertySpec> own = {
         {.key = "script",
          .kind = PropertyKind::Script,
          .defaultValue = "",
-         .label = u"Script"_s,
-         .help = u"Its return value is the response: a Response, a Status, or text."_s},
+         .label = SpecText::tr("Script"),
+         .help = SpecText::tr("Its return value is the response: a Response, a Status, or text.")},
     };
     return joinSpecs({destinationConnectorSpecs(), own});
 }
 
-Result<std::unique_ptr<DestinationConnector>> JavaScriptWriter::create(
-    const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host)
+Result<std::unique_ptr<DestinationConnector>> JavaScriptWriter::create(ConnectorContext &context)
 {
-    return std::unique_ptr<DestinationConnector>(
-        std::make_unique<JavaScriptWriter>(channel, config, host));
+    return std::unique_ptr<DestinationConnector>(std::make_unique<JavaScriptWriter>(context));
 }
 
 Response JavaScriptWriter::send(const OutgoingMessage &message, std::stop_token)
 {
-    // An empty script, or one that only returns, counts as absent: it sends nothing and cannot
-    // fail.
-    if (!message.runScript)
-        return {MessageStatus::Sent,
-                {},
-                u"JavaScript evaluation successful."_s,
-                {},
-                ResponseCheck::None};
-    return message.runScript();
+    if (std::optional<Response> response = context().runDestinationScript("script", message))
+        return *std::move(response);
+    return {
+        MessageStatus::Sent, {}, u"JavaScript evaluation successful."_s, {}, ResponseCheck::None};
 }
 
 } // namespace millrace

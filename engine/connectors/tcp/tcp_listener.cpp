@@ -92,80 +92,101 @@ Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &proper
     return s;
 }
 
+ConnectorType TcpListener::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"TCP Listener"_s;
+    type.mode = ConnectorMode::Source;
+    type.propertiesClass = "com.mirth.connect.connectors.tcp.TcpReceiverProperties";
+    type.properties = propertySpecs();
+    type.elementClasses = frameElementClasses();
+    type.summary = [](const PropertyTree &properties) {
+        if (!properties.flag("serverMode", true))
+            return hostAndPort(properties, "remoteAddress", "remotePort");
+        return hostAndPort(properties, "listenerConnectorProperties/host",
+                           "listenerConnectorProperties/port");
+    };
+    type.externalResources = externalResources;
+    type.sourceMapKeys = QStringList{u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s,
+                                     u"remotePort"_s};
+    type.createSource = create;
+    return type;
+}
+
 std::vector<PropertySpec> TcpListener::propertySpecs()
 {
     const std::vector<PropertySpec> address = {
         {.key = "listenerConnectorProperties/host",
          .kind = PropertyKind::HostName,
          .defaultValue = "0.0.0.0",
-         .label = u"Local address"_s,
-         .help = u"The address to listen on. 0.0.0.0 accepts connections on all "
-                 "interfaces, 127.0.0.1 only from this computer."_s},
+         .label = SpecText::tr("Local address"),
+         .help = SpecText::tr("The address to listen on. 0.0.0.0 accepts connections on all "
+                              "interfaces, 127.0.0.1 only from this computer.")},
         {.key = "listenerConnectorProperties/port",
          .kind = PropertyKind::Port,
          .defaultValue = "6661",
-         .label = u"Local port"_s,
-         .help = u"The port senders connect to."_s,
+         .label = SpecText::tr("Local port"),
+         .help = SpecText::tr("The port senders connect to."),
          .validate = numberBetween(1, 65535)},
     };
     const std::vector<PropertySpec> own = {
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
          .defaultValue = "true",
-         .label = u"Mode"_s,
-         .help = u"A server listens for connections. A client connects to a remote "
-                 "host and reads from it."_s,
-         .choices = {{"true", u"Server"_s}, {"false", u"Client"_s}}},
+         .label = SpecText::tr("Mode"),
+         .help = SpecText::tr("A server listens for connections. A client connects to a remote "
+                              "host and reads from it."),
+         .choices = {{"true", SpecText::tr("Server")}, {"false", SpecText::tr("Client")}}},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "",
-         .label = u"Remote address"_s,
-         .help = u"The host to connect to and read from."_s,
+         .label = SpecText::tr("Remote address"),
+         .help = SpecText::tr("The host to connect to and read from."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"}},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
          .defaultValue = "",
-         .label = u"Remote port"_s,
-         .help = u"The port to connect to."_s,
+         .label = SpecText::tr("Remote port"),
+         .help = SpecText::tr("The port to connect to."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .validate = numberBetween(1, 65535)},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Override local binding"_s,
-         .help = u"If off, the operating system chooses the local address and port."_s,
+         .label = SpecText::tr("Override local binding"),
+         .help = SpecText::tr("If off, the operating system chooses the local address and port."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .rank = PropertyRank::Rare},
         {.key = "reconnectInterval",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = u"Reconnect interval"_s,
-         .help = u"Milliseconds to wait before reconnecting."_s,
+         .label = SpecText::tr("Reconnect interval"),
+         .help = SpecText::tr("Milliseconds to wait before reconnecting."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "receiveTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
-         .label = u"Receive timeout"_s,
-         .help = u"Closes a connection that receives no data for this many "
-                 "milliseconds. 0 means no timeout."_s,
+         .label = SpecText::tr("Receive timeout"),
+         .help = SpecText::tr("Closes a connection that receives no data for this many "
+                              "milliseconds. 0 means no timeout."),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
          .defaultValue = "65536",
-         .label = u"Buffer size"_s,
-         .help = u"The maximum number of bytes read from a connection at a time."_s,
+         .label = SpecText::tr("Buffer size"),
+         .help = SpecText::tr("The maximum number of bytes read from a connection at a time."),
          .validate = numberBetween(1, 16 << 20),
          .rank = PropertyRank::Rare},
         {.key = "maxConnections",
          .kind = PropertyKind::Number,
          .defaultValue = "10",
-         .label = u"Max connections"_s,
-         .help = u"Connections beyond this limit are closed immediately."_s,
+         .label = SpecText::tr("Max connections"),
+         .help = SpecText::tr("Connections beyond this limit are closed immediately."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -173,37 +194,38 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Keep connection open"_s,
-         .help = u"If off, the connection is closed after one message."_s},
+         .label = SpecText::tr("Keep connection open"),
+         .help = SpecText::tr("If off, the connection is closed after one message.")},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Binary data"_s,
-         .help = u"Receives messages as binary data and stores them as Base64."_s,
-         .rank = PropertyRank::Rare},
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Receives messages as binary data and stores them as Base64."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         charsetSpec(),
         {.key = "respondOnNewConnection",
          .kind = PropertyKind::Choice,
          .defaultValue = "0",
-         .label = u"Respond on"_s,
-         .help = u"Where the response is sent."_s,
-         .choices = {{"0", u"Same connection"_s},
-                     {"1", u"New connection"_s},
-                     {"2", u"New connection on message recovery"_s}},
+         .label = SpecText::tr("Respond on"),
+         .help = SpecText::tr("Where the response is sent."),
+         .choices = {{"0", SpecText::tr("Same connection")},
+                     {"1", SpecText::tr("New connection")},
+                     {"2", SpecText::tr("New connection on message recovery")}},
          .rank = PropertyRank::Rare},
         {.key = "responseAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "",
-         .label = u"Response address"_s,
-         .help = u"The host to send responses to."_s,
+         .label = SpecText::tr("Response address"),
+         .help = SpecText::tr("The host to send responses to."),
          .shownWhenKey = "respondOnNewConnection",
          .shownWhenValues = {"1", "2"},
          .rank = PropertyRank::Rare},
         {.key = "responsePort",
          .kind = PropertyKind::Port,
          .defaultValue = "",
-         .label = u"Response port"_s,
-         .help = u"The port responses are sent to."_s,
+         .label = SpecText::tr("Response port"),
+         .help = SpecText::tr("The port responses are sent to."),
          .shownWhenKey = "respondOnNewConnection",
          .shownWhenValues = {"1", "2"},
          .validate = numberBetween(1, 65535),
@@ -227,17 +249,11 @@ std::vector<ExternalResource> TcpListener::externalResources(const PropertyTree 
              fixedPort(properties, "listenerConnectorProperties/port")}};
 }
 
-QStringList TcpListener::sourceMapKeys()
+Result<std::unique_ptr<SourceConnector>> TcpListener::create(ConnectorContext &context)
 {
-    return {u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s, u"remotePort"_s};
-}
-
-Result<std::unique_ptr<SourceConnector>> TcpListener::create(const ChannelConfig &channel,
-                                                             ConnectorHost &host,
-                                                             qint64 maxFrameBytes)
-{
-    const PropertyTree &properties = channel.source.properties;
-    Result<TcpListenerSettings> settings = TcpListenerSettings::from(properties, maxFrameBytes);
+    const PropertyTree &properties = context.config().properties;
+    Result<TcpListenerSettings> settings = TcpListenerSettings::from(
+        properties, context.limits().maxFrameBytes);
     if (!settings)
         return settings.error();
     if (settings->contentForm == ContentForm::Binary
@@ -249,7 +265,7 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(const ChannelConfig
     if (!charset)
         return charset.error();
     return std::unique_ptr<SourceConnector>(std::make_unique<TcpListener>(
-        channel, host, std::move(settings).value(), std::move(charset).value()));
+        context, std::move(settings).value(), std::move(charset).value()));
 }
 
 // The state of one connection, owned by its receiving thread.
@@ -270,9 +286,8 @@ public:
     bool warnedOfIgnoredBytes = false;
 };
 
-TcpListener::TcpListener(const ChannelConfig &channel, ConnectorHost &host,
-                         TcpListenerSettings settings, Charset charset)
-    : SourceConnector(channel, host), m_settings(std::move(settings)), m_charset(std::move(charset))
+TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
+    : SourceConnector(context), m_settings(std::move(settings)), m_charset(std::move(charset))
 {}
 
 TcpListener::~TcpListener()
@@ -289,7 +304,8 @@ QString TcpListener::endpoint() const
 
 QString TcpListener::threadName(const char *word) const
 {
-    return u"%1 Thread on %2 (%3)"_s.arg(QLatin1String(word), channelName(), channelId());
+    return u"%1 Thread on %2 (%3)"_s.arg(QLatin1String(word), context().channelName(),
+                                         context().channelId());
 }
 
 Result<void> TcpListener::start()
@@ -307,7 +323,7 @@ Result<void> TcpListener::start()
         m_pool = std::make_unique<WorkerPool>();
         m_acceptor = std::thread([this] { acceptConnections(); });
     }
-    connectionChanged(ConnectionState::Idle, endpoint());
+    context().connectionChanged(ConnectionState::Idle, endpoint());
     return {};
 }
 
@@ -320,7 +336,7 @@ void TcpListener::stop()
     m_acceptor.join();
     m_listening.reset();
     m_pool.reset(); // waits for the receiving threads
-    connectionChanged(ConnectionState::Disconnected, endpoint());
+    context().connectionChanged(ConnectionState::Disconnected, endpoint());
 }
 
 void TcpListener::halt()
@@ -339,7 +355,7 @@ void TcpListener::acceptConnections()
             if (!m_stop.isRaised()) {
                 Log::warning(logger,
                              u"A connection could not be accepted: "_s + m_listening->errorText(),
-                             {{"channel", channelId()}});
+                             {{"channel", context().channelId()}});
                 m_stop.waitFor(acceptPause); // out of file descriptors, most likely: do not spin
             }
             continue;
@@ -388,10 +404,10 @@ void TcpListener::keepConnected()
 void TcpListener::serve(Socket socket)
 {
     Connection connection(std::move(socket), m_settings);
-    connectionChanged(ConnectionState::Connected, connection.peer.text());
+    context().connectionChanged(ConnectionState::Connected, connection.peer.text());
     closed(connection,
-           splitting() == Splitting::Connections ? readBatches(connection)
-                                                 : readFrames(connection));
+           context().splitting() == Splitting::Connections ? readBatches(connection)
+                                                           : readFrames(connection));
     connection.socket.finishSending();
 }
 
@@ -466,7 +482,7 @@ void TcpListener::warnOfIgnoredBytes(Connection &connection)
         return;
     connection.warnedOfIgnoredBytes = true;
     Log::warning(logger, u"Bytes outside a frame were ignored"_s,
-                 {{"channel", channelId()}, {"peer", connection.peer.text()}});
+                 {{"channel", context().channelId()}, {"peer", connection.peer.text()}});
 }
 
 RawMessage TcpListener::envelope(const Connection &connection) const
@@ -485,7 +501,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     RawMessage message = envelope(connection);
     message.content = message.form == ContentForm::Binary ? std::move(content)
                                                           : m_charset.toUtf8(content);
-    const Result<DispatchResult> result = dispatch(std::move(message));
+    const Result<DispatchResult> result = context().dispatch(std::move(message));
     if (!result) {
         // Close without replying, so that the peer cannot assume that the message was accepted.
         failed(connection.peer.text(),
@@ -505,7 +521,8 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.origin = BatchOrigin::Connection;
     options.maxMessageBytes = m_settings.maxFrameBytes;
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
-    const Result<DispatchResult> result = dispatchStream(envelope(connection), text, options);
+    const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
+                                                                   options);
     if (!result) {
         failed(
             connection.peer.text(),
@@ -605,15 +622,15 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
                    + unfinished);
     else if (outcome == SocketOutcome::Closed && reader.isInFrame())
         failed(peer, u"the peer closed the connection "_s + unfinished);
-    connectionChanged(ConnectionState::Disconnected, peer);
+    context().connectionChanged(ConnectionState::Disconnected, peer);
 }
 
 void TcpListener::failed(const QString &peer, const QString &why)
 {
     Log::warning(logger, u"Connection failure: "_s + why,
-                 {{"channel", channelId()}, {"peer", peer}});
-    connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + why);
-    reportError(peer + QLatin1String(": ") + why);
+                 {{"channel", context().channelId()}, {"peer", peer}});
+    context().connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + why);
+    context().reportSourceError(peer + QLatin1String(": ") + why);
 }
 
 } // namespace millrace

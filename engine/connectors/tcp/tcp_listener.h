@@ -2,10 +2,8 @@
 #pragma once
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/spi/external_resource.h"
-#include "engine/channel/spi/source_connector.h"
+#include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/model/property_spec.h"
 #include "engine/net/socket.h"
 #include "engine/text/charset.h"
 
@@ -55,15 +53,10 @@ struct TcpListenerSettings
 class TcpListener : public SourceConnector
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static QStringList sourceMapKeys();
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
-                                                           ConnectorHost &host,
-                                                           qint64 maxFrameBytes);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
-    TcpListener(const ChannelConfig &channel, ConnectorHost &host, TcpListenerSettings settings,
-                Charset charset);
+    TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset);
     ~TcpListener() override;
 
     Result<void> start() override;
@@ -75,6 +68,10 @@ public:
     int connectionCount() const override { return m_connections; }
 
 private:
+    static std::vector<PropertySpec> propertySpecs();
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
+    static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
+
     class Connection;
     enum class Next { Read, Close };
 

@@ -98,41 +98,59 @@ Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties
     return s;
 }
 
+ConnectorType TcpSender::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"TCP Sender"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.tcp.TcpDispatcherProperties";
+    type.properties = propertySpecs();
+    type.elementClasses = frameElementClasses();
+    type.summary = [](const PropertyTree &properties) {
+        return hostAndPort(properties, "remoteAddress", "remotePort");
+    };
+    type.payloadKey = "template";
+    type.expectsPayload = true;
+    type.externalResources = externalResources;
+    type.createDestination = create;
+    return type;
+}
+
 std::vector<PropertySpec> TcpSender::propertySpecs()
 {
     const std::vector<PropertySpec> own = {
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
          .defaultValue = "false",
-         .label = u"Mode"_s,
-         .help = u"The sender connects to the peer."_s,
-         .choices = {{"false", u"Client"_s}},
+         .label = SpecText::tr("Mode"),
+         .help = SpecText::tr("The sender connects to the peer."),
+         .choices = {{"false", SpecText::tr("Client")}},
          .rank = PropertyRank::Rare},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "127.0.0.1",
-         .label = u"Remote address"_s,
-         .help = u"The host to send messages to."_s,
+         .label = SpecText::tr("Remote address"),
+         .help = SpecText::tr("The host to send messages to."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
          .defaultValue = "6660",
-         .label = u"Remote port"_s,
-         .help = u"The port on that host."_s,
+         .label = SpecText::tr("Remote port"),
+         .help = SpecText::tr("The port on that host."),
          .use = PropertyUse::Template,
          .validate = portOrTemplate},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Override local binding"_s,
-         .help = u"If off, the operating system chooses the local address and port."_s,
+         .label = SpecText::tr("Override local binding"),
+         .help = SpecText::tr("If off, the operating system chooses the local address and port."),
          .rank = PropertyRank::Rare},
         {.key = "localAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "0.0.0.0",
-         .label = u"Local address"_s,
-         .help = u"The local address to connect from."_s,
+         .label = SpecText::tr("Local address"),
+         .help = SpecText::tr("The local address to connect from."),
          .use = PropertyUse::Template,
          .shownWhenKey = "overrideLocalBinding",
          .shownWhenValues = {"true"},
@@ -140,8 +158,8 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "localPort",
          .kind = PropertyKind::Port,
          .defaultValue = "0",
-         .label = u"Local port"_s,
-         .help = u"The local port to connect from. 0 selects a free port."_s,
+         .label = SpecText::tr("Local port"),
+         .help = SpecText::tr("The local port to connect from. 0 selects a free port."),
          .use = PropertyUse::Template,
          .shownWhenKey = "overrideLocalBinding",
          .shownWhenValues = {"true"},
@@ -149,24 +167,24 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "sendTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = u"Send timeout"_s,
-         .help =
-             u"Milliseconds that a connection stays open without a message; 0 never closes it."_s,
+         .label = SpecText::tr("Send timeout"),
+         .help = SpecText::tr(
+             "Milliseconds that a connection stays open without a message; 0 never closes it."),
          .shownWhenKey = "keepConnectionOpen",
          .shownWhenValues = {"true"},
          .validate = numberBetween(0, maxInt)},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
          .defaultValue = "65536",
-         .label = u"Buffer size"_s,
-         .help = u"The maximum number of bytes read from a connection at a time."_s,
+         .label = SpecText::tr("Buffer size"),
+         .help = SpecText::tr("The maximum number of bytes read from a connection at a time."),
          .validate = numberBetween(1, 16 << 20),
          .rank = PropertyRank::Rare},
         {.key = "maxConnections",
          .kind = PropertyKind::Number,
          .defaultValue = "10",
-         .label = u"Max connections"_s,
-         .help = u"The maximum number of client connections in server mode."_s,
+         .label = SpecText::tr("Max connections"),
+         .help = SpecText::tr("The maximum number of client connections in server mode."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -174,49 +192,50 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Keep connection open"_s,
-         .help = u"If off, a new connection is opened for each message."_s},
+         .label = SpecText::tr("Keep connection open"),
+         .help = SpecText::tr("If off, a new connection is opened for each message.")},
         {.key = "checkRemoteHost",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Check remote host"_s,
-         .help = u"Millrace never reuses a connection that the remote host has "
-                 "closed, regardless of this setting."_s,
+         .label = SpecText::tr("Check remote host"),
+         .help = SpecText::tr("Millrace never reuses a connection that the remote host has "
+                              "closed, regardless of this setting."),
          .shownWhenKey = "keepConnectionOpen",
          .shownWhenValues = {"true"}},
         {.key = "responseTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = u"Response timeout"_s,
-         .help = u"The timeout in milliseconds for connecting, sending and receiving "
-                 "the response. 0 means no timeout."_s,
+         .label = SpecText::tr("Response timeout"),
+         .help = SpecText::tr("The timeout in milliseconds for connecting, sending and receiving "
+                              "the response. 0 means no timeout."),
          .validate = numberBetween(0, maxInt)},
         {.key = "ignoreResponse",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Ignore response"_s,
-         .help = u"Marks the message as sent once the remote host has received it, "
-                 "without waiting for a response."_s},
+         .label = SpecText::tr("Ignore response"),
+         .help = SpecText::tr("Marks the message as sent once the remote host has received it, "
+                              "without waiting for a response.")},
         {.key = "queueOnResponseTimeout",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = u"Queue on response timeout"_s,
-         .help = u"If off, a response timeout is an error. If on, a message may be "
-                 "sent twice when only its response was lost."_s,
+         .label = SpecText::tr("Queue on response timeout"),
+         .help = SpecText::tr("If off, a response timeout is an error. If on, a message may be "
+                              "sent twice when only its response was lost."),
          .shownWhenKey = "ignoreResponse",
          .shownWhenValues = {"false"}},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = u"Binary data"_s,
-         .help = u"Decodes the template from Base64 before sending it."_s,
-         .rank = PropertyRank::Rare},
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Decodes the template from Base64 before sending it."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         charsetSpec(),
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
-         .label = u"Template"_s,
-         .help = u"The content to send between the start and end bytes."_s,
+         .label = SpecText::tr("Template"),
+         .help = SpecText::tr("The content to send between the start and end bytes."),
          .use = PropertyUse::Template},
     };
     return joinSpecs({destinationConnectorSpecs({.validateResponse = "true"}), frameSpecs(), own});
@@ -228,32 +247,28 @@ std::vector<ExternalResource> TcpSender::externalResources(const PropertyTree &p
              fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> TcpSender::create(const ChannelConfig &channel,
-                                                                const ConnectorConfig &config,
-                                                                ConnectorHost &host,
-                                                                qint64 maxFrameBytes)
+Result<std::unique_ptr<DestinationConnector>> TcpSender::create(ConnectorContext &context)
 {
-    Result<TcpSenderSettings> settings = TcpSenderSettings::from(config.properties, maxFrameBytes);
+    Result<TcpSenderSettings> settings = TcpSenderSettings::from(context.config().properties,
+                                                                 context.limits().maxFrameBytes);
     if (!settings)
         return settings.error();
-    Result<Charset> charset = Charset::named(config.properties.string("charsetEncoding"));
+    Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
     return std::unique_ptr<DestinationConnector>(std::make_unique<TcpSender>(
-        channel, config, host, std::move(settings).value(), std::move(charset).value()));
+        context, std::move(settings).value(), std::move(charset).value()));
 }
 
-TcpSender::TcpSender(const ChannelConfig &channel, const ConnectorConfig &config,
-                     ConnectorHost &host, TcpSenderSettings settings, Charset charset)
-    : DestinationConnector(channel, config, host), m_settings(std::move(settings)),
-      m_charset(std::move(charset))
+TcpSender::TcpSender(ConnectorContext &context, TcpSenderSettings settings, Charset charset)
+    : DestinationConnector(context), m_settings(std::move(settings)), m_charset(std::move(charset))
 {}
 
 Result<void> TcpSender::start()
 {
     if (m_settings.keepConnectionOpen)
         m_connections.start(m_settings.sendTimeout, [this](const ConnectionKey &key) {
-            connectionChanged(ConnectionState::Disconnected, key.remote.text());
+            context().connectionChanged(ConnectionState::Disconnected, key.remote.text());
         });
     return {};
 }
@@ -265,8 +280,7 @@ void TcpSender::stop()
 
 QString TcpSender::endpoint() const
 {
-    return properties().trimmed("remoteAddress") + QLatin1Char(':')
-        + properties().trimmed("remotePort");
+    return hostAndPort(properties(), "remoteAddress", "remotePort");
 }
 
 Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
@@ -306,7 +320,7 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
         m_connections.put(*key, *std::move(socket));
     } else {
         socket->finishSending();
-        connectionChanged(ConnectionState::Disconnected, key->remote.text());
+        context().connectionChanged(ConnectionState::Disconnected, key->remote.text());
     }
     return response;
 }
@@ -316,7 +330,7 @@ Result<Socket> TcpSender::connect(const ConnectionKey &key, const StopSignal &st
     Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host,
                                               key.local.port, m_settings.responseTimeout, stop);
     if (socket)
-        connectionChanged(ConnectionState::Connected, key.remote.text());
+        context().connectionChanged(ConnectionState::Connected, key.remote.text());
     return socket;
 }
 
@@ -402,11 +416,11 @@ Response TcpSender::failure(MessageStatus status, const QString &peer, const QSt
 {
     const Response response = sendFailure(status, transport(), what, detail);
     Log::debug("connector.tcp", response.statusMessage,
-               {{"channel", channelId()},
-                {"connector", QString::number(config().metaDataId)},
+               {{"channel", context().channelId()},
+                {"connector", QString::number(context().config().metaDataId)},
                 {"peer", peer}});
-    connectionChanged(ConnectionState::Failure,
-                      peer + QLatin1String(": ") + response.statusMessage);
+    context().connectionChanged(ConnectionState::Failure,
+                                peer + QLatin1String(": ") + response.statusMessage);
     return response;
 }
 

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/external_resource.h"
+#include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/model/property_spec.h"
 #include "engine/net/connection_pool.h"
 #include "engine/text/charset.h"
 
@@ -38,15 +36,10 @@ struct TcpSenderSettings
 class TcpSender : public DestinationConnector
 {
 public:
-    static std::vector<PropertySpec> propertySpecs();
-    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
-                                                                const ConnectorConfig &config,
-                                                                ConnectorHost &host,
-                                                                qint64 maxFrameBytes);
+    /// Returns the descriptor to register this connector with.
+    static ConnectorType descriptor();
 
-    TcpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
-              TcpSenderSettings settings, Charset charset);
+    TcpSender(ConnectorContext &context, TcpSenderSettings settings, Charset charset);
 
     Result<void> start() override;
     void stop() override;
@@ -54,6 +47,10 @@ public:
     QString endpoint() const override;
 
 private:
+    static std::vector<PropertySpec> propertySpecs();
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
+    static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
+
     Result<Socket> connect(const ConnectionKey &key, const StopSignal &stop);
     Response exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop,
                       bool &isReusable);

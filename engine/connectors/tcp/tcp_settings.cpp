@@ -45,20 +45,20 @@ std::vector<PropertySpec> frameSpecs()
         {.key = "transmissionModeProperties/pluginPointName",
          .kind = PropertyKind::Choice,
          .defaultValue = "MLLP",
-         .label = u"Transmission mode"_s,
-         .help = u"How messages are delimited in the byte stream."_s,
-         .choices = {{"MLLP", u"MLLP"_s}, {"Basic", u"Basic TCP"_s}}},
+         .label = SpecText::tr("Transmission mode"),
+         .help = SpecText::tr("How messages are delimited in the byte stream."),
+         .choices = {{"MLLP", SpecText::tr("MLLP")}, {"Basic", SpecText::tr("Basic TCP")}}},
         {.key = "transmissionModeProperties/startOfMessageBytes",
          .defaultValue = "0B",
-         .label = u"Start bytes"_s,
-         .help = u"Bytes before each message, in hexadecimal. May be empty."_s,
+         .label = SpecText::tr("Start bytes"),
+         .help = SpecText::tr("Bytes before each message, in hexadecimal. May be empty."),
          .validate = checkHex,
          .rank = PropertyRank::Rare},
         {.key = "transmissionModeProperties/endOfMessageBytes",
          .defaultValue = "1C0D",
-         .label = u"End bytes"_s,
-         .help = u"Bytes after each message, in hexadecimal. If empty, a message "
-                 "ends when the connection closes or the receive timeout expires."_s,
+         .label = SpecText::tr("End bytes"),
+         .help = SpecText::tr("Bytes after each message, in hexadecimal. If empty, a message "
+                              "ends when the connection closes or the receive timeout expires."),
          .validate = checkHex,
          .rank = PropertyRank::Rare},
     };
@@ -90,6 +90,12 @@ Result<FrameFormat> readFrameFormat(const PropertyTree &properties)
 Result<qint64> readBufferSize(const PropertyTree &properties)
 {
     return readNumber(properties, "bufferSize", 65536, 1, 16 << 20);
+}
+
+std::map<QByteArray, QByteArray> frameElementClasses()
+{
+    return {{"transmissionModeProperties",
+             "com.mirth.connect.model.transmission.framemode.FrameModeProperties"}};
 }
 
 } // namespace millrace

@@ -10,6 +10,8 @@
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
+#include <map>
+
 namespace millrace {
 
 /// Returns the specs of `<transmissionModeProperties>`.
@@ -19,5 +21,8 @@ std::vector<PropertySpec> frameSpecs();
 Result<FrameFormat> readFrameFormat(const PropertyTree &properties);
 /// Reads the socket buffer size in bytes. Fails with Invalid if it is out of range.
 Result<qint64> readBufferSize(const PropertyTree &properties);
+
+/// Returns the ConnectorTypeInfo::elementClasses that frameSpecs() needs.
+std::map<QByteArray, QByteArray> frameElementClasses();
 
 } // namespace millrace

@@ -83,25 +83,26 @@ private:
 std::vector<PropertySpec> formatSpecs(const QByteArray &group)
 {
     return {
-        textSpec(group + "columnDelimiter", ",", u"Column delimiter"_s,
-                 u"The characters that separate columns. Escapes such as \\t and "
-                 "0x1F are supported."_s),
+        textSpec(group + "columnDelimiter", ",", SpecText::tr("Column delimiter"),
+                 SpecText::tr("The characters that separate columns. Escapes such as \\t and "
+                              "0x1F are supported.")),
         textSpec(
-            group + "recordDelimiter", "\\n", u"Record delimiter"_s,
-            u"The characters that end a record. Escapes such as \\n and 0x1E are supported."_s),
+            group + "recordDelimiter", "\\n", SpecText::tr("Record delimiter"),
+            SpecText::tr(
+                "The characters that end a record. Escapes such as \\n and 0x1E are supported.")),
         {.key = group + "columnWidths",
          .kind = PropertyKind::NumberList,
          .defaultValue = "",
-         .label = u"Column widths"_s,
-         .help = u"The width of each column in characters, for fixed-width records. "
-                 "Leave empty for delimited columns."_s},
-        textSpec(group + "quoteToken", "\"", u"Quote token"_s,
-                 u"The characters that enclose a value containing a delimiter."_s),
-        flagSpec(group + "escapeWithDoubleQuote", "true", u"Double quote escaping"_s,
-                 u"Two consecutive quotes in a quoted value represent one quote. If "
-                 "off, the quote escape token is used."_s),
-        textSpec(group + "quoteEscapeToken", "\\", u"Quote escape token"_s,
-                 u"The characters that escape a quote within a quoted value."_s),
+         .label = SpecText::tr("Column widths"),
+         .help = SpecText::tr("The width of each column in characters, for fixed-width records. "
+                              "Leave empty for delimited columns.")},
+        textSpec(group + "quoteToken", "\"", SpecText::tr("Quote token"),
+                 SpecText::tr("The characters that enclose a value containing a delimiter.")),
+        flagSpec(group + "escapeWithDoubleQuote", "true", SpecText::tr("Double quote escaping"),
+                 SpecText::tr("Two consecutive quotes in a quoted value represent one quote. If "
+                              "off, the quote escape token is used.")),
+        textSpec(group + "quoteEscapeToken", "\\", SpecText::tr("Quote escape token"),
+                 SpecText::tr("The characters that escape a quote within a quoted value.")),
     };
 }
 
@@ -110,31 +111,32 @@ std::vector<PropertySpec> batchSpecs()
     PropertySpec split{.key = "batchProperties/splitType",
                        .kind = PropertyKind::Choice,
                        .defaultValue = "Record",
-                       .label = u"Split batch by"_s,
-                       .help = u"How a batch is split into messages."_s};
-    split.choices = {{"Record", u"Record"_s},
-                     {"Delimiter", u"Delimiter"_s},
-                     {"Grouping_Column", u"Grouping column"_s},
-                     {"JavaScript", u"JavaScript"_s}};
+                       .label = SpecText::tr("Split batch by"),
+                       .help = SpecText::tr("How a batch is split into messages.")};
+    split.choices = {{"Record", SpecText::tr("Record")},
+                     {"Delimiter", SpecText::tr("Delimiter")},
+                     {"Grouping_Column", SpecText::tr("Grouping column")},
+                     {"JavaScript", SpecText::tr("JavaScript")}};
     return {
         split,
         {.key = "batchProperties/batchSkipRecords",
          .kind = PropertyKind::Number,
          .defaultValue = "0",
-         .label = u"Header records"_s,
-         .help = u"The number of records to skip at the beginning of a batch."_s},
+         .label = SpecText::tr("Header records"),
+         .help = SpecText::tr("The number of records to skip at the beginning of a batch.")},
         shownForSplitType(textSpec("batchProperties/batchMessageDelimiter", "",
-                                   u"Batch delimiter"_s,
-                                   u"A message ends where this text begins a record."_s),
+                                   SpecText::tr("Batch delimiter"),
+                                   SpecText::tr("A message ends where this text begins a record.")),
                           "Delimiter"),
         shownForSplitType(flagSpec("batchProperties/batchMessageDelimiterIncluded", "false",
-                                   u"Include batch delimiter"_s,
-                                   u"Includes the delimiter at the end of the "
-                                   "preceding message. If off, it is discarded."_s),
+                                   SpecText::tr("Include batch delimiter"),
+                                   SpecText::tr("Includes the delimiter at the end of the "
+                                                "preceding message. If off, it is discarded.")),
                           "Delimiter"),
-        shownForSplitType(textSpec("batchProperties/batchGroupingColumn", "", u"Grouping column"_s,
-                                   u"A message ends where the value of this column changes."_s),
-                          "Grouping_Column"),
+        shownForSplitType(
+            textSpec("batchProperties/batchGroupingColumn", "", SpecText::tr("Grouping column"),
+                     SpecText::tr("A message ends where the value of this column changes.")),
+            "Grouping_Column"),
         shownForSplitType(batchScriptSpec(), "JavaScript"),
     };
 }
@@ -169,14 +171,15 @@ std::vector<PropertySpec> DelimitedProperties::specs()
     specs.push_back({.key = "serializationProperties/columnNames",
                      .kind = PropertyKind::TextList,
                      .defaultValue = "",
-                     .label = u"Column names"_s,
-                     .help = u"Element names for the columns, in order. Unnamed "
-                             "columns are column1, column2 and so on."_s});
-    specs.push_back(flagSpec("serializationProperties/numberedRows", "false", u"Numbered rows"_s,
-                             u"Names the record elements row1, row2 and so on."_s));
+                     .label = SpecText::tr("Column names"),
+                     .help = SpecText::tr("Element names for the columns, in order. Unnamed "
+                                          "columns are column1, column2 and so on.")});
+    specs.push_back(flagSpec("serializationProperties/numberedRows", "false",
+                             SpecText::tr("Numbered rows"),
+                             SpecText::tr("Names the record elements row1, row2 and so on.")));
     specs.push_back(flagSpec("serializationProperties/ignoreCR", "true",
-                             u"Ignore carriage returns"_s,
-                             u"Ignores all carriage returns in an inbound message."_s));
+                             SpecText::tr("Ignore carriage returns"),
+                             SpecText::tr("Ignores all carriage returns in an inbound message.")));
     for (const auto &group : {formatSpecs("deserializationProperties/"), batchSpecs()})
         specs.insert(specs.end(), group.begin(), group.end());
     return specs;

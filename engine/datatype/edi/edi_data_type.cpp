@@ -11,18 +11,21 @@ namespace {
 
 std::vector<PropertySpec> specs()
 {
-    const auto delimiterHelp = [](const char *what) {
-        return u"%1 Escapes such as \\n and 0x1E are supported."_s.arg(QLatin1String(what));
-    };
     return {
-        textSpec("serializationProperties/segmentDelimiter", "~", u"Segment delimiter"_s,
-                 delimiterHelp("Each of these characters ends a segment.")),
-        textSpec("serializationProperties/elementDelimiter", "*", u"Element delimiter"_s,
-                 delimiterHelp("The characters that separate elements.")),
-        textSpec("serializationProperties/subelementDelimiter", ":", u"Subelement delimiter"_s,
-                 delimiterHelp("The characters that separate subelements.")),
-        flagSpec("serializationProperties/inferX12Delimiters", "true", u"Infer X12 delimiters"_s,
-                 u"Reads the delimiters from the ISA segment if the message begins with one."_s),
+        textSpec("serializationProperties/segmentDelimiter", "~", SpecText::tr("Segment delimiter"),
+                 SpecText::tr("Each of these characters ends a segment. Escapes such as \\n and "
+                              "0x1E are supported.")),
+        textSpec("serializationProperties/elementDelimiter", "*", SpecText::tr("Element delimiter"),
+                 SpecText::tr("The characters that separate elements. Escapes such as \\n and 0x1E "
+                              "are supported.")),
+        textSpec("serializationProperties/subelementDelimiter", ":",
+                 SpecText::tr("Subelement delimiter"),
+                 SpecText::tr("The characters that separate subelements. Escapes such as \\n and "
+                              "0x1E are supported.")),
+        flagSpec("serializationProperties/inferX12Delimiters", "true",
+                 SpecText::tr("Infer X12 delimiters"),
+                 SpecText::tr(
+                     "Reads the delimiters from the ISA segment if the message begins with one.")),
         batchScriptSpec(),
     };
 }

@@ -57,46 +57,60 @@ Hl7v2ValidationProperties validationFrom(const PropertyTree &tree)
 std::vector<PropertySpec> readingSpecs()
 {
     return {
-        flagSpec("serializationProperties/handleRepetitions", "true", u"Parse field repetitions"_s,
-                 u"Creates an element for each repetition of a field. If off, the "
-                 "repetition separator stays in the text."_s),
-        flagSpec("serializationProperties/handleSubcomponents", "true", u"Parse subcomponents"_s,
-                 u"Creates an element for each subcomponent. If off, the "
-                 "subcomponent separator stays in the text."_s),
-        flagSpec("serializationProperties/useStrictParser", "false", u"Use strict parser"_s,
-                 u"Not supported. A channel that requires this setting can't be deployed."_s),
+        flagSpec("serializationProperties/handleRepetitions", "true",
+                 SpecText::tr("Parse field repetitions"),
+                 SpecText::tr("Creates an element for each repetition of a field. If off, the "
+                              "repetition separator stays in the text.")),
+        flagSpec("serializationProperties/handleSubcomponents", "true",
+                 SpecText::tr("Parse subcomponents"),
+                 SpecText::tr("Creates an element for each subcomponent. If off, the "
+                              "subcomponent separator stays in the text.")),
+        flagSpec(
+            "serializationProperties/useStrictParser", "false", SpecText::tr("Use strict parser"),
+            SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")),
         flagSpec("serializationProperties/useStrictValidation", "false",
-                 u"Validate in strict parser"_s, u"Applies only to the strict parser."_s),
-        flagSpec("serializationProperties/stripNamespaces", "false", u"Strip namespaces"_s,
-                 u"Applies only to the strict parser."_s),
-        textSpec("serializationProperties/segmentDelimiter", "\\r", u"Segment delimiter"_s,
-                 u"The characters that end a segment of an inbound message. Escapes "
-                 "such as \\r, \\n and 0x0D are supported."_s),
-        flagSpec("serializationProperties/convertLineBreaks", "true", u"Convert line breaks"_s,
-                 u"Each CR, LF and CRLF of an inbound message counts as the segment delimiter."_s),
+                 SpecText::tr("Validate in strict parser"),
+                 SpecText::tr("Applies only to the strict parser.")),
+        flagSpec("serializationProperties/stripNamespaces", "false",
+                 SpecText::tr("Strip namespaces"),
+                 SpecText::tr("Applies only to the strict parser.")),
+        textSpec("serializationProperties/segmentDelimiter", "\\r",
+                 SpecText::tr("Segment delimiter"),
+                 SpecText::tr("The characters that end a segment of an inbound message. Escapes "
+                              "such as \\r, \\n and 0x0D are supported.")),
+        flagSpec(
+            "serializationProperties/convertLineBreaks", "true",
+            SpecText::tr("Convert line breaks"),
+            SpecText::tr(
+                "Each CR, LF and CRLF of an inbound message counts as the segment delimiter.")),
     };
 }
 
 std::vector<PropertySpec> writingSpecs()
 {
     return {
-        flagSpec("deserializationProperties/useStrictParser", "false", u"Use strict parser"_s,
-                 u"Not supported. A channel that requires this setting can't be deployed."_s),
+        flagSpec(
+            "deserializationProperties/useStrictParser", "false", SpecText::tr("Use strict parser"),
+            SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")),
         flagSpec("deserializationProperties/useStrictValidation", "false",
-                 u"Validate in strict parser"_s, u"Applies only to the strict parser."_s),
-        textSpec("deserializationProperties/segmentDelimiter", "\\r", u"Segment delimiter"_s,
-                 u"The characters written after each segment of an outbound message."_s),
+                 SpecText::tr("Validate in strict parser"),
+                 SpecText::tr("Applies only to the strict parser.")),
+        textSpec("deserializationProperties/segmentDelimiter", "\\r",
+                 SpecText::tr("Segment delimiter"),
+                 SpecText::tr("The characters written after each segment of an outbound message.")),
     };
 }
 
 std::vector<PropertySpec> batchSpecs()
 {
-    PropertySpec splitType{.key = "batchProperties/splitType",
-                           .kind = PropertyKind::Choice,
-                           .defaultValue = "MSH_Segment",
-                           .label = u"Split batch by"_s,
-                           .help = u"How a batch is split: at each MSH segment, or by a script."_s};
-    splitType.choices = {{"MSH_Segment", u"MSH segment"_s}, {"JavaScript", u"JavaScript"_s}};
+    PropertySpec splitType{
+        .key = "batchProperties/splitType",
+        .kind = PropertyKind::Choice,
+        .defaultValue = "MSH_Segment",
+        .label = SpecText::tr("Split batch by"),
+        .help = SpecText::tr("How a batch is split: at each MSH segment, or by a script.")};
+    splitType.choices = {{"MSH_Segment", SpecText::tr("MSH segment")},
+                         {"JavaScript", SpecText::tr("JavaScript")}};
     return {splitType, shownForSplitType(batchScriptSpec(), "JavaScript")};
 }
 
@@ -104,30 +118,38 @@ std::vector<PropertySpec> acknowledgementSpecs()
 {
     constexpr auto asTemplate = PropertyUse::Template;
     std::vector<PropertySpec> specs{
-        textSpec("responseGenerationProperties/segmentDelimiter", "\\r", u"Segment delimiter"_s,
-                 u"The characters that end each segment of a generated acknowledgment."_s),
-        textSpec("responseGenerationProperties/successfulACKCode", "AA", u"Successful ACK code"_s,
-                 u"MSA-1 for a message that was processed."_s, asTemplate),
+        textSpec(
+            "responseGenerationProperties/segmentDelimiter", "\\r",
+            SpecText::tr("Segment delimiter"),
+            SpecText::tr("The characters that end each segment of a generated acknowledgment.")),
+        textSpec("responseGenerationProperties/successfulACKCode", "AA",
+                 SpecText::tr("Successful ACK code"),
+                 SpecText::tr("MSA-1 for a message that was processed."), asTemplate),
         textSpec("responseGenerationProperties/successfulACKMessage", "",
-                 u"Successful ACK message"_s,
-                 u"MSA-3 for a message that was processed. Omitted if empty."_s, asTemplate),
-        textSpec("responseGenerationProperties/errorACKCode", "AE", u"Error ACK code"_s,
-                 u"MSA-1 for a message that ended in an error."_s, asTemplate),
-        textSpec("responseGenerationProperties/errorACKMessage",
-                 "An Error Occurred Processing Message.", u"Error ACK message"_s,
-                 u"MSA-3 for a message that ended in an error."_s, asTemplate),
-        textSpec("responseGenerationProperties/rejectedACKCode", "AR", u"Rejected ACK code"_s,
-                 u"MSA-1 for a message that was filtered."_s, asTemplate),
-        textSpec("responseGenerationProperties/rejectedACKMessage", "Message Rejected.",
-                 u"Rejected ACK message"_s, u"MSA-3 for a message that was filtered."_s,
+                 SpecText::tr("Successful ACK message"),
+                 SpecText::tr("MSA-3 for a message that was processed. Omitted if empty."),
                  asTemplate),
-        flagSpec("responseGenerationProperties/msh15ACKAccept", "false", u"MSH-15 ACK accept"_s,
-                 u"MSH-15 of the message determines when an acknowledgment is sent: "
-                 "AL always, NE never, ER on error or rejection, SU on success."_s),
+        textSpec("responseGenerationProperties/errorACKCode", "AE", SpecText::tr("Error ACK code"),
+                 SpecText::tr("MSA-1 for a message that ended in an error."), asTemplate),
+        textSpec("responseGenerationProperties/errorACKMessage",
+                 "An Error Occurred Processing Message.", SpecText::tr("Error ACK message"),
+                 SpecText::tr("MSA-3 for a message that ended in an error."), asTemplate),
+        textSpec("responseGenerationProperties/rejectedACKCode", "AR",
+                 SpecText::tr("Rejected ACK code"),
+                 SpecText::tr("MSA-1 for a message that was filtered."), asTemplate),
+        textSpec("responseGenerationProperties/rejectedACKMessage", "Message Rejected.",
+                 SpecText::tr("Rejected ACK message"),
+                 SpecText::tr("MSA-3 for a message that was filtered."), asTemplate),
+        flagSpec("responseGenerationProperties/msh15ACKAccept", "false",
+                 SpecText::tr("MSH-15 ACK accept"),
+                 SpecText::tr("MSH-15 of the message determines when an acknowledgment is sent: "
+                              "AL always, NE never, ER on error or rejection, SU on success.")),
     };
     PropertySpec dateFormat = textSpec(
-        "responseGenerationProperties/dateFormat", "yyyyMMddHHmmss.SSS", u"Date format"_s,
-        u"Java date pattern for the timestamp in MSH-7 and MSH-10 of an acknowledgment."_s);
+        "responseGenerationProperties/dateFormat", "yyyyMMddHHmmss.SSS",
+        SpecText::tr("Date format"),
+        SpecText::tr(
+            "Java date pattern for the timestamp in MSH-7 and MSH-10 of an acknowledgment."));
     dateFormat.validate = dateFormatProblem;
     specs.push_back(dateFormat);
     return specs;
@@ -136,31 +158,39 @@ std::vector<PropertySpec> acknowledgementSpecs()
 std::vector<PropertySpec> validationSpecs()
 {
     constexpr auto asTemplate = PropertyUse::Template;
-    PropertySpec origin{.key = "responseValidationProperties/originalMessageControlId",
-                        .kind = PropertyKind::Choice,
-                        .defaultValue = "Destination_Encoded",
-                        .label = u"Original control ID"_s,
-                        .help = u"The source of the control ID that the response must match."_s};
-    origin.choices = {{"Destination_Encoded", u"MSH-10 of the encoded message"_s},
-                      {"Map_Variable", u"A map variable"_s}};
-    PropertySpec variable = textSpec("responseValidationProperties/originalIdMapVariable", "",
-                                     u"Map variable"_s,
-                                     u"Looked up in the connector map, then in the channel map."_s);
+    PropertySpec origin{
+        .key = "responseValidationProperties/originalMessageControlId",
+        .kind = PropertyKind::Choice,
+        .defaultValue = "Destination_Encoded",
+        .label = SpecText::tr("Original control ID"),
+        .help = SpecText::tr("The source of the control ID that the response must match.")};
+    origin.choices = {{"Destination_Encoded", SpecText::tr("MSH-10 of the encoded message")},
+                      {"Map_Variable", SpecText::tr("A map variable")}};
+    PropertySpec variable = textSpec(
+        "responseValidationProperties/originalIdMapVariable", "", SpecText::tr("Map variable"),
+        SpecText::tr("Looked up in the connector map, then in the channel map."));
     variable.shownWhenKey = origin.key;
     variable.shownWhenValues = {"Map_Variable"};
     return {
         textSpec(
-            "responseValidationProperties/successfulACKCode", "AA,CA", u"Successful ACK codes"_s,
-            u"Replies with one of these codes, separated by commas, mean the message was sent."_s,
+            "responseValidationProperties/successfulACKCode", "AA,CA",
+            SpecText::tr("Successful ACK codes"),
+            SpecText::tr(
+                "Replies with one of these codes, separated by commas, mean the message was sent."),
             asTemplate),
-        textSpec("responseValidationProperties/errorACKCode", "AE,CE", u"Error ACK codes"_s,
-                 u"Replies with one of these codes mean an error at the receiver."_s, asTemplate),
-        textSpec("responseValidationProperties/rejectedACKCode", "AR,CR", u"Rejected ACK codes"_s,
-                 u"Replies with one of these codes mean the receiver rejected the message."_s,
+        textSpec("responseValidationProperties/errorACKCode", "AE,CE",
+                 SpecText::tr("Error ACK codes"),
+                 SpecText::tr("Replies with one of these codes mean an error at the receiver."),
                  asTemplate),
-        flagSpec("responseValidationProperties/validateMessageControlId", "true",
-                 u"Validate message control ID"_s,
-                 u"MSA-2 of the response must match the control ID of the sent message."_s),
+        textSpec(
+            "responseValidationProperties/rejectedACKCode", "AR,CR",
+            SpecText::tr("Rejected ACK codes"),
+            SpecText::tr("Replies with one of these codes mean the receiver rejected the message."),
+            asTemplate),
+        flagSpec(
+            "responseValidationProperties/validateMessageControlId", "true",
+            SpecText::tr("Validate message control ID"),
+            SpecText::tr("MSA-2 of the response must match the control ID of the sent message.")),
         origin,
         variable,
     };

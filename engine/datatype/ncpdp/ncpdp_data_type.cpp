@@ -13,12 +13,12 @@ namespace {
 std::vector<PropertySpec> delimiterSpecs(const QByteArray &group)
 {
     return {
-        textSpec(group + "segmentDelimiter", "0x1E", u"Segment delimiter"_s,
-                 u"The characters that precede a segment."_s),
-        textSpec(group + "groupDelimiter", "0x1D", u"Group delimiter"_s,
-                 u"The characters that precede a transaction."_s),
-        textSpec(group + "fieldDelimiter", "0x1C", u"Field delimiter"_s,
-                 u"The characters that precede a field."_s),
+        textSpec(group + "segmentDelimiter", "0x1E", SpecText::tr("Segment delimiter"),
+                 SpecText::tr("The characters that precede a segment.")),
+        textSpec(group + "groupDelimiter", "0x1D", SpecText::tr("Group delimiter"),
+                 SpecText::tr("The characters that precede a transaction.")),
+        textSpec(group + "fieldDelimiter", "0x1C", SpecText::tr("Field delimiter"),
+                 SpecText::tr("The characters that precede a field.")),
     };
 }
 
@@ -28,8 +28,9 @@ std::vector<PropertySpec> specs()
     for (const PropertySpec &spec : delimiterSpecs("deserializationProperties/"))
         specs.push_back(spec);
     specs.push_back(flagSpec(
-        "deserializationProperties/useStrictValidation", "false", u"Use strict validation"_s,
-        u"Not supported. A channel that requires this setting can't be deployed."_s));
+        "deserializationProperties/useStrictValidation", "false",
+        SpecText::tr("Use strict validation"),
+        SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")));
     specs.push_back(batchScriptSpec());
     return specs;
 }

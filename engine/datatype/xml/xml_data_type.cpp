@@ -16,29 +16,32 @@ std::vector<PropertySpec> specs()
     PropertySpec split{.key = "batchProperties/splitType",
                        .kind = PropertyKind::Choice,
                        .defaultValue = "Element_Name",
-                       .label = u"Split batch by"_s,
-                       .help = u"How a batch is split into messages."_s};
-    split.choices = {{"Element_Name", u"Element name"_s},
-                     {"Level", u"Level"_s},
-                     {"XPath_Query", u"XPath query"_s},
-                     {"JavaScript", u"JavaScript"_s}};
+                       .label = SpecText::tr("Split batch by"),
+                       .help = SpecText::tr("How a batch is split into messages.")};
+    split.choices = {{"Element_Name", SpecText::tr("Element name")},
+                     {"Level", SpecText::tr("Level")},
+                     {"XPath_Query", SpecText::tr("XPath query")},
+                     {"JavaScript", SpecText::tr("JavaScript")}};
     PropertySpec level{
         .key = "batchProperties/level",
         .kind = PropertyKind::Number,
         .defaultValue = "1",
-        .label = u"Level"_s,
-        .help = u"Each element at this depth becomes a message; the root element is level 0."_s};
+        .label = SpecText::tr("Level"),
+        .help = SpecText::tr(
+            "Each element at this depth becomes a message; the root element is level 0.")};
     return {
         stripNamespacesSpec(),
         split,
         shownForSplitType(
-            textSpec("batchProperties/elementName", "", u"Element name"_s,
-                     u"Each element of this name, in any namespace, becomes a message."_s),
+            textSpec(
+                "batchProperties/elementName", "", SpecText::tr("Element name"),
+                SpecText::tr("Each element of this name, in any namespace, becomes a message.")),
             "Element_Name"),
         shownForSplitType(level, "Level"),
-        shownForSplitType(textSpec("batchProperties/query", "", u"XPath query"_s,
-                                   u"Each node that this query finds becomes a message."_s),
-                          "XPath_Query"),
+        shownForSplitType(
+            textSpec("batchProperties/query", "", SpecText::tr("XPath query"),
+                     SpecText::tr("Each node that this query finds becomes a message.")),
+            "XPath_Query"),
         shownForSplitType(batchScriptSpec(), "JavaScript"),
     };
 }
@@ -86,8 +89,8 @@ MessageMetaData XmlDataType::describe(const QByteArray &) const
 PropertySpec stripNamespacesSpec()
 {
     return flagSpec(
-        "serializationProperties/stripNamespaces", "false", u"Strip namespaces"_s,
-        u"Removes namespace declarations from an inbound message. Prefixes are kept."_s);
+        "serializationProperties/stripNamespaces", "false", SpecText::tr("Strip namespaces"),
+        SpecText::tr("Removes namespace declarations from an inbound message. Prefixes are kept."));
 }
 
 Namespaces namespacesFrom(const PropertyTree &properties)

@@ -55,7 +55,8 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int argc, JSValueCons
     if (!checkAccess(context, AccessKind::Network, server.host))
         return JS_EXCEPTION;
     Host &host = Host::of(context);
-    const Result<void> sent = sendMail(server, mail, [&host] { return host.shouldStop(); });
+    const Result<void> sent = sendMail(server, mail,
+                                       {.poll = [&host] { return host.shouldStop(); }});
     return sent
         ? JS_UNDEFINED
         : throwJava(context, "org.apache.commons.mail.EmailException", sent.error().message);

@@ -378,11 +378,8 @@ class CloseableHttpClient {
         const {entity} = request;
         if (entity !== null && entity.type !== null && !has('content-type'))
             headers.push('Content-Type: ' + entity.type);
-        else if (entity !== null && !has('content-type'))
-            headers.push('Content-Type:'); // Suppresses libcurl's default.
         if (entity !== null && entity.encoding !== null)
             headers.push('Content-Encoding: ' + entity.encoding);
-        headers.push('Expect:');
         const [lines, body] = native.httpRequest({
             method: String(request.getMethod()),
             url: uri,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/connector_types.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -26,8 +28,11 @@ struct SentProperties
     QByteArray payload;
 };
 
-/// Parses a Sent content. Returns nullopt if it is not well-formed connector properties XML.
-/// Thread-safe.
-std::optional<SentProperties> readSentProperties(const QByteArray &xml);
+/// Parses Sent content, taking the payload and the address from the matching element of `types`. If
+/// none matches, every property is in `all`. Returns nothing if `xml` is not well-formed connector
+/// properties. Can be called from any thread.
+std::optional<SentProperties> readSentProperties(
+    const QByteArray &xml,
+    const std::vector<ConnectorTypeInfo> &types = authoring::connectorTypes());
 
 } // namespace millrace::ui

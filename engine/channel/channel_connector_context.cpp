@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/channel_connector_context.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/channel.h"
+#include "engine/channel/script_contexts.h"
+
+#include <cassert>
+
+namespace millrace {
+
+Channel &ChannelConnectorContext::channel() const
+{
+    assert(m_channel && "A connector must not use its channel before it is started.");
+    return *m_channel;
+}
+
+Result<DispatchResult> ChannelConnectorContext::dispatch(RawMessage payload)
+{
+    return channel().dispatchPayload(std::move(payload), Channel::Admission::Normal);
+}
+
+Result<DispatchResult> ChannelConnectorContext::dispatchStream(RawMessage envelope,
+                                                               ByteSource &payload,
+                                                               const StreamOptions &options)
+{
+    return channel().dispatchStream(std::move(envelope), payload, options);
+}
+
+Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)
+{
+    return channel().dispatchAll(fetch);
+}
+
+Splitting ChannelConnectorContext::splitting() const
+{
+    const std::optional<Batching> &batching = channel().parts().batching;
+    if (!batching)
+        return Splitting::Off;
+    return batching->format.splitsConnections ? Splitting::Connections : Splitting::Payloads;
+}
+
+Result<ScriptId> ChannelConnectorContext::findScript(const QByteArray &key) const
+{
+    if (const auto found = m_scripts.find(key); found != m_scripts.end())
+        return found->second;
+    return Error{
+        ErrorCode::NotFound,
+        u"%1 has no script property \"%2\""_s.arg(config().transportName, QString::fromUtf8(key))};
+}
+
+Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const QByteArray &key)
+{
+    const Result<ScriptId> script = findScript(key);
+    if (!script)
+        return script.error();
+    if (!script->valid())
+        return std::vector<RawMessage>();
+    ScriptContext scope = readerScriptContext(channel().parts());
+    auto outcome = channel().parts().scripts->runReader(*script, scope);
+    if (!outcome.failure)
+        return std::move(*outcome.value);
+    const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
+    return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script,
+                 outcome.failure->text(config().transportName)};
+}
+
+std::optional<Response> ChannelConnectorContext::runDestinationScript(
+    const QByteArray &key, const OutgoingMessage &message)
+{
+    const QString &transport = config().transportName;
+    const auto failure = [&transport](const QString &error) {
+        return Response{MessageStatus::Error,
+                        {},
+                        u"Error evaluating %1"_s.arg(transport),
+                        error,
+                        ResponseCheck::None};
+    };
+    const Result<ScriptId> script = findScript(key);
+    if (!script)
+        return failure(script.error().message);
+    if (!script->valid())
+        return std::nullopt;
+    ScriptContext scope = message.scriptScope();
+    const auto outcome = channel().parts().scripts->runWriter(*script, scope);
+    if (!outcome.failure)
+        return outcome.value->response;
+    Response response = failure(outcome.failure->text(transport));
+    response.errorLocation = outcome.failure->location;
+    return response;
+}
+
+ScriptMaps ChannelConnectorContext::sharedMaps() const
+{
+    return millrace::sharedMaps(channel().parts());
+}
+
+Result<std::optional<Response>> ChannelConnectorContext::routeMessage(const ChannelId &target,
+                                                                      RawMessage message)
+{
+    return channel().parts().host->routeMessage(target, std::move(message));
+}
+
+void ChannelConnectorContext::connectionChanged(ConnectionState state, const QString &text)
+{
+    channel().parts().host->connectionChanged(channelId(), config().metaDataId, state, text);
+}
+
+void ChannelConnectorContext::reportSourceError(const QString &error)
+{
+    channel().parts().host->sourceFailed(channelId(), error);
+}
+
+} // namespace millrace

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector_context.h"
+#include "engine/script/script_pool.h"
+
+#include <map>
+
+namespace millrace {
+
+class Channel;
+
+/// The ConnectorContext of a connector in a real channel; see there for errors and threading.
+/// buildChannel() creates it along with the connector, and the Channel attaches itself before it
+/// starts any connector.
+class ChannelConnectorContext final : public ConnectorContext
+{
+public:
+    using ConnectorContext::ConnectorContext;
+
+    /// Registers the compiled script of property `key`. An invalid ID denotes an empty script.
+    void addScript(const QByteArray &key, ScriptId script) { m_scripts[key] = script; }
+    /// Sets the channel, which owns this context from then on.
+    void attach(Channel &channel) { m_channel = &channel; }
+
+    Result<DispatchResult> dispatch(RawMessage payload) override;
+    Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
+                                          const StreamOptions &options) override;
+    Result<void> dispatchAll(const Fetch &fetch) override;
+    Splitting splitting() const override;
+    Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) override;
+    std::optional<Response> runDestinationScript(const QByteArray &key,
+                                                 const OutgoingMessage &message) override;
+    ScriptMaps sharedMaps() const override;
+    Result<std::optional<Response>> routeMessage(const ChannelId &target,
+                                                 RawMessage message) override;
+    void connectionChanged(ConnectionState state, const QString &text) override;
+    void reportSourceError(const QString &error) override;
+
+private:
+    Channel &channel() const;
+    Result<ScriptId> findScript(const QByteArray &key) const;
+
+    Channel *m_channel = nullptr;
+    std::map<QByteArray, ScriptId> m_scripts;
+};
+
+} // namespace millrace

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector_context.h"
+
+#include <stop_token>
+
+namespace millrace {
+
+/// The lifecycle that sources and destinations share. The channel calls start(), stop() and halt()
+/// one at a time, and may start a stopped connector again. A constructor must not open anything,
+/// because connectors are also constructed to validate a channel. No method may throw.
+class Connector
+{
+public:
+    explicit Connector(ConnectorContext &context) : m_context(context) {}
+    virtual ~Connector() = default;
+    Connector(const Connector &) = delete;
+    Connector &operator=(const Connector &) = delete;
+
+    /// Opens ports and starts threads. An error keeps the channel from starting and should name the
+    /// resource, as in "port 6661 on 127.0.0.1 is already in use".
+    virtual Result<void> start() { return {}; }
+    /// Finishes the messages in progress, including their replies, and releases all resources.
+    virtual void stop() {}
+    /// Like stop(), but aborts connections instead of waiting for them.
+    virtual void halt() { stop(); }
+    /// Returns the address in use, such as "127.0.0.1:6661", or an empty string. Thread-safe.
+    virtual QString endpoint() const { return {}; }
+
+protected:
+    ConnectorContext &context() const { return m_context; }
+    /// Returns the properties as configured, with their templates unrendered.
+    const PropertyTree &properties() const { return m_context.config().properties; }
+
+private:
+    ConnectorContext &m_context;
+};
+
+/// A connector that receives messages and passes them to ConnectorContext::dispatch() on its own
+/// threads. Sources that poll derive from PollingSource.
+class SourceConnector : public Connector
+{
+public:
+    using Connector::Connector;
+
+    /// Delivers the reply to a message that recovery has finished, whose original connection is
+    /// gone. Called before start(). Must return promptly when the stop token is triggered.
+    virtual Delivery respondToRecovered(const Response &, const ConnectorMessage &, std::stop_token)
+    {
+        return {};
+    }
+    /// Returns the number of connected peers, or -1 if that does not apply. Thread-safe.
+    virtual int connectionCount() const { return -1; }
+};
+
+/// A connector that sends messages. The channel takes care of templates, retries, queueing and
+/// response transformers.
+class DestinationConnector : public Connector
+{
+public:
+    using Connector::Connector;
+
+    /// Sends `message` and waits for the outcome. A failure is a Response with status QUEUED if a
+    /// retry may help, otherwise ERROR. Must return promptly when `stop` is requested. Called from
+    /// several threads at once.
+    virtual Response send(const OutgoingMessage &message, std::stop_token stop) = 0;
+};
+
+} // namespace millrace

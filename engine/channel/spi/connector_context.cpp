@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/spi/connector_context.h"
+
+namespace millrace {
+
+ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig config,
+                                   ConnectorLimits limits)
+    : m_channelId(channel.id), m_channelName(channel.name), m_config(std::move(config)),
+      m_limits(limits)
+{}
+
+Value ConnectorContext::variable(const ConnectorMessage &message, const QString &name) const
+{
+    for (const ValueMap *map :
+         {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
+        if (const auto found = map->find(name); found != map->end())
+            return *found;
+    }
+    return sharedMaps().shared(name);
+}
+
+QByteArray ConnectorContext::render(const TemplateText &text, const ValueMap &sourceMap) const
+{
+    ConnectorMessage message;
+    message.channelId = m_channelId;
+    message.channelName = m_channelName;
+    message.sourceMap = sourceMap;
+    return text.render({&message, sharedMaps()});
+}
+
+} // namespace millrace

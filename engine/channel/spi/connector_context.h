@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/channel/spi/dispatch_result.h"
+#include "engine/channel/spi/outgoing_message.h"
+#include "engine/channel/spi/template_text.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/channel_state.h"
+
+namespace millrace {
+
+/// Engine-wide limits that protect connectors from misbehaving peers.
+struct ConnectorLimits
+{
+    /// The largest frame or response that a connector reads from the network, in bytes.
+    qint64 maxFrameBytes = 128 << 20;
+};
+
+/// How a channel splits the payloads that its source dispatches.
+enum class Splitting {
+    Off, ///< Process Batch is off.
+    Payloads, ///< Complete payloads are split.
+    Connections, ///< A payload can also be split while it is still arriving.
+};
+
+/// Everything that a connector may use of its channel and the engine. Each connector receives its
+/// own context at construction, and the context outlives it.
+///
+/// Connectors are also constructed just to validate a channel, so until it is started a connector
+/// may call only channelId(), channelName(), config() and limits(). All methods are thread-safe.
+class ConnectorContext
+{
+public:
+    ConnectorContext(const ChannelConfig &channel, ConnectorConfig config, ConnectorLimits limits);
+    virtual ~ConnectorContext() = default;
+    ConnectorContext(const ConnectorContext &) = delete;
+    ConnectorContext &operator=(const ConnectorContext &) = delete;
+
+    const ChannelId &channelId() const { return m_channelId; }
+    const QString &channelName() const { return m_channelName; }
+    const ConnectorConfig &config() const { return m_config; }
+    const ConnectorLimits &limits() const { return m_limits; }
+
+    // Dispatching, for sources
+
+    /// Processes `payload` on the calling thread, splitting it if Process Batch is on. An error
+    /// means that a message was not stored (Stopped, Busy, Io) or that splitting or attachment
+    /// extraction failed (Invalid, Script), so the payload must not be acknowledged. Earlier
+    /// messages of a batch stay processed.
+    virtual Result<DispatchResult> dispatch(RawMessage payload) = 0;
+    /// Like dispatch(), but reads the content from `payload`, which must be UTF-8 unless the form
+    /// of `envelope` is Binary.
+    virtual Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
+                                                  const StreamOptions &options) = 0;
+    /// Produces messages that cannot be fetched a second time.
+    using Fetch = std::function<Result<std::vector<RawMessage>>()>;
+    /// Calls `fetch` and dispatches all of its messages, without replies, even if one fails or the
+    /// channel is asked to stop meanwhile. Fails with Stopped, without calling `fetch`, if the
+    /// channel is not running; with the error of `fetch`; or with Io if messages were lost.
+    virtual Result<void> dispatchAll(const Fetch &fetch) = 0;
+    virtual Splitting splitting() const = 0;
+
+    // Scripts. Every property of kind Script is compiled at deployment and is named by its key.
+
+    /// Runs a source's script and returns the messages it produced; an empty script produces none.
+    /// Fails with Script, Stopped (halted), or NotFound if `key` is not a script property.
+    virtual Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) = 0;
+    /// Runs a destination's script on `message` and returns its result, or nothing if the script is
+    /// empty. A script failure or an unknown `key` gives a response with status ERROR.
+    virtual std::optional<Response> runDestinationScript(const QByteArray &key,
+                                                         const OutgoingMessage &message) = 0;
+
+    // Maps
+
+    /// Returns the global channel map, the global map and the current configuration map.
+    virtual ScriptMaps sharedMaps() const = 0;
+    /// Looks up `name` as `$(name)` does in scripts: in the response, connector, channel and source
+    /// maps of `message`, then in the shared maps. Returns null if it is not found.
+    Value variable(const ConnectorMessage &message, const QString &name) const;
+    /// Renders a source's template with `sourceMap` and the shared maps.
+    QByteArray render(const TemplateText &text, const ValueMap &sourceMap = {}) const;
+
+    // Other channels and events
+
+    /// Sends `message` through channel `target` and waits for its response. Fails with NotFound if
+    /// that is not deployed, Busy if waiting would deadlock, or as dispatch() does.
+    virtual Result<std::optional<Response>> routeMessage(const ChannelId &target,
+                                                         RawMessage message) = 0;
+    /// Updates the connection state on the dashboard and in the connection log.
+    virtual void connectionChanged(ConnectionState state, const QString &text) = 0;
+    /// Raises an error event, for alerts, about a source failure that belongs to no stored message.
+    virtual void reportSourceError(const QString &error) = 0;
+
+private:
+    const ChannelId m_channelId;
+    const QString m_channelName;
+    const ConnectorConfig m_config;
+    const ConnectorLimits m_limits;
+};
+
+} // namespace millrace

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector.h"
+#include "engine/channel/spi/external_resource.h"
+#include "engine/model/connector_type_info.h"
+
+#include <QStringList>
+
+#include <memory>
+
+namespace millrace {
+
+/// A connector's complete descriptor: its description for the UI, plus the functions that the
+/// engine needs to create and validate it. They may be called from any thread.
+struct ConnectorType : ConnectorTypeInfo
+{
+    /// The factories; set the one that matches `mode`. They fail with Invalid for a bad or
+    /// unsupported setting. A message that starts with a property's key is shown at its field.
+    std::function<Result<std::unique_ptr<SourceConnector>>(ConnectorContext &)> createSource;
+    std::function<Result<std::unique_ptr<DestinationConnector>>(ConnectorContext &)>
+        createDestination;
+    /// Returns the ports, folders and channels that the properties refer to. May be null.
+    std::function<std::vector<ExternalResource>(const PropertyTree &)> externalResources;
+    /// The source map keys that a source sets, if they are always the same. Validation then warns
+    /// about scripts that read undefined variables.
+    std::optional<QStringList> sourceMapKeys;
+};
+
+} // namespace millrace

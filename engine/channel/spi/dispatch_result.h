@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/fair_semaphore.h"
+#include "engine/datatype/batch_splitter.h"
+#include "engine/model/message.h"
+
+#include <functional>
+#include <optional>
+
+namespace millrace {
+
+/// The outcome of a message that the channel accepted; processing errors are in `sourceStatus` and
+/// `response`. It holds the message's processing permit and keeps the channel from stopping, so
+/// destroy it as soon as the reply has been sent. Use it on the dispatching thread.
+class DispatchResult
+{
+public:
+    MessageId messageId = 0; ///< 0 if the payload held no message.
+    MessageStatus sourceStatus = MessageStatus::Received;
+    std::optional<Response> response; ///< The reply to send, if any.
+    /// Call this once after trying to send the reply, with an empty string on success.
+    std::function<void(const QString &deliveryError)> delivered;
+    /// Call this instead of `delivered` to store a response that is not sent.
+    std::function<void()> notDelivered;
+    /// Declared last so that it is released while the callbacks still keep the channel running.
+    FairSemaphore::Permit permit;
+};
+
+/// The outcome of sending a reply.
+struct Delivery
+{
+    bool attempted = false;
+    QString error; ///< Stored as the message's Response Error unless it is empty.
+};
+
+/// Options for a payload that is read while it is being processed.
+struct StreamOptions
+{
+    BatchOrigin origin = BatchOrigin::Payload;
+    qint64 maxMessageBytes = 0; ///< A longer message fails the batch; 0 means no limit.
+    /// Called on the dispatching thread as soon as the message that answers the batch has been
+    /// processed. If it is null, the dispatch returns that message's result instead.
+    std::function<void(const DispatchResult &)> reply = {};
+};
+
+} // namespace millrace

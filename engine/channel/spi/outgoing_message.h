@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/message.h"
+#include "engine/model/property_tree.h"
+#include "engine/script/script_context.h"
+
+#include <functional>
+#include <vector>
+
+namespace millrace {
+
+/// The argument of DestinationConnector::send(). It owns nothing and is valid only during that
+/// call, on the calling thread.
+struct OutgoingMessage
+{
+    /// The connector's properties, with templates rendered and attachments reinserted.
+    const PropertyTree *properties = nullptr;
+    /// The message being sent. The connector may write to its maps.
+    ConnectorMessage *message = nullptr;
+    /// Channels whose permit this message holds. Pass them on when routing, to detect deadlocks.
+    std::vector<ChannelId> heldChannels;
+    /// Builds the variables that a script sees for this message. Used by ConnectorContext.
+    std::function<ScriptContext()> scriptScope;
+
+    /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
+    QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const
+    {
+        return properties->value(path, defaultValue);
+    }
+};
+
+} // namespace millrace

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_connector_file
+    DEPENDS
+        millrace_connector_support
+    SOURCES
+        file_listing.cpp
+        file_properties.cpp
+        file_reader.cpp
+        file_writer.cpp
+        local_file.cpp
+)

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_connector_http
+    DEPENDS
+        millrace_connector_support
+        millrace_net
+    SOURCES
+        http_request_builder.cpp
+        http_sender.cpp
+)

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/literals.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/property_spec.h"
+
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace millrace {
+
+/// Describes a connector type. The UI builds its forms, icons and summaries from this alone, so it
+/// needs no code for any particular connector. A plain value that can be read from any thread.
+struct ConnectorTypeInfo
+{
+    /// The `<transportName>` in channel files. It is also shown to the user, untranslated.
+    QString transportName;
+    ConnectorMode mode = ConnectorMode::Source;
+    /// The `class` attribute of `<properties>` in channel files.
+    QByteArray propertiesClass;
+    /// The settings, with their defaults, in the order of their elements in channel files.
+    std::vector<PropertySpec> properties;
+    /// The `class` attributes that OIE requires on elements inside `<properties>`, by path.
+    std::map<QByteArray, QByteArray> elementClasses;
+    /// The name of an icon in resources/icons.
+    QString iconName = u"plug"_s;
+
+    /// Returns where a connector reads or sends, such as "lab.test:6660". It must accept incomplete
+    /// and invalid properties. Null if the type has no such address.
+    std::function<QString(const PropertyTree &properties)> summary;
+    /// The label of the summary above a message's Sent content.
+    QString summaryLabel = SpecText::tr("To");
+    /// Channel if the summary is a channel ID, which editors replace with the channel's name.
+    PropertyKind summaryKind = PropertyKind::Text;
+
+    /// The property that holds the content a destination sends. Empty for sources.
+    QByteArray payloadKey;
+    /// Whether validation warns if that property is empty.
+    bool expectsPayload = false;
+};
+
+/// Returns the element of `types` with this name and mode, or null if there is none.
+inline const ConnectorTypeInfo *findConnectorType(const std::vector<ConnectorTypeInfo> &types,
+                                                  const QString &transportName, ConnectorMode mode)
+{
+    for (const ConnectorTypeInfo &type : types) {
+        if (type.transportName == transportName && type.mode == mode)
+            return &type;
+    }
+    return nullptr;
+}
+
+} // namespace millrace

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/net/curl_session.h"
+
+#include "engine/base/literals.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace millrace {
+
+CurlSession::CurlSession()
+{
+    static const CURLcode initialized = curl_global_init(CURL_GLOBAL_DEFAULT);
+    if (initialized != CURLE_OK)
+        return;
+    m_multi = curl_multi_init();
+    m_easy = curl_easy_init();
+}
+
+CurlSession::~CurlSession()
+{
+    curl_easy_cleanup(m_easy);
+    curl_multi_cleanup(m_multi);
+}
+
+CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const char *protocols)
+    : m_session(session), m_code(session.m_multi && session.m_easy ? CURLE_OK : CURLE_FAILED_INIT)
+{
+    set(CURLOPT_ERRORBUFFER, static_cast<char *>(m_errorText));
+    set(CURLOPT_URL, url.constData());
+    set(CURLOPT_PROTOCOLS_STR, protocols);
+    set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_PROXY, "");
+    set(CURLOPT_PREREQFUNCTION, &onConnected);
+    set(CURLOPT_PREREQDATA, this);
+    set(CURLOPT_XFERINFOFUNCTION, &onProgress);
+    set(CURLOPT_XFERINFODATA, this);
+    set(CURLOPT_NOPROGRESS, 0L);
+}
+
+CurlTransfer::~CurlTransfer()
+{
+    if (m_session.m_easy)
+        curl_easy_reset(m_session.m_easy); // The options point into this object.
+    for (curl_slist *list : m_lists)
+        curl_slist_free_all(list);
+}
+
+void CurlTransfer::setList(CURLoption option, const QByteArrayList &items)
+{
+    curl_slist *&list = m_lists.emplace_back(nullptr);
+    for (const QByteArray &item : items) {
+        if (curl_slist *longer = curl_slist_append(list, item.constData()))
+            list = longer;
+        else
+            m_code = CURLE_OUT_OF_MEMORY;
+    }
+    set(option, list);
+}
+
+int CurlTransfer::onConnected(void *self, char *, char *, int, int)
+{
+    static_cast<CurlTransfer *>(self)->noteActivity();
+    return CURL_PREREQFUNC_OK;
+}
+
+int CurlTransfer::onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t,
+                             curl_off_t sent)
+{
+    auto &transfer = *static_cast<CurlTransfer *>(self);
+    if (std::exchange(transfer.m_transferredBytes, received + sent) != received + sent)
+        transfer.noteActivity();
+    // libcurl blocks during some steps of SMTP, where only this callback can interrupt it.
+    return transfer.m_cancellation.isRequested() ? 1 : 0;
+}
+
+Result<void> CurlTransfer::perform(const Cancellation &cancellation)
+{
+    if (m_code == CURLE_OK
+        && curl_multi_add_handle(m_session.m_multi, m_session.m_easy) != CURLM_OK)
+        m_code = CURLE_FAILED_INIT;
+    if (m_code != CURLE_OK)
+        return error();
+    m_cancellation = cancellation;
+    const Result<void> done = waitUntilDone();
+    // This closes the connection if the transfer is incomplete.
+    curl_multi_remove_handle(m_session.m_multi, m_session.m_easy);
+    return done;
+}
+
+Result<void> CurlTransfer::waitUntilDone()
+{
+    using std::chrono::milliseconds;
+    CURLM *const multi = m_session.m_multi;
+    const std::stop_callback wake(m_cancellation.token, [multi] { curl_multi_wakeup(multi); });
+    for (;;) {
+        int count = 0;
+        if (const CURLMcode status = curl_multi_perform(multi, &count); status != CURLM_OK)
+            return Error{ErrorCode::Io, QString::fromUtf8(curl_multi_strerror(status))};
+        if (const CURLMsg *message = curl_multi_info_read(multi, &count)) {
+            m_code = message->data.result;
+            return m_code == CURLE_OK ? Result<void>() : error();
+        }
+        if (m_cancellation.isRequested()) {
+            m_code = CURLE_ABORTED_BY_CALLBACK;
+            return error();
+        }
+        milliseconds wait(m_cancellation.poll ? 50 : 1000);
+        if (m_lastActivity && m_idleTimeout.count() > 0) {
+            const auto left = *m_lastActivity + m_idleTimeout - Clock::now();
+            wait = std::min(wait, std::chrono::ceil<milliseconds>(left));
+        }
+        if (wait.count() <= 0) {
+            m_code = CURLE_OPERATION_TIMEDOUT;
+            return Error{ErrorCode::Timeout,
+                         u"the peer was silent for %1 ms"_s.arg(m_idleTimeout.count())};
+        }
+        curl_multi_poll(multi, nullptr, 0, int(wait.count()), nullptr);
+    }
+}
+
+Error CurlTransfer::error() const
+{
+    if (m_code == CURLE_ABORTED_BY_CALLBACK)
+        return {ErrorCode::Stopped, u"the transfer was interrupted"_s};
+    const QString text = QString::fromUtf8(m_errorText[0] ? m_errorText
+                                                          : curl_easy_strerror(m_code));
+    if (m_code == CURLE_URL_MALFORMAT || m_code == CURLE_UNSUPPORTED_PROTOCOL)
+        return {ErrorCode::Invalid, text};
+    return {m_code == CURLE_OPERATION_TIMEDOUT ? ErrorCode::Timeout : ErrorCode::Io, text};
+}
+
+int CurlTransfer::responseCode() const
+{
+    long code = 0;
+    curl_easy_getinfo(m_session.m_easy, CURLINFO_RESPONSE_CODE, &code);
+    return int(code);
+}
+
+} // namespace millrace

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/net/cancellation.h"
+
+#include <QByteArrayList>
+
+#include <curl/curl.h>
+
+#include <chrono>
+#include <optional>
+#include <vector>
+
+namespace millrace {
+
+/// The libcurl handles and connection cache for a series of CurlTransfer objects. The first
+/// session initializes libcurl. Use a session from one thread at a time.
+///
+/// This header is private to engine/net. If the handles cannot be allocated, transfers fail.
+class CurlSession
+{
+public:
+    CurlSession();
+    ~CurlSession();
+    CurlSession(const CurlSession &) = delete;
+    CurlSession &operator=(const CurlSession &) = delete;
+
+private:
+    friend class CurlTransfer;
+
+    CURLM *m_multi = nullptr;
+    CURL *m_easy = nullptr;
+};
+
+/// One blocking, interruptible transfer, with the options that all protocols share. Certificates
+/// are verified, and proxy environment variables are ignored, as they are in OIE. A session can
+/// have only one transfer at a time.
+class CurlTransfer
+{
+public:
+    /// `protocols` is a comma-separated list of the schemes that `url` may have.
+    CurlTransfer(CurlSession &session, const QByteArray &url, const char *protocols);
+    ~CurlTransfer();
+    CurlTransfer(const CurlTransfer &) = delete;
+    CurlTransfer &operator=(const CurlTransfer &) = delete;
+
+    /// Sets a libcurl option. If libcurl rejects it, perform() fails without connecting.
+    template<typename T>
+    void set(CURLoption option, T value)
+    {
+        if (m_code == CURLE_OK)
+            m_code = curl_easy_setopt(m_session.m_easy, option, value);
+    }
+    /// Sets an option that takes a list of strings.
+    void setList(CURLoption option, const QByteArrayList &items);
+    /// Limits how long the peer may be inactive once connected. Zero, the default, means no limit.
+    void setIdleTimeout(std::chrono::milliseconds timeout) { m_idleTimeout = timeout; }
+    /// Restarts the idle timeout. Body data does so automatically.
+    void noteActivity() { m_lastActivity = Clock::now(); }
+
+    /// Runs the transfer. Fails with Stopped, Timeout, Invalid (bad URL) or Io.
+    Result<void> perform(const Cancellation &cancellation);
+    /// Returns libcurl's reason for a failure.
+    CURLcode code() const { return m_code; }
+    /// Returns the server's last status code, or 0.
+    int responseCode() const;
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    static int onConnected(void *self, char *, char *, int, int);
+    static int onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
+    Result<void> waitUntilDone();
+    Error error() const;
+
+    CurlSession &m_session;
+    Cancellation m_cancellation;
+    std::vector<curl_slist *> m_lists;
+    std::chrono::milliseconds m_idleTimeout{0};
+    std::optional<Clock::time_point> m_lastActivity; ///< Unset until connected.
+    curl_off_t m_transferredBytes = 0;
+    CURLcode m_code = CURLE_OK;
+    char m_errorText[CURL_ERROR_SIZE] = "";
+};
+
+} // namespace millrace
