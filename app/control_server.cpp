@@ -125,7 +125,7 @@ void ControlServer::accept()
                     if (!socket)
                         return;
                     socket->write(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
-                    socket->flush(); // the event loop may end with the event after this one
+                    socket->flush(); // The event loop may exit before it writes the reply.
                 };
                 answer(request.object(), reply);
             }

@@ -55,7 +55,7 @@ Command findCommand(const QString &name)
 
 int main(int argc, char **argv)
 {
-    // The names come first: the default data folder is made from them.
+    // Set the names first, because the default data directory is derived from them.
     QCoreApplication::setApplicationName(u"millrace"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(MILLRACE_VERSION));
     QStringList arguments;

@@ -19,14 +19,15 @@ QFuture<Result<void>> refused(const Error &error)
 
 } // namespace
 
-QFuture<Result<void>> changeAlert(ConfigurationService &configurationService, const QString &verb,
-                                  const QString &name)
+QFuture<Result<void>> changeAlert(ConfigurationService &configurationService,
+                                  const QString &actionName, const QString &name)
 {
     for (const Alert &alert : configurationService.alerts()) {
         if (alert.name == name)
-            return verb == QLatin1String("remove")
+            return actionName == QLatin1String("remove")
                 ? configurationService.removeAlert(alert.id)
-                : configurationService.setAlertEnabled(alert.id, verb == QLatin1String("enable"));
+                : configurationService.setAlertEnabled(alert.id,
+                                                       actionName == QLatin1String("enable"));
     }
     return refused({ErrorCode::NotFound, u"there is no alert named \"%1\""_s.arg(name)});
 }

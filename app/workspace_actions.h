@@ -12,8 +12,8 @@
 namespace millrace {
 
 /// Applies "enable", "disable" or "remove" to the alert called `name`. Fails with NotFound.
-QFuture<Result<void>> changeAlert(ConfigurationService &configurationService, const QString &verb,
-                                  const QString &name);
+QFuture<Result<void>> changeAlert(ConfigurationService &configurationService,
+                                  const QString &actionName, const QString &name);
 /// Saves settings given as strings, with the keys of settingsJson(). Fails with Invalid, saving
 /// nothing, if a name or value is not valid.
 QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,

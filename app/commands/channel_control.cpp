@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands that a running engine carries out.
+// Commands that control the channels of a running engine.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "engine/base/literals.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands around alerts, events and settings.
+// Commands for alerts, events and settings.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
@@ -73,12 +73,12 @@ ExitCode events(const CommandLine &line)
 ExitCode alerts(const CommandLine &line)
 {
     bool changes = false;
-    for (const QString &verb : {u"enable"_s, u"disable"_s, u"remove"_s}) {
-        for (const QString &name : line.values(u"--"_s + verb)) {
+    for (const QString &actionName : {u"enable"_s, u"disable"_s, u"remove"_s}) {
+        for (const QString &name : line.values(u"--"_s + actionName)) {
             const QJsonObject request{
-                {u"command"_s, u"alert"_s}, {u"verb"_s, verb}, {u"name"_s, name}};
+                {u"command"_s, u"alert"_s}, {u"verb"_s, actionName}, {u"name"_s, name}};
             const ExitCode code = changeWorkspace(line, request, [&](Engine &engine) {
-                return changeAlert(engine.configuration(), verb, name);
+                return changeAlert(engine.configuration(), actionName, name);
             });
             if (code != ExitCode::Done)
                 return code;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// import: through the engine that runs, else into the workspace itself.
+// The import command. It uses the running engine if there is one, or else opens the workspace.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
@@ -44,8 +44,8 @@ Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml
 Result<Target> openTarget(const CommandLine &line)
 {
     Target target;
-    if (const auto asked = sendControlRequest(line.dataDir,
-                                              {{u"command"_s, u"status"_s}})) { // an engine runs
+    // Check whether an engine is running.
+    if (const auto asked = sendControlRequest(line.dataDir, {{u"command"_s, u"status"_s}})) {
         if (!*asked)
             return asked->error();
         for (const QJsonValue &channel :

@@ -92,7 +92,7 @@ ExitCode deleteMessages(const CommandLine &line)
 
 ExitCode importMessages(const CommandLine &line)
 {
-    QJsonArray files; // the engine may have another working folder
+    QJsonArray files; // The engine may have a different working directory.
     for (const QString &name : line.files)
         files.append(QFileInfo(name).absoluteFilePath());
     return requestJob(line, {{u"files"_s, files}});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Data Pruner's commands; a running engine carries them out.
+// The Data Pruner commands. They require a running engine.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/control_protocol.h"

@@ -24,7 +24,7 @@ namespace millrace::commands {
 
 namespace {
 
-const QString maxFrameOption = u"--max-frame-bytes"_s; // 128 MB without it
+const QString maxFrameOption = u"--max-frame-bytes"_s; // The default is 128 MB.
 
 // The signal handler only writes a byte, which is async-signal-safe. The event loop does the rest.
 int signalPipe[2] = {-1, -1};

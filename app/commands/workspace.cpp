@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands that read the workspace themselves: beside a running engine, or without one.
+// Commands that read the workspace directly, whether or not an engine is running.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
@@ -20,7 +20,7 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
     return {};
 }
 
-// Ascending, page by page, so that millions of messages need no more memory than one page.
+// Prints messages in ascending order, one page at a time to bound memory use.
 Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId since)
 {
     for (;;) {
@@ -29,8 +29,8 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
             return ids.error();
         for (const MessageId id : *ids) {
             const auto printed = printMessage(engine, channel, id);
-            if (!printed
-                && printed.error().code != ErrorCode::NotFound) // removed meanwhile: not a failure
+            // A message that was removed concurrently is not an error.
+            if (!printed && printed.error().code != ErrorCode::NotFound)
                 return printed;
         }
         if (ids->empty())

@@ -8,10 +8,10 @@
 /// \file
 /// Describes the data types and converts content with them. The functions are thread-safe.
 /// Conversions block, so convert large content off the UI thread.
-/// Describes a data type to editors.
 
 namespace millrace {
 
+/// Describes a data type to editors.
 struct DataTypeDescription
 {
     QString name; ///< As in channel files, such as "HL7V2".

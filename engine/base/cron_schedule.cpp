@@ -19,8 +19,8 @@ using namespace std::chrono;
 struct Field
 {
     const char *name;
-    int least;
-    int most;
+    int minValue;
+    int maxValue;
     QStringList words = {}; // Names of the values, starting at `least`.
 };
 
@@ -39,7 +39,7 @@ const Field yearField{"year", 1970, 2099};
 
 QString problemIn(const Field &field, const QString &text)
 {
-    QString allowed = u"%1 to %2"_s.arg(field.least).arg(field.most);
+    QString allowed = u"%1 to %2"_s.arg(field.minValue).arg(field.maxValue);
     if (!field.words.isEmpty())
         allowed += u" or %1 to %2"_s.arg(field.words.first(), field.words.last());
     return u"the field %1 does not take \"%2\" (%3)"_s.arg(QLatin1String(field.name), text,
@@ -49,11 +49,11 @@ QString problemIn(const Field &field, const QString &text)
 std::optional<int> valueIn(const Field &field, const QString &text)
 {
     if (const qsizetype word = field.words.indexOf(text); word >= 0)
-        return field.least + int(word);
+        return field.minValue + int(word);
     bool isNumber = false;
     const int number = text.toInt(&isNumber);
-    return isNumber && number >= field.least && number <= field.most ? std::optional(number)
-                                                                     : std::nullopt;
+    return isNumber && number >= field.minValue && number <= field.maxValue ? std::optional(number)
+                                                                            : std::nullopt;
 }
 
 // Parses one list item, such as "*", "MON-FRI" or "10-40/10". Returns false if it is malformed.
@@ -66,11 +66,11 @@ bool addValues(const Field &field, const QString &part, std::bitset<size> &value
     if (slash >= 0) {
         bool isNumber = false;
         step = part.mid(slash + 1).toInt(&isNumber);
-        if (!isNumber || step < 1 || step > field.most)
+        if (!isNumber || step < 1 || step > field.maxValue)
             return false;
     }
-    int from = field.least;
-    int to = field.most;
+    int from = field.minValue;
+    int to = field.maxValue;
     if (range != QLatin1String("*") && !(range.isEmpty() && slash >= 0)) {
         const qsizetype dash = range.indexOf(QLatin1Char('-'));
         const auto begin = valueIn(field, range.left(dash));
@@ -81,10 +81,10 @@ bool addValues(const Field &field, const QString &part, std::bitset<size> &value
         if (dash >= 0 || slash < 0)
             to = *end;
     }
-    const int count = field.most - field.least + 1;
+    const int count = field.maxValue - field.minValue + 1;
     const int length = (to - from + count) % count;
     for (int i = 0; i <= length; i += step)
-        values.set(size_t(field.least + (from - field.least + i) % count - base));
+        values.set(size_t(field.minValue + (from - field.minValue + i) % count - base));
     return true;
 }
 
@@ -99,7 +99,7 @@ std::optional<QString> parseField(const Field &field, const QString &text,
     return std::nullopt;
 }
 
-bool saysNothing(const QString &dayField)
+bool isUnspecified(const QString &dayField)
 {
     return dayField == QLatin1String("*") || dayField == QLatin1String("?");
 }
@@ -155,7 +155,7 @@ Result<CronSchedule> CronSchedule::parse(const QString &expression)
     if (fields.size() != 6 && fields.size() != 7)
         return wrong(u"there must be six or seven fields, not %1 (seconds, minutes, "
                      "hours, day of month, month, day of week, year)"_s.arg(fields.size()));
-    if (!saysNothing(fields[3]) && !saysNothing(fields[5]))
+    if (!isUnspecified(fields[3]) && !isUnspecified(fields[5]))
         return wrong(u"either the day of month or the day of week must be \"?\""_s);
 
     CronSchedule cron;
@@ -165,12 +165,12 @@ Result<CronSchedule> CronSchedule::parse(const QString &expression)
           parseField(hoursField, fields[2], cron.m_hours),
           parseField(monthField, fields[4], cron.m_months),
           parseField(yearField, fields.size() == 7 ? fields[6] : u"*"_s, cron.m_years, firstYear),
-          saysNothing(fields[3]) ? std::nullopt : cron.parseDaysOfMonth(fields[3]),
-          saysNothing(fields[5]) ? std::nullopt : cron.parseDaysOfWeek(fields[5])}) {
+          isUnspecified(fields[3]) ? std::nullopt : cron.parseDaysOfMonth(fields[3]),
+          isUnspecified(fields[5]) ? std::nullopt : cron.parseDaysOfWeek(fields[5])}) {
         if (problem)
             return wrong(*problem);
     }
-    cron.m_anyDay = saysNothing(fields[3]) && saysNothing(fields[5]);
+    cron.m_anyDay = isUnspecified(fields[3]) && isUnspecified(fields[5]);
     return cron;
 }
 

@@ -31,7 +31,7 @@ std::optional<FairSemaphore::Permit> FairSemaphore::acquire(std::stop_token stop
     const auto place = m_waiters.insert(m_waiters.end(), &self);
     m_changed.wait(lock, stop, [&self] { return self.served; });
     if (self.served)
-        return Permit(this); // serveNext took us off the list
+        return Permit(this); // serveNext() removed this waiter from the list.
     m_waiters.erase(place);
     return std::nullopt;
 }

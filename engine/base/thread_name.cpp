@@ -36,7 +36,8 @@ void setCurrent(const QString &name)
         else
             registry()[id] = name;
     }
-    if (id != getpid()) // the main thread's name is the process's, which `ps` and `killall` show
+    // Renaming the main thread would change the process name that `ps` and `killall` use.
+    if (id != getpid())
         pthread_setname_np(pthread_self(), name.left(15).toLatin1().constData());
 }
 

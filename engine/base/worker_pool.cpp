@@ -17,7 +17,7 @@ std::future<void> WorkerPool::run(std::function<void()> task)
         if (m_idle < m_tasks.size()) {
             try {
                 m_threads.emplace_back([this] { work(); });
-            } catch (const std::system_error &) { // the system allows no more threads
+            } catch (const std::system_error &) { // Thread limit reached.
                 m_tasks.pop_back();
                 return {};
             }

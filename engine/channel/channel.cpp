@@ -33,7 +33,7 @@ public:
         m_messageId = raw.reprocessing->messageId;
         const auto &chosen = raw.destinationIds;
         for (const auto &destination : parts.destinations) {
-            const MetaDataId md = destination->place().metaDataId;
+            const MetaDataId md = destination->position().metaDataId;
             if (!destination->queue()
                 || (chosen && std::find(chosen->begin(), chosen->end(), md) == chosen->end()))
                 continue;
@@ -217,7 +217,7 @@ void Channel::warnOfBacklog() const
          m_parts.store->statistics(m_parts.config.id).connectors) {
         const bool isDrained = std::any_of(m_parts.destinations.begin(), m_parts.destinations.end(),
                                            [id = connector](const auto &destination) {
-                                               return destination->place().metaDataId == id
+                                               return destination->position().metaDataId == id
                                                    && destination->queue();
                                            });
         if (connector != sourceMetaDataId && counters.lifetime.queued > 0 && !isDrained) {
@@ -364,7 +364,7 @@ Result<Destination *> Channel::destinationToSwitch(MetaDataId metaDataId) const
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
     for (const auto &destination : m_parts.destinations) {
-        if (destination->place().metaDataId == metaDataId)
+        if (destination->position().metaDataId == metaDataId)
             return destination.get();
     }
     return Error{
@@ -587,7 +587,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
                    u"A message could not be stored completely: "_s + stored.error().message,
                    {{"channel", m_parts.config.name},
                     {"message", QString::number(path->source().messageId)}});
-        permit->release(); // as above
+        permit->release(); // Must precede ~ActiveDispatch.
         return stored.error();
     }
 

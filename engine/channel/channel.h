@@ -25,7 +25,7 @@ namespace millrace {
 class Channel
 {
 public:
-    /// Compiles `config` with buildChannel() and passes the result to open().
+    /// Compiles `config` with buildChannel() and passes the result to open(). Fails like open().
     static Result<std::unique_ptr<Channel>> build(const ChannelConfig &config,
                                                   const ChannelServices &services,
                                                   SharedMap &globalChannelMap);

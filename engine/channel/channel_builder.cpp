@@ -58,13 +58,13 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
     std::set<QString> names;
     std::set<MetaDataId> ids;
     for (const ConnectorConfig &destination : config.destinations) {
-        const ProblemLocation place{destination.metaDataId, ProblemPart::Properties, u"name"_s};
+        const ProblemLocation position{destination.metaDataId, ProblemPart::Properties, u"name"_s};
         if (!names.insert(destination.name).second)
-            report.error(ProblemKind::Name, place, {},
+            report.error(ProblemKind::Name, position, {},
                          u"Two destinations are named \"%1\"; names must be unique."_s.arg(
                              destination.name));
         if (!ids.insert(destination.metaDataId).second)
-            report.error(ProblemKind::Name, place, {},
+            report.error(ProblemKind::Name, position, {},
                          u"Two destinations have the metaDataId %1."_s.arg(destination.metaDataId));
     }
 }
@@ -108,13 +108,13 @@ public:
     }
 
 private:
-    ScriptId compile(ProblemLocation place, const QString &where, const QString &script,
+    ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
                      CodeContext context)
     {
         const auto id = m_parts.scripts->compileScript(where, script, context);
         if (id)
             return *id;
-        m_report.script(std::move(place), where, script, id.error());
+        m_report.script(std::move(position), where, script, id.error());
         return {};
     }
 
@@ -173,27 +173,27 @@ private:
     // Compiles a filter and transformer, or a response transformer. Returns null after reporting an
     // error.
     std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector,
-                                             const FilterTransformer::Origin &place,
+                                             const FilterTransformer::Origin &position,
                                              ProblemPart part, const FilterConfig &filter,
                                              const TransformerConfig &transformer)
     {
         const auto inbound = dataType(connector, transformer.inbound,
-                                      place.name + u", inbound data type"_s);
+                                      position.name + u", inbound data type"_s);
         const auto outbound = dataType(connector, transformer.outbound,
-                                       place.name + u", outbound data type"_s);
+                                       position.name + u", outbound data type"_s);
         const bool hasTypes = inbound && outbound;
         Result<std::unique_ptr<FilterTransformer>, CompileError> made = CompileError(Error());
         if (hasTypes) {
-            made = FilterTransformer::create(place, filter, transformer, *m_parts.scripts,
+            made = FilterTransformer::create(position, filter, transformer, *m_parts.scripts,
                                              m_services.dataTypes);
             if (made)
                 return std::move(*made);
         }
         const bool hasFaultyRule = m_report.elements(
-            {connector.metaDataId, ProblemPart::Filter}, place.name,
+            {connector.metaDataId, ProblemPart::Filter}, position.name,
             checkElements(filter.rules, ElementList::Rules));
         const bool hasFaultyStep = m_report.elements(
-            {connector.metaDataId, part}, place.name,
+            {connector.metaDataId, part}, position.name,
             checkElements(transformer.steps, ElementList::Steps));
         if (hasTypes && !hasFaultyRule && !hasFaultyStep)
             m_report.compileError(ProblemKind::Script, {connector.metaDataId, part}, made.error());
@@ -282,7 +282,7 @@ private:
         if (!m_parts.sourceSettings.processBatch)
             return;
         const QString where = u"Source, Process Batch"_s;
-        const ProblemLocation place{sourceMetaDataId, ProblemPart::DataTypes};
+        const ProblemLocation position{sourceMetaDataId, ProblemPart::DataTypes};
         const DataTypeConfig &inbound = m_parts.config.source.transformer.inbound;
         const DataTypeInfo *type = m_services.dataTypes.find(inbound.name);
         if (!type->batchFormat) {
@@ -295,7 +295,7 @@ private:
         }
         auto format = type->batchFormat(inbound.properties);
         if (!format) {
-            m_report.error(ProblemKind::Batch, place, where, format.error().message);
+            m_report.error(ProblemKind::Batch, position, where, format.error().message);
             return;
         }
         Batching batching{std::move(*format), {}};
@@ -303,9 +303,10 @@ private:
             const auto script = m_parts.scripts->compileScript(
                 u"Batch script"_s, batching.format.script, CodeContext::Batch);
             if (!script)
-                m_report.script(place, u"Batch script"_s, batching.format.script, script.error());
+                m_report.script(position, u"Batch script"_s, batching.format.script,
+                                script.error());
             else if (!script->valid())
-                m_report.error(ProblemKind::Batch, place, where, u"no batch script was set."_s);
+                m_report.error(ProblemKind::Batch, position, where, u"no batch script was set."_s);
             else
                 batching.script = *script;
         }
@@ -314,12 +315,12 @@ private:
 
     void destinations()
     {
-        for (const auto &places : destinationChains(m_parts.config)) {
+        for (const auto &positions : destinationChains(m_parts.config)) {
             Chain chain;
-            chain.id = places.front().chainId;
-            for (const ChainPosition &place : places) {
+            chain.id = positions.front().chainId;
+            for (const ChainPosition &position : positions) {
                 std::unique_ptr<Destination> destination = makeDestination(
-                    *m_parts.config.connector(place.metaDataId), place);
+                    *m_parts.config.connector(position.metaDataId), position);
                 if (!destination) {
                     assert(m_report.hasError()); // Otherwise the channel would run without it.
                     continue;
@@ -334,16 +335,16 @@ private:
     std::unique_ptr<FilterTransformer> responseStage(const ConnectorConfig &config,
                                                      const QString &where)
     {
-        const FilterTransformer::Origin place{u"Response of "_s + where,
-                                              CodeContext::ResponseTransformer};
+        const FilterTransformer::Origin position{u"Response of "_s + where,
+                                                 CodeContext::ResponseTransformer};
         if (config.responseTransformer)
-            return stage(config, place, ProblemPart::ResponseTransformer, {},
+            return stage(config, position, ProblemPart::ResponseTransformer, {},
                          *config.responseTransformer);
         // By default the response has the outbound data type, whose errors were already reported
         // for the transformer.
         const DataTypeConfig &type = config.transformer.outbound;
-        auto made = FilterTransformer::create(place, {}, {{}, type, type, {}, {}}, *m_parts.scripts,
-                                              m_services.dataTypes);
+        auto made = FilterTransformer::create(position, {}, {{}, type, type, {}, {}},
+                                              *m_parts.scripts, m_services.dataTypes);
         if (made)
             return std::move(*made);
         if (m_services.dataTypes.create(type.name, type.properties))
@@ -355,11 +356,11 @@ private:
 
     // Returns null after reporting an error.
     std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config,
-                                                 const ChainPosition &place)
+                                                 const ChainPosition &position)
     {
         const QString where = describeConnector(config);
         Destination::Compiled compiled;
-        compiled.place = place;
+        compiled.position = position;
         compiled.filterTransformer = stage(
             config, {where, CodeContext::DestinationFilterTransformer}, ProblemPart::Transformer,
             config.filter, config.transformer);
@@ -376,13 +377,14 @@ private:
             return {};
         compiled.connector = std::move(*connector);
 
-        const QString threadPlace =
+        const QString threadNameSuffix =
             u"%1, %2 (%3)"_s.arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
-        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName, threadPlace);
+        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName,
+                                                               threadNameSuffix);
         const auto settings = DestinationSettings::from(config.properties);
         if (settings.queueEnabled) {
             compiled.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
-                m_parts.config.id, config.metaDataId, settings, threadPlace,
+                m_parts.config.id, config.metaDataId, settings, threadNameSuffix,
                 [maps = sharedMaps(m_parts)](const QString &key) { return maps.shared(key); }});
         }
         return std::make_unique<Destination>(config, *type, std::move(compiled));

@@ -21,10 +21,10 @@ void submitRemoval(const CompiledChannel &parts, const ProcessingContext &proces
                             config.removeOnlyFilteredOnCompletion
                                 ? WriteBatch::RemovalScope::FilteredOnly
                                 : WriteBatch::RemovalScope::All,
-                            WriteBatch::RemovalWhen::Complete);
+                            WriteBatch::RemovalCondition::Complete);
     }
     if (config.removeAttachmentsOnCompletion)
-        batch.removeAttachments(processing.messageId, WriteBatch::RemovalWhen::Complete);
+        batch.removeAttachments(processing.messageId, WriteBatch::RemovalCondition::Complete);
     if (!batch.isEmpty())
         pending.submit(std::move(batch), processing.durability);
 }

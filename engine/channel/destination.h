@@ -27,7 +27,7 @@ public:
     /// The components that buildChannel() creates for a destination.
     struct Compiled
     {
-        ChainPosition place;
+        ChainPosition position;
         std::unique_ptr<FilterTransformer> filterTransformer;
         std::unique_ptr<FilterTransformer> responseTransformer;
         std::unique_ptr<DestinationConnector> connector;
@@ -38,7 +38,7 @@ public:
 
     const ConnectorConfig &config() const { return m_config; }
     const DestinationSettings &settings() const { return m_settings; }
-    const ChainPosition &place() const { return m_compiled.place; }
+    const ChainPosition &position() const { return m_compiled.position; }
     DestinationConnector &connector() const { return *m_compiled.connector; }
     const FilterTransformer &filterTransformer() const { return *m_compiled.filterTransformer; }
     const FilterTransformer &responseTransformer() const { return *m_compiled.responseTransformer; }

@@ -15,10 +15,10 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.messageId = source.messageId;
     message.channelId = source.channelId;
     message.channelName = source.channelName;
-    message.metaDataId = destination.place().metaDataId;
+    message.metaDataId = destination.position().metaDataId;
     message.connectorName = destination.config().name;
-    message.chainId = destination.place().chainId;
-    message.orderId = destination.place().orderId;
+    message.chainId = destination.position().chainId;
+    message.orderId = destination.position().orderId;
     message.receivedDate = QDateTime::currentMSecsSinceEpoch();
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;
@@ -42,9 +42,9 @@ void runChain(const CompiledChannel &parts, const ConnectorMessage &source, Chai
             run.complete = false;
             return;
         }
-        const bool goesOn = processed.outcome == DestinationProcessor::Outcome::Done
+        const bool continues = processed.outcome == DestinationProcessor::Outcome::Done
             && i + 1 < run.destinations.size();
-        if (goesOn) {
+        if (continues) {
             ConnectorMessage next = nextConnectorMessage(run.messages[i], source,
                                                          *run.destinations[i + 1]);
             processed.last->insertConnectorMessage(next);
@@ -52,7 +52,7 @@ void runChain(const CompiledChannel &parts, const ConnectorMessage &source, Chai
             run.messages.push_back(std::move(next));
         }
         pending.submit(std::move(*processed.last), processing.durability);
-        if (!goesOn)
+        if (!continues)
             return;
     }
 }

@@ -258,7 +258,8 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
 // Finishes a PENDING message from its stored response.
 DestinationProcessor::Processed DestinationProcessor::finishPending()
 {
-    if (!m_message.response) { // sent while the channel's storage mode kept no responses
+    // The storage mode in effect when the message was sent did not keep responses.
+    if (!m_message.response) {
         m_message.status = MessageStatus::Error;
         m_message.setError(
             ErrorKind::Response,
@@ -270,8 +271,8 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
         return {Outcome::Done, std::move(batch)};
     }
     Response response = *m_message.response;
-    normalizeStatus(response,
-                    m_settings.queueEnabled); // queueing may have been switched off meanwhile
+    // Queuing may have been disabled since the message was sent.
+    normalizeStatus(response, m_settings.queueEnabled);
     return endTransformed(std::move(response), newBatch());
 }
 

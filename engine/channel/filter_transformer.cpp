@@ -26,17 +26,17 @@ QString serializerError(const DataType &type, const Error &error)
 } // namespace
 
 Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::create(
-    const Origin &place, const FilterConfig &filter, const TransformerConfig &transformer,
+    const Origin &origin, const FilterConfig &filter, const TransformerConfig &transformer,
     ScriptPool &scripts, const DataTypeRegistry &dataTypes)
 {
     std::unique_ptr<FilterTransformer> self(new FilterTransformer);
     self->m_scripts = &scripts;
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
-        return CompileError(inbound.error(), place.name + u", inbound data type"_s);
+        return CompileError(inbound.error(), origin.name + u", inbound data type"_s);
     auto outbound = dataTypes.create(transformer.outbound.name, transformer.outbound.properties);
     if (!outbound)
-        return CompileError(outbound.error(), place.name + u", outbound data type"_s);
+        return CompileError(outbound.error(), origin.name + u", outbound data type"_s);
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
 
@@ -48,7 +48,7 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     if (!self->m_active)
         return self;
 
-    FilterTransformerSource source{place.name, filter.rules, transformer.steps, place.context};
+    FilterTransformerSource source{origin.name, filter.rules, transformer.steps, origin.context};
     if (!filter.hasEnabledRule() && !transformer.hasEnabledStep()) {
         // Even without steps, the message must be serialized and deserialized.
         ScriptElement empty;
@@ -64,7 +64,7 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     if (hasTemplate) {
         auto serialized = self->m_outbound->serialize(transformer.outboundTemplate);
         if (!serialized)
-            return CompileError(serialized.error(), place.name + u", outbound template"_s);
+            return CompileError(serialized.error(), origin.name + u", outbound template"_s);
         self->m_outboundTemplate = std::move(*serialized);
     }
     return self;
@@ -126,7 +126,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
                                 message.processingError);
         return Verdict::Failed;
     }
-    // A rejected message keeps the last form it reached.
+    // Store the transformed content even if the message was filtered.
     message.transformed = Content{outcome.value->message,
                                   serializationKindName(m_outbound->serializationKind())};
     if (!outcome.value->accepted)

@@ -26,7 +26,7 @@ public:
     /// Compiles the rules and steps into `scripts`, which must outlive the result. Fails with
     /// Invalid for a syntax error (giving its location) or an unusable data type.
     static Result<std::unique_ptr<FilterTransformer>, CompileError> create(
-        const Origin &place, const FilterConfig &filter, const TransformerConfig &transformer,
+        const Origin &origin, const FilterConfig &filter, const TransformerConfig &transformer,
         ScriptPool &scripts, const DataTypeRegistry &dataTypes);
 
     /// Rejected means filtered out. Failed means that a script or a serializer failed.

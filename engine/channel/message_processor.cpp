@@ -136,7 +136,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     // Stored with the message, so that a destination added later never receives it.
     std::vector<MetaDataId> destinations;
     for (const auto &destination : m_parts.destinations) {
-        const MetaDataId md = destination->place().metaDataId;
+        const MetaDataId md = destination->position().metaDataId;
         if (!raw.destinationIds
             || std::find(raw.destinationIds->begin(), raw.destinationIds->end(), md)
                 != raw.destinationIds->end())
@@ -287,7 +287,8 @@ void MessageProcessor::processSource()
         for (const Chain &chain : m_parts.chains) {
             ChainRun run;
             for (Destination *destination : chain.destinations) {
-                if (std::find(set.begin(), set.end(), destination->place().metaDataId) != set.end())
+                if (std::find(set.begin(), set.end(), destination->position().metaDataId)
+                    != set.end())
                     run.destinations.push_back(destination);
             }
             if (run.destinations.empty())
@@ -326,7 +327,7 @@ void MessageProcessor::resumeChains(const std::vector<MetaDataId> &enabled)
         ChainRun run;
         for (const Chain &chain : m_parts.chains) {
             for (Destination *destination : chain.destinations) {
-                const MetaDataId md = destination->place().metaDataId;
+                const MetaDataId md = destination->position().metaDataId;
                 const bool follows = !run.destinations.empty()
                     && std::find(enabled.begin(), enabled.end(), md) != enabled.end()
                     && begun.insert(md).second;

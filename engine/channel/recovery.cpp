@@ -68,14 +68,12 @@ private:
 class Recovery
 {
 public:
-    // Recovers messages up to the id `upTo`.
+    // Recovers messages with IDs up to `upTo`. m_received starts with a page of one row, because
+    // with a source queue usually only the first row is needed.
     Recovery(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
              std::unique_ptr<MessageReader> reader, MessageId upTo)
         : m_parts(parts), m_pool(pool), m_halted(std::move(halted)), m_reader(std::move(reader)),
-          m_upTo(upTo)
-          // With the source queue on only the first is looked at, unless older messages come after
-          // it.
-          ,
+          m_upTo(upTo),
           m_received([this](MessageId after, int limit) { return receivedAfter(after, limit); }, 1,
                      receivedPage),
           m_unfinished(
@@ -101,9 +99,9 @@ public:
             if (auto advanced = advance(last); !advanced)
                 return advanced;
             const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();
-            const bool queueGoesOn = !m_parts.sourceSettings.respondAfterProcessing
+            const bool queueContinues = !m_parts.sourceSettings.respondAfterProcessing
                 && olderOnesAreDone;
-            const MessageId received = queueGoesOn ? nothing : m_received.id();
+            const MessageId received = queueContinues ? nothing : m_received.id();
             last = std::min({received, m_unfinished.id(), m_pending.id()});
             if (last == nothing)
                 break;
@@ -182,7 +180,7 @@ private:
     const std::unique_ptr<MessageReader> m_reader;
     const MessageId m_upTo;
     Cursor<ConnectorMessage> m_received; // (a) RECEIVED at the source
-    Cursor<MessageId> m_unfinished; // (b) not processed, the source done
+    Cursor<MessageId> m_unfinished; // (b) Unprocessed, but past the source.
     Cursor<MessageId> m_pending; // (c) with a PENDING destination
     int m_attempted = 0;
     int m_recovered = 0;

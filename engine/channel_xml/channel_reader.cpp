@@ -54,7 +54,7 @@ const PropertyTree *firstOutdated(const PropertyTree &element)
     return nullptr;
 }
 
-// Names of transports by the class of their properties, for files that leave the name out.
+// Maps a properties class to its transport name, for files that omit the name.
 QString transportOf(const QByteArray &propertiesClass)
 {
     static constexpr std::pair<const char *, const char *> names[] = {
@@ -143,7 +143,7 @@ MetaDataId readMetaDataId(const PropertyTree &connector, MetaDataId defaultValue
     return number < 0 || number > largestMetaDataId ? -1 : MetaDataId(number);
 }
 
-// An empty element means never, as a missing one does.
+// An empty or missing element disables pruning.
 PruningSettings readPruning(const PropertyTree &tree)
 {
     const auto days = [&tree](const char *name) -> std::optional<int> {
@@ -217,11 +217,11 @@ std::optional<Error> ChannelReader::check(const PropertyTree &document)
     const QString named = m_channel.name.isEmpty() ? u"The channel"_s
                                                    : u"Channel \"%1\""_s.arg(m_channel.name);
     const QVersionNumber version = versionOf(document);
-    const auto outdated = [&](const QString &what, const QVersionNumber &its) {
+    const auto outdated = [&](const QString &what, const QVersionNumber &elementVersion) {
         return invalid(u"%1 is of version %2. Files from before %3 can't be read "
                        "yet: import the file into version %3 or later of "
                        "the program that wrote it, and export it again"_s.arg(
-                           what, its.toString(), oldestReadable.toString()));
+                           what, elementVersion.toString(), oldestReadable.toString()));
     };
     if (version < oldestReadable)
         return outdated(named, version);

@@ -199,8 +199,8 @@ Result<ChannelTag> readChannelTag(const PropertyTree &tree)
     const auto part = [&tree](const char *path, int defaultValue) {
         return std::clamp(int(tree.number(path, defaultValue)), 0, 255);
     };
-    tag.colour = {part("backgroundColor/red", 0), part("backgroundColor/green", 0),
-                  part("backgroundColor/blue", 0), part("backgroundColor/alpha", 255)};
+    tag.color = {part("backgroundColor/red", 0), part("backgroundColor/green", 0),
+                 part("backgroundColor/blue", 0), part("backgroundColor/alpha", 255)};
     return tag;
 }
 
@@ -210,10 +210,10 @@ PropertyTree writeChannelTag(const ChannelTag &tag)
     tree.set("id", tag.id.toUtf8());
     tree.set("name", tag.name.toUtf8());
     writeIds(tree, "channelIds", tag.channels);
-    const std::pair<const char *, int> parts[] = {{"red", tag.colour.red},
-                                                  {"green", tag.colour.green},
-                                                  {"blue", tag.colour.blue},
-                                                  {"alpha", tag.colour.alpha}};
+    const std::pair<const char *, int> parts[] = {{"red", tag.color.red},
+                                                  {"green", tag.color.green},
+                                                  {"blue", tag.color.blue},
+                                                  {"alpha", tag.color.alpha}};
     for (const auto &[name, value] : parts)
         tree.set(QByteArray("backgroundColor/") + name, QByteArray::number(value));
     return tree;

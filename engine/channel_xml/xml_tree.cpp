@@ -12,8 +12,8 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t maxTreeDepth =
-    200; // channel files reach about 20; readers and writers of trees recurse
+// Bounds recursion in the tree readers and writers. Channel files are about 20 levels deep.
+constexpr size_t maxTreeDepth = 200;
 
 class TreeReader
 {
@@ -53,7 +53,7 @@ Result<PropertyTree> TreeReader::read()
                 if (!element.text.trimmed().isEmpty())
                     return problem(
                         u"<%1> mixes text and elements"_s.arg(QString::fromUtf8(element.name)));
-                element.text.clear(); // the indent
+                element.text.clear(); // Discard indentation.
             }
             endElement();
             break;

@@ -45,8 +45,8 @@ DataTypeRegistry::DataTypeRegistry()
 
 const DataTypeInfo *DataTypeRegistry::find(const QString &name) const
 {
-    const bool isEdi = name == QLatin1String("EDI")
-        || name == QLatin1String("X12"); // as versions before 3.0 wrote it
+    // Channel files before version 3.0 use the short names.
+    const bool isEdi = name == QLatin1String("EDI") || name == QLatin1String("X12");
     const QString current = isEdi ? u"EDI/X12"_s : name;
     for (const DataTypeInfo &type : m_types) {
         if (type.name == current)

@@ -377,8 +377,8 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
         return Outcome::Finished;
     }
     // A COMMIT whose response was lost may have succeeded, so it must not be repeated.
-    const bool isInDoubt = isApplied && m_connection->isLost();
-    if (retry == Retry::Allowed && isTransient(state.error()) && !isInDoubt)
+    const bool isOutcomeUnknown = isApplied && m_connection->isLost();
+    if (retry == Retry::Allowed && isTransient(state.error()) && !isOutcomeUnknown)
         return Outcome::Retry;
     if (isolation == Isolation::None && hasBegun && !isApplied && group.size() > 1)
         return Outcome::RetryWithSavepoints;

@@ -18,8 +18,7 @@ namespace millrace {
 
 namespace {
 
-// The lock that one engine holds on the database; any number that no other program is likely to
-// choose.
+// The key of the advisory lock that an engine holds. The value is arbitrary.
 constexpr const char *engineLockKey = "7308325170464157541";
 
 template<auto free>
@@ -117,8 +116,8 @@ QString addressOf(std::map<QByteArray, QByteArray> parts)
         return value.isEmpty() ? QByteArray() : before + value.toPercentEncoding() + after;
     };
     const QByteArray host = parts["host"];
-    const bool isName = !host.contains('/') && !host.contains(':')
-        && !host.contains(','); // else among the options, at the end
+    // Other forms of host are passed with the options at the end.
+    const bool isName = !host.contains('/') && !host.contains(':') && !host.contains(',');
     QByteArray address = "postgresql://" + take("user", "", "@");
     if (isName)
         address += take("host", "", "") + take("port", ":", "");
@@ -193,7 +192,7 @@ private:
         const auto [end, error] = std::to_chars(digits.data(), digits.data() + digits.size(),
                                                 value);
         QByteArray &kept = m_kept[size_t(parameter - 1)];
-        kept.resize(0); // keeps its memory
+        kept.resize(0); // Keeps the capacity.
         kept.append(digits.data(), end - digits.data());
         m_values.set(parameter, kept.constData(), 0, false);
     }
@@ -393,8 +392,8 @@ Result<void> PostgresConnection::flush()
             outcome = failure(result.get());
         if (isDone && outcome && ifMissing && std::strcmp(PQcmdTuples(result.get()), "0") == 0)
             outcome = ifMissing();
-        const ResultPointer end(
-            PQgetResult(m_handle)); // null: each statement's results end with one
+        // Consume the null result that terminates each statement's results.
+        const ResultPointer end(PQgetResult(m_handle));
     }
     m_posted.clear();
     const ResultPointer sync(PQgetResult(m_handle));
@@ -435,7 +434,7 @@ Result<void> PostgresConnection::begin(TransactionKind kind)
     return postText("SET LOCAL synchronous_commit TO OFF");
 }
 
-// A COMMIT of a transaction in which something failed succeeds, as a ROLLBACK.
+// PostgreSQL reports success for COMMIT of a failed transaction, but rolls it back.
 Result<void> PostgresConnection::commit()
 {
     if (const Result<void> flushed = flush(); !flushed)

@@ -156,8 +156,7 @@ QString SqliteConnection::version()
 Result<void> SqliteConnection::configure(DatabaseAccess access)
 {
     sqlite3_extended_result_codes(m_handle, 1);
-    // The first statement is also the first that reads the file, so it finds out whether it is a
-    // database.
+    // SQLite opens files lazily, so the first statement detects a file that is not a database.
     if (access == DatabaseAccess::ReadOnly)
         return execute("SELECT count(*) FROM sqlite_master; PRAGMA query_only = ON;");
     if (sqlite3_db_readonly(m_handle, "main") == 1)

@@ -42,7 +42,7 @@ private:
 
     sqlite3 *m_handle = nullptr; ///< Owned by m_database.
     Durability m_durability = Durability::Durable;
-    std::unique_ptr<SqlStatement> m_begin, m_commit; // prepared when first used
+    std::unique_ptr<SqlStatement> m_begin, m_commit; ///< Prepared on first use.
 };
 
 } // namespace millrace

@@ -13,8 +13,8 @@ namespace millrace {
 
 struct EventBus::Queue
 {
-    Queue(QString name, unsigned wantedKinds, size_t most, Handler callback)
-        : threadName(std::move(name)), kinds(wantedKinds), capacity(most),
+    Queue(QString name, unsigned wantedKinds, size_t maxCount, Handler callback)
+        : threadName(std::move(name)), kinds(wantedKinds), capacity(maxCount),
           handler(std::move(callback))
     {}
 

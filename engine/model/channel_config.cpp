@@ -8,9 +8,9 @@ namespace millrace {
 
 namespace {
 
-int bounded(qint64 number, int least, int most = std::numeric_limits<int>::max())
+int bounded(qint64 number, int minValue, int maxValue = std::numeric_limits<int>::max())
 {
-    return int(std::clamp<qint64>(number, least, most));
+    return int(std::clamp<qint64>(number, minValue, maxValue));
 }
 
 constexpr int maxThreads = 1000;

@@ -79,7 +79,7 @@ struct ChannelProblem
 {
     ProblemSeverity severity = ProblemSeverity::Error;
     ProblemKind kind = ProblemKind::Property;
-    ProblemLocation place;
+    ProblemLocation location;
     QString where; ///< The location for display. May be empty.
     QString text; ///< The description. Starts in lower case if it follows `where`.
 

@@ -147,11 +147,11 @@ CodeTemplateLibrary withOwnIds(CodeTemplateLibrary bundled,
                                const std::vector<CodeTemplateLibrary> &libraries)
 {
     for (CodeTemplate &codeTemplate : bundled.templates) {
-        const bool isAnothers = std::any_of(
+        const bool isUsedByOther = std::any_of(
             libraries.begin(), libraries.end(), [&](const CodeTemplateLibrary &library) {
                 return library.id != bundled.id && withId(library.templates, codeTemplate.id);
             });
-        if (isAnothers)
+        if (isUsedByOther)
             codeTemplate.id = QUuid::createUuidV5(QUuid(),
                                                   bundled.id + QLatin1Char('/') + codeTemplate.id)
                                   .toString(QUuid::WithoutBraces);

@@ -14,7 +14,7 @@ namespace {
 constexpr int documentVersion = 1;
 const QString versionKey = u"millraceMessage"_s;
 
-// The contents that are bytes with a data type.
+// Describes a content type that consists of bytes and a data type.
 struct ContentRow
 {
     QString key;

@@ -37,10 +37,10 @@ T *sameAs(std::vector<T> &items, const T &wanted)
 template<typename T>
 void takeName(T &known, const QString &name, const std::vector<T> &items)
 {
-    const bool isAnothers = std::any_of(items.begin(), items.end(), [&](const T &item) {
+    const bool isUsedByOther = std::any_of(items.begin(), items.end(), [&](const T &item) {
         return &item != &known && item.name.toCaseFolded() == name.toCaseFolded();
     });
-    if (!isAnothers)
+    if (!isUsedByOther)
         known.name = name;
 }
 
@@ -230,7 +230,7 @@ void mergeTags(std::vector<ChannelTag> &tags, const std::vector<ChannelTag> &oth
     for (const ChannelTag &other : others) {
         if (ChannelTag *known = sameAs(tags, other)) {
             takeName(*known, other.name, tags);
-            known->colour = other.colour;
+            known->color = other.color;
             known->channels.insert(other.channels.begin(), other.channels.end());
         } else {
             tags.push_back(other);

@@ -49,7 +49,7 @@ struct ChannelTag
 {
     QString id;
     QString name;
-    TagColor colour;
+    TagColor color;
     std::set<ChannelId> channels;
 
     bool operator==(const ChannelTag &) const = default;

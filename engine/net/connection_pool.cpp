@@ -8,7 +8,7 @@ namespace millrace {
 
 namespace {
 
-// Threads come and go, and each may leave a connection behind.
+// Bounds the connections left behind by threads that have exited.
 constexpr size_t maxIdleConnections = 64;
 
 } // namespace

@@ -57,7 +57,8 @@ QByteArrayList splitAtBoundary(const QByteArray &body, const QByteArray &boundar
     for (qsizetype at = body.indexOf(delimiter); at >= 0; at = body.indexOf(delimiter, at + 1)) {
         if (at > 0 && body[at - 1] != '\n')
             continue;
-        qsizetype end = at > start && at > 0 ? at - 1 : at; // the line end before it belongs to it
+        // The preceding line break is part of the boundary.
+        qsizetype end = at > start && at > 0 ? at - 1 : at;
         if (end > start && body[end - 1] == '\r')
             --end;
         pieces << body.mid(start, std::max<qsizetype>(0, end - start));

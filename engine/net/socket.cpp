@@ -28,8 +28,8 @@ constexpr ssize_t maxDiscardedBytes = 1 << 20;
 
 QString systemText(int error)
 {
-    return QString::fromStdString(
-        std::generic_category().message(error)); // strerror is not safe with threads
+    // strerror() is not thread-safe.
+    return QString::fromStdString(std::generic_category().message(error));
 }
 
 struct AddressListDeleter
@@ -171,8 +171,8 @@ Result<Socket> Socket::listenOn(const QString &host, quint16 port)
     FileDescriptor fd = newSocket(address);
     if (!fd.isOpen())
         return listenError(host, port, errno);
-    turnOn(fd, SOL_SOCKET,
-           SO_REUSEADDR); // else a restart has to wait until old connections have timed out
+    // Allow a restart while old connections are in TIME_WAIT.
+    turnOn(fd, SOL_SOCKET, SO_REUSEADDR);
     if (::bind(fd.get(), address.ai_addr, address.ai_addrlen) != 0
         || ::listen(fd.get(), backlog) != 0)
         return listenError(host, port, errno);
@@ -264,7 +264,7 @@ SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Time
     for (;;) {
         if (stop.isRaised())
             return SocketOutcome::Stopped;
-        // Under load the next bytes are there already; poll() only where they are not.
+        // Try recv() before poll(), because under load data is usually available.
         const ssize_t count = ::recv(m_fd.get(), buffer.data(), size_t(buffer.size()), 0);
         if (count > 0) {
             received = QByteArrayView(buffer.constData(), count);
@@ -315,7 +315,7 @@ SocketOutcome Socket::discardInput()
 
 void Socket::finishSending()
 {
-    // Closing with unread bytes sends a reset, which may take the last reply with it.
+    // Closing with unread data sends a reset, which can discard the last reply.
     ::shutdown(m_fd.get(), SHUT_WR);
     discardInput();
 }

@@ -395,7 +395,7 @@ private:
         const QByteArrayView text = m_tokens[i].text;
         if (text == "put") {
             if (const auto key = m_tokens.text(i + 2); key && m_tokens.is(i + 1, "("))
-                m_names.put.insert(*key); // of whatever map
+                m_names.put.insert(*key); // The map is unknown.
         } else if (std::any_of(mapGetters.begin(), mapGetters.end(), [&](const char *getter) {
                        return text == QByteArrayView(getter);
                    })) {

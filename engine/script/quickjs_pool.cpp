@@ -260,7 +260,8 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     }
     realm->endRun();
     const bool isClean = realm->host().end();
-    if (outcome.value && realm->wasInterrupted()) { // while the maps were written
+    // The interruption may have arrived while the maps were being written.
+    if (outcome.value && realm->wasInterrupted()) {
         outcome.value.reset();
         JS_ThrowInternalError(realm->context(), "interrupted");
         outcome.failure = realm->takeFailure(noProgram);

@@ -87,8 +87,8 @@ private:
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
     std::vector<std::unique_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
-    std::deque<CompiledScript>
-        m_scripts; // guarded by m_mutex; a script never changes once it is in
+    /// Guarded by m_mutex. Entries are immutable.
+    std::deque<CompiledScript> m_scripts;
     RuntimeCode m_runtimeCode;
 };
 

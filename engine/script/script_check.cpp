@@ -98,7 +98,7 @@ std::optional<ScriptProblem> checkScript(const QString &script)
     if (problem && rewritten.problem) // The rewriter's position and message are more precise.
         return ScriptProblem{rewritten.problem->line, rewritten.problem->column,
                              rewritten.problem->message};
-    // Where the line was rewritten, its columns are not the script's.
+    // Columns in a rewritten line do not match the original script.
     if (problem && lineOf(source, problem->line) != lineOf(rewritten.source, problem->line))
         problem->column = 0;
     return problem;

@@ -78,8 +78,8 @@ public:
 
 private:
     mutable std::mutex m_mutex;
-    std::shared_ptr<const ValueMap> m_values =
-        std::make_shared<const ValueMap>(); // guarded by m_mutex
+    /// Guarded by m_mutex.
+    std::shared_ptr<const ValueMap> m_values = std::make_shared<const ValueMap>();
 };
 
 /// The variable maps that a script can access. The raw pointers are not owned, and null means that

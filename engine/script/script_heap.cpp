@@ -44,7 +44,7 @@ void *ScriptHeap::allocate(JSMallocState *state, size_t size)
         return nullptr;
     heap->m_used += usableSize(memory);
     ++state->malloc_count;
-    state->malloc_size = heap->m_used; // the garbage collector's threshold looks at it
+    state->malloc_size = heap->m_used; // Used for the garbage collection threshold.
     return memory;
 }
 

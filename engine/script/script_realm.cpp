@@ -8,10 +8,10 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t stackBytes =
-    1u << 20; // of the leasing thread's stack; deeper recursion is a RangeError
-constexpr size_t garbageThreshold = 4u
-    << 20; // cycles are looked for when the heap has grown past it
+// How much of the calling thread's stack a script may use. Deeper recursion throws a RangeError.
+constexpr size_t stackBytes = 1u << 20;
+// The heap size above which the cycle collector runs.
+constexpr size_t garbageThreshold = 4u << 20;
 
 QString interruptionText(ScriptFailure::Kind kind)
 {
@@ -82,7 +82,7 @@ JSValueConst ScriptRealm::functions(int number, const QByteArray &bytecode)
 ScriptFailure ScriptRealm::takeFailure(const ScriptProgram &program)
 {
     ScriptFailure failure = millrace::takeFailure(m_context, program);
-    if (m_interruption) { // also while the error was printed
+    if (m_interruption) { // It may have occurred while the error was being formatted.
         failure.kind = *m_interruption;
         failure.message = interruptionText(*m_interruption);
     }

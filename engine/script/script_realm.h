@@ -75,7 +75,7 @@ private:
     JSContext *m_context = nullptr;
     e4x::E4xLimits m_xmlLimits;
     std::unique_ptr<Host> m_host;
-    std::vector<JSValue> m_functions; // by script number; undefined: not loaded
+    std::vector<JSValue> m_functions; ///< Indexed by script number; undefined until loaded.
     JSValue m_functionsOfRun = JS_UNDEFINED;
     std::chrono::steady_clock::time_point m_deadline = std::chrono::steady_clock::time_point::max();
     std::optional<ScriptFailure::Kind> m_interruption;

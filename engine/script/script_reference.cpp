@@ -49,9 +49,9 @@ const Contexts withMaps{
     GlobalPreprocessor,    GlobalPostprocessor,     Preprocessor,
     Postprocessor,         SourceFilterTransformer, DestinationFilterTransformer,
     DestinationDispatcher, ResponseTransformer};
-const Contexts destinationSetPlaces{GlobalPreprocessor, Preprocessor, SourceFilterTransformer};
-const Contexts statusPlaces{GlobalPostprocessor, Postprocessor, DestinationDispatcher,
-                            ResponseTransformer};
+const Contexts destinationSetContexts{GlobalPreprocessor, Preprocessor, SourceFilterTransformer};
+const Contexts statusConstantContexts{GlobalPostprocessor, Postprocessor, DestinationDispatcher,
+                                      ResponseTransformer};
 const Contexts preprocessors{GlobalPreprocessor, Preprocessor};
 const Contexts postprocessors{GlobalPostprocessor, Postprocessor};
 const Contexts onlyResponse{ResponseTransformer};
@@ -121,13 +121,13 @@ const std::vector<Group> &groups()
              {"Status.TRANSFORMED", "", everywhere, "The message has passed the transformer."},
              {"Status.PENDING", "", everywhere,
               "It was sent, and its response is not processed yet."},
-             {"SENT", "", statusPlaces, "Status.SENT."},
-             {"ERROR", "", statusPlaces, "Status.ERROR."},
-             {"QUEUED", "", statusPlaces, "Status.QUEUED."},
-             {"FILTERED", "", statusPlaces, "Status.FILTERED."},
-             {"RECEIVED", "", statusPlaces, "Status.RECEIVED."},
-             {"TRANSFORMED", "", statusPlaces, "Status.TRANSFORMED."},
-             {"PENDING", "", statusPlaces, "Status.PENDING."},
+             {"SENT", "", statusConstantContexts, "Status.SENT."},
+             {"ERROR", "", statusConstantContexts, "Status.ERROR."},
+             {"QUEUED", "", statusConstantContexts, "Status.QUEUED."},
+             {"FILTERED", "", statusConstantContexts, "Status.FILTERED."},
+             {"RECEIVED", "", statusConstantContexts, "Status.RECEIVED."},
+             {"TRANSFORMED", "", statusConstantContexts, "Status.TRANSFORMED."},
+             {"PENDING", "", statusConstantContexts, "Status.PENDING."},
              {"ResponseFactory", "", everywhere, "Creates responses."},
              {"ResponseFactory.getSentResponse", "(message)", everywhere,
               "A response with the status SENT."},
@@ -199,13 +199,14 @@ const std::vector<Group> &groups()
               "Sends a text or RawMessage to a channel and waits for its response."},
              {"router.routeMessageByChannelId", "(channelId, message)", withConnectorMessage,
               "Like routeMessage, but by channel ID."},
-             {"destinationSet", "", destinationSetPlaces,
+             {"destinationSet", "", destinationSetContexts,
               "Which destinations the message goes to."},
-             {"destinationSet.remove", "(destinations)", destinationSetPlaces,
+             {"destinationSet.remove", "(destinations)", destinationSetContexts,
               "Removes destinations by name or metadata ID. Returns whether the set changed."},
-             {"destinationSet.removeAllExcept", "(destinations)", destinationSetPlaces,
+             {"destinationSet.removeAllExcept", "(destinations)", destinationSetContexts,
               "Removes all other destinations."},
-             {"destinationSet.removeAll", "()", destinationSetPlaces, "Removes all destinations."},
+             {"destinationSet.removeAll", "()", destinationSetContexts,
+              "Removes all destinations."},
              {"RawMessage", "(content, destinations, sourceMap)", everywhere,
               "A message to return from a JavaScript Reader or pass to the router."},
              {"ChannelUtil", "", everywhere, "The workspace's channels."},
@@ -391,7 +392,7 @@ QByteArray contextsText(const Contexts &contexts)
     return text;
 }
 
-// Which members the name's value has (script_members.cpp).
+// Returns the type name under which script_members.cpp lists the value's members.
 QString typeOf(const Row &row)
 {
     const QByteArrayView name(row.name);

@@ -123,7 +123,8 @@ Result<QByteArray> mapper(const ScriptElement &step, ElementScope &place)
     for (const auto &[name, map] : maps) {
         if (name != scope)
             continue;
-        // An error in the mapping gives the default; one in the default or a pattern is an error.
+        // If the mapping throws, the default value is used. Errors in the default value or a
+        // pattern propagate.
         return "var mapping; try { mapping = " + expression(step.properties.value("mapping"))
             + "; } catch (e) { mapping = ''; }\n"
             + putIntoMap(place, map, quoted(step.properties.value("variable")),
@@ -218,8 +219,8 @@ Result<QByteArray> iterator(const ScriptElement &step, ElementScope &place)
     return (std::exchange(place.before, {}) << loop << std::exchange(place.after, {})).join('\n');
 }
 
-// The condition that a Rule Builder or Destination Set Filter asks of `field`. `length` is how
-// EXISTS counts.
+// Generates the test of `field` for a Rule Builder or Destination Set Filter. EXISTS uses `length`
+// to get the size.
 Result<QByteArray> condition(const ScriptElement &element, const QByteArray &field,
                              const QByteArray &length)
 {

@@ -8,7 +8,7 @@ namespace millrace {
 
 bool TextReader::fill()
 {
-    // A character may be spread over two pieces, so a piece may give no text.
+    // A character can span two chunks, so a chunk may produce no text.
     for (const qsizetype before = m_text.size(); m_text.size() == before;) {
         if (m_ended)
             return false;
@@ -67,14 +67,14 @@ std::optional<QString> TextReader::readLine()
     return m_failure ? std::nullopt : std::optional(line);
 }
 
-std::optional<QString> TextReader::read(qsizetype most)
+std::optional<QString> TextReader::read(qsizetype maxCount)
 {
     skipLineFeed();
     if (!hasNext())
         return std::nullopt;
     QString text;
-    while (text.size() < most && hasNext()) {
-        const qsizetype length = std::min(most - text.size(), m_text.size() - m_at);
+    while (text.size() < maxCount && hasNext()) {
+        const qsizetype length = std::min(maxCount - text.size(), m_text.size() - m_at);
         text += QStringView(m_text).sliced(m_at, length);
         m_at += length;
     }

@@ -25,7 +25,7 @@ public:
     /// Returns the next line without its LF, CR or CRLF, or std::nullopt at the end.
     std::optional<QString> readLine();
     /// Returns up to `most` code units, or std::nullopt at the end.
-    std::optional<QString> read(qsizetype most);
+    std::optional<QString> read(qsizetype maxCount);
     /// Skips up to `count` code units and returns the number skipped.
     qsizetype skip(qsizetype count);
     /// Marks the position for reset(). The mark stays valid for at least `limit` code units.
@@ -47,7 +47,7 @@ private:
     qsizetype m_at = 0;
     std::optional<qsizetype> m_mark; ///< An index into m_text.
     qsizetype m_markLimit = 0;
-    bool m_skipsLineFeed = false; // a line ended with CR: an LF that follows belongs to it
+    bool m_skipsLineFeed = false; ///< The last line ended with CR, so skip a following LF.
     bool m_markSkipsLineFeed = false;
     bool m_ended = false;
     std::optional<Error> m_failure;

@@ -199,7 +199,7 @@ private:
     Result<void> next(bool worked) { return ended(worked && m_database.transaction(), true); }
 
     const bool m_isPostgres;
-    QString m_name; // in Qt's registry; empty when closed
+    QString m_name; // The Qt connection name, or empty when closed.
     QSqlDatabase m_database;
     bool m_isInTransaction = false;
 };

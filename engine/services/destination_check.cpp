@@ -55,7 +55,7 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
     for (const Attempt &attempt : attempts) {
         if (attempt.failure)
             problems.push_back({ProblemSeverity::Warning, ProblemKind::Unreachable,
-                                attempt.use.place(), attempt.use.where(), *attempt.failure});
+                                attempt.use.location(), attempt.use.where(), *attempt.failure});
     }
     return problems;
 }

@@ -19,7 +19,7 @@ struct GlobalScriptSlot
     QString ChannelScripts::*text;
 };
 
-const std::vector<GlobalScriptSlot> &places()
+const std::vector<GlobalScriptSlot> &scriptSlots()
 {
     static const std::vector<GlobalScriptSlot> all{
         {u"Deploy"_s, u"Global deploy script"_s, &ChannelScripts::deploy},
@@ -43,7 +43,7 @@ Result<void> GlobalScripts::load()
     if (!stored)
         return stored.error();
     const std::lock_guard lock(m_mutex);
-    for (const GlobalScriptSlot &place : places())
+    for (const GlobalScriptSlot &place : scriptSlots())
         m_texts.*place.text = (*stored)[place.storeName];
     return {};
 }
@@ -64,7 +64,7 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts)
 {
     QStringList problems;
     const auto pool = ScriptPool::create(u"Global scripts"_s, m_workspace.scriptLimits());
-    for (const GlobalScriptSlot &place : places()) {
+    for (const GlobalScriptSlot &place : scriptSlots()) {
         if (const auto compiled = pool->compileScript(place.place, texts.*place.text); !compiled)
             problems << compiled.error().message;
         if (auto saved = m_store.saveSetting(storeCategory, place.storeName, texts.*place.text);

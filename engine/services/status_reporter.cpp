@@ -31,8 +31,9 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
     const bool isRunning = snapshot.state == ChannelState::Started
         || snapshot.state == ChannelState::Paused;
     for (const auto &destination : channel.parts().destinations) {
-        const auto connector = std::ranges::find(
-            snapshot.connectors, destination->place().metaDataId, &ConnectorSnapshot::metaDataId);
+        const auto connector = std::ranges::find(snapshot.connectors,
+                                                 destination->position().metaDataId,
+                                                 &ConnectorSnapshot::metaDataId);
         connector->endpoint = destination->connector().endpoint();
         if (isRunning)
             connector->state = destination->isStarted() ? ChannelState::Started

@@ -231,7 +231,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateErrorCode &operation)
     (*sql)->bind(1, operation.messageId);
     (*sql)->bind(2, qint64(operation.metaDataId));
     (*sql)->bind(3, qint64(operation.errorCode));
-    (*sql)->bind(4, qint64(operation.otherBits));
+    (*sql)->bind(4, qint64(operation.preservedBits));
     return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
@@ -267,7 +267,7 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveContent &operation)
     if (!sql)
         return sql.error();
     (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.when == WriteBatch::RemovalWhen::Decided));
+    (*sql)->bind(2, qint64(operation.when == WriteBatch::RemovalCondition::Always));
     return (*sql)->post();
 }
 
@@ -279,15 +279,16 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveAttachments &operation)
     if (!sql)
         return sql.error();
     (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.when == WriteBatch::RemovalWhen::Decided));
+    (*sql)->bind(2, qint64(operation.when == WriteBatch::RemovalCondition::Always));
     return (*sql)->post();
 }
 
 // One writer may finish the last destination while another marks the message processed. Locking the
 // row ensures that the second sees the change of the first.
-Result<void> BatchApplier::lockBefore(WriteBatch::RemovalWhen when, MessageId messageId)
+Result<void> BatchApplier::lockBefore(WriteBatch::RemovalCondition when, MessageId messageId)
 {
-    if (when == WriteBatch::RemovalWhen::Decided || m_connection.dialect().lockForUpdate.isEmpty())
+    if (when == WriteBatch::RemovalCondition::Always
+        || m_connection.dialect().lockForUpdate.isEmpty())
         return {};
     const Result<SqlStatement *> sql = statement(Sql::LockMessage);
     if (!sql)
@@ -296,7 +297,7 @@ Result<void> BatchApplier::lockBefore(WriteBatch::RemovalWhen when, MessageId me
     return (*sql)->post();
 }
 
-// In segments numbered from 1; an empty attachment has one too.
+// Stores the attachment in segments numbered from 1. An empty attachment has one segment.
 Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
 {
     const Result<SqlStatement *> remove = statement(Sql::RemoveAttachment);
@@ -382,8 +383,8 @@ QByteArray BatchApplier::text(Sql which) const
 // text() replaces @ with the channel's number and GREATEST with the dialect's function.
 QByteArray BatchApplier::templateText(Sql which) const
 {
-    // ?1 is the message, ?2 whether its removal is decided.
-    static const QByteArray ifDecidedOrComplete =
+    // ?1 is the message ID; ?2 is true for unconditional removal.
+    static const QByteArray ifAlwaysOrComplete =
         " AND (?2 = 1 OR (EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1 AND processed)"
         " AND NOT EXISTS (SELECT 1 FROM d_mm@ WHERE message_id = ?1 AND status NOT IN ('F', 'S', "
         "'T'))))";
@@ -418,13 +419,13 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::MarkProcessed: return "UPDATE d_m@ SET processed = TRUE WHERE id = ?1";
     case Sql::LockMessage:
         return "SELECT id FROM d_m@ WHERE id = ?1" + m_connection.dialect().lockForUpdate;
-    case Sql::RemoveContent: return "DELETE FROM d_mc@ WHERE message_id = ?1" + ifDecidedOrComplete;
+    case Sql::RemoveContent: return "DELETE FROM d_mc@ WHERE message_id = ?1" + ifAlwaysOrComplete;
     case Sql::RemoveFilteredContent:
         return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id IN"
                " (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')"
-            + ifDecidedOrComplete;
+            + ifAlwaysOrComplete;
     case Sql::RemoveAttachments:
-        return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifDecidedOrComplete;
+        return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifAlwaysOrComplete;
     case Sql::RemoveAttachment: return "DELETE FROM d_ma@ WHERE message_id = ?1 AND id = ?2";
     case Sql::StoreAttachment: // There is no foreign key, so check that the message exists.
         return "INSERT INTO d_ma@ (message_id, id, type, segment_id, attachment_size, content)"

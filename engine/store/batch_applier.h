@@ -80,7 +80,7 @@ private:
     Result<void> run(const WriteBatch::RemoveAttachments &operation);
     Result<void> run(const WriteBatch::StoreAttachment &operation);
 
-    Result<void> lockBefore(WriteBatch::RemovalWhen when, MessageId messageId);
+    Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);
 
     Result<SqlStatement *> statement(Sql which);
     QByteArray text(Sql which) const;
@@ -92,8 +92,8 @@ private:
     const QByteArray &m_serverId;
     const LocalChannelId m_local;
     const std::vector<MetaDataColumn> &m_columns;
-    std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)>
-        m_statements; // prepared when first used
+    /// Prepared on first use.
+    std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)> m_statements;
 };
 
 } // namespace millrace

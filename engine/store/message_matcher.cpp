@@ -84,8 +84,8 @@ bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition)
     switch (condition.comparison) {
     case Pattern: return false;
     case Wildcards:
-        return text && condition.letters == Qt::CaseInsensitive
-            && isAscii(*text); // LIKE of SQLite ignores case
+        // SQLite's LIKE is case-insensitive only for ASCII.
+        return text && condition.letters == Qt::CaseInsensitive && isAscii(*text);
     case Equal: return !text || condition.letters == Qt::CaseSensitive || isAscii(*text);
     default: return true;
     }

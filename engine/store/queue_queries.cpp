@@ -132,7 +132,7 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
         const MessageId id = contents->value(0).toLongLong();
         if (row->messageId != id && bytes > query.maxBytes)
             break;
-        while (row->messageId != id) // one without contents
+        while (row->messageId != id) // Skip rows without content.
             ++row;
         const auto type = ContentType(contents->value(2).toInt());
         const Result<QByteArray> content = contentOf(*contents, 4, 5);

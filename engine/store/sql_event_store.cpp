@@ -69,12 +69,12 @@ ServerEvent eventFromRow(const QSqlQuery &row)
 }
 
 // Returns a SQL list of `least` and the more severe levels.
-QString levelsFrom(EventLevel least)
+QString levelsFrom(EventLevel minValue)
 {
     QStringList names;
     for (const EventLevel level :
          {EventLevel::Information, EventLevel::Warning, EventLevel::Error}) {
-        if (level >= least)
+        if (level >= minValue)
             names << QLatin1Char('\'') + eventLevelName(level) + QLatin1Char('\'');
     }
     return names.join(u", "_s);

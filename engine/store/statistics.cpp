@@ -56,11 +56,12 @@ ConnectorStatistics difference(const ConnectorStatistics &now, const ConnectorSt
 
 void addDifference(ConnectorStatistics &row, const ConnectorStatistics &difference, Floor floor)
 {
-    const qint64 least = floor == Floor::Zero ? 0 : std::numeric_limits<qint64>::min();
+    const qint64 minValue = floor == Floor::Zero ? 0 : std::numeric_limits<qint64>::min();
     for (qint64 Counters::*counter : allCounters) {
-        row.current.*counter = std::max(least, row.current.*counter + difference.current.*counter);
+        row.current
+            .*counter = std::max(minValue, row.current.*counter + difference.current.*counter);
         row.lifetime
-            .*counter = std::max(least, row.lifetime.*counter + difference.lifetime.*counter);
+            .*counter = std::max(minValue, row.lifetime.*counter + difference.lifetime.*counter);
     }
 }
 

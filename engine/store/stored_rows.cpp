@@ -51,7 +51,7 @@ public:
         Row *row = find(operation);
         const int before = row ? row->errorCode : 0;
         if (row)
-            row->errorCode = (before & operation.otherBits) | operation.errorCode;
+            row->errorCode = (before & operation.preservedBits) | operation.errorCode;
         return !row || row->errorCode != before;
     }
     bool operator()(const WriteBatch::RemoveContent &) { return forget(); }

@@ -187,13 +187,13 @@ void WriteBatch::markProcessed(MessageId messageId)
 }
 
 // Metadata mode has no content to remove, and keeps the errors.
-void WriteBatch::removeContent(MessageId messageId, RemovalScope scope, RemovalWhen when)
+void WriteBatch::removeContent(MessageId messageId, RemovalScope scope, RemovalCondition when)
 {
     if (m_settings.enabled && m_settings.mode != StorageMode::Metadata)
         m_operations.push_back(RemoveContent{messageId, scope, when});
 }
 
-void WriteBatch::removeAttachments(MessageId messageId, RemovalWhen when)
+void WriteBatch::removeAttachments(MessageId messageId, RemovalCondition when)
 {
     if (m_settings.enabled && m_settings.mode != StorageMode::Metadata)
         m_operations.push_back(RemoveAttachments{messageId, when});
@@ -245,7 +245,7 @@ void WriteBatch::putContent(StoreContent content)
 
 void WriteBatch::dropContent(const ConnectorMessage &owner, ContentType type)
 {
-    bool stored = !isNew(owner); // a row that this very batch makes has no contents yet
+    bool stored = !isNew(owner); // A row inserted by this batch has no stored content yet.
     for (const Operation &operation : m_operations) {
         const auto *earlier = std::get_if<StoreContent>(&operation);
         stored = stored

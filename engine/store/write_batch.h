@@ -85,13 +85,14 @@ public:
 
     /// The connectors whose content removeContent() deletes.
     enum class RemovalScope { All, FilteredOnly };
-    /// Decided removes unconditionally. Complete removes only if, within this batch's transaction,
-    /// the message is processed and every connector message is FILTERED, TRANSFORMED or SENT.
-    enum class RemovalWhen { Decided, Complete };
+    /// With Always, removal is unconditional. With Complete, it happens only if, within this
+    /// batch's transaction, the message is processed and every connector message is FILTERED,
+    /// TRANSFORMED or SENT.
+    enum class RemovalCondition { Always, Complete };
     /// Deletes the message's content, maps and errors.
     void removeContent(MessageId messageId, RemovalScope scope,
-                       RemovalWhen when = RemovalWhen::Decided);
-    void removeAttachments(MessageId messageId, RemovalWhen when = RemovalWhen::Decided);
+                       RemovalCondition when = RemovalCondition::Always);
+    void removeAttachments(MessageId messageId, RemovalCondition when = RemovalCondition::Always);
     /// Inserts or replaces an attachment. The batch fails with NotFound if the message is missing.
     void storeAttachment(MessageId messageId, Attachment attachment);
 
@@ -167,8 +168,8 @@ public:
         MessageId messageId;
         MetaDataId metaDataId;
         int errorCode;
-        int otherBits;
-    }; // otherBits stay
+        int preservedBits; ///< A mask of the stored error code bits to keep.
+    };
     struct UpdateSend
     {
         MessageId messageId;
@@ -193,12 +194,12 @@ public:
     {
         MessageId messageId;
         RemovalScope scope;
-        RemovalWhen when;
+        RemovalCondition when;
     };
     struct RemoveAttachments
     {
         MessageId messageId;
-        RemovalWhen when;
+        RemovalCondition when;
     };
     struct StoreAttachment
     {
@@ -228,7 +229,7 @@ private:
     ChannelId m_channelId;
     StorageSettings m_settings;
     Transaction m_transaction;
-    std::vector<Operation> m_operations; // in the order they were added
+    std::vector<Operation> m_operations; ///< In insertion order.
     std::vector<std::function<void()>> m_callbacks;
     std::shared_ptr<BatchSeries> m_series; ///< May be null.
     bool m_reads = false;

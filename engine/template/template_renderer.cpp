@@ -14,7 +14,7 @@ namespace millrace {
 namespace {
 
 constexpr int maxDepth = 1000; // Keeps recursion within a thread's stack.
-constexpr int maxMacroDepth = 20; // Velocity's
+constexpr int maxMacroDepth = 20; // The same limit as in Velocity.
 constexpr qint64 maxRange = 1'000'000;
 
 // The value of a #define, which is rendered on each use.
@@ -64,7 +64,7 @@ public:
     }
 
 private:
-    TemplateValue m_parent; // the $foreach around it
+    TemplateValue m_parent; // The enclosing $foreach.
     size_t m_count = 0;
     size_t m_size;
 };

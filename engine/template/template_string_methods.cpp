@@ -195,8 +195,8 @@ TemplateCall replace(const QString &text, const TemplateArguments &arguments)
 struct Method
 {
     const char *name;
-    size_t leastArguments;
-    size_t mostArguments;
+    size_t minArguments;
+    size_t maxArguments;
     Handler call;
 };
 
@@ -243,11 +243,11 @@ constexpr Method methods[] = {
 TemplateCall callString(const QByteArray &text, const QByteArray &method,
                         const TemplateArguments &arguments)
 {
-    const auto isMeant = [&](const Method &m) {
-        return method == m.name && arguments.size() >= m.leastArguments
-            && arguments.size() <= m.mostArguments;
+    const auto isMatch = [&](const Method &m) {
+        return method == m.name && arguments.size() >= m.minArguments
+            && arguments.size() <= m.maxArguments;
     };
-    const auto found = std::find_if(std::begin(methods), std::end(methods), isMeant);
+    const auto found = std::find_if(std::begin(methods), std::end(methods), isMatch);
     const bool hasNull = std::any_of(arguments.begin(), arguments.end(),
                                      [](const TemplateValue &v) { return v.isNull(); });
     if (found == std::end(methods) || hasNull)

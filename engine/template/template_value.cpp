@@ -59,7 +59,7 @@ QByteArray mapText(const TemplateMap &map)
     return out + '}';
 }
 
-// The class keeps 1 and "1" apart.
+// The key includes the class name to distinguish 1 from "1".
 QByteArray indexKey(const TemplateValue &key)
 {
     return char('a' + key.variant().index()) + key.text();

@@ -57,5 +57,9 @@ endfunction()
 function(millrace_precompile target)
     if(MILLRACE_PCH)
         target_precompile_headers(${target} REUSE_FROM ${MILLRACE_PCH})
+        # Sources include their own moc output, which leaves this file empty.
+        set_source_files_properties(
+            "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp"
+            PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
     endif()
 endfunction()

@@ -92,7 +92,7 @@ void TestCommandLine::hasHelpPerCommand()
 void TestCommandLine::refuses_data()
 {
     QTest::addColumn<QString>("line");
-    QTest::addColumn<QString>("named"); // stands in the sentence
+    QTest::addColumn<QString>("named"); // Must appear in the error message.
     QTest::newRow("unknown command") << "dance" << "dance";
     QTest::newRow("unknown option") << "status --fast" << "--fast";
     QTest::newRow("option of another command") << "status --channel A" << "--channel";

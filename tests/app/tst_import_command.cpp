@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `millrace import` as scripts run it: the program itself, beside an engine that runs and without
-// one.
+// Tests `millrace import` as a process, with and without a running engine.
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 

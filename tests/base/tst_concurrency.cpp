@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The base room's primitives: the fair semaphore, the worker pool, thread names.
+// Tests the concurrency primitives: the fair semaphore, the worker pool and thread names.
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
@@ -27,21 +27,20 @@ class TestConcurrency : public QObject
 
 private Q_SLOTS:
     void fiftyWaitersAreServedInArrivalOrder();
-    void stoppedWaiterLeavesItsPlaceToTheNext();
+    void canceledWaiterYieldsToNext();
     void tryAcquireDoesNotOvertake();
     void poolRunsTasksSideBySideAndReusesThreads();
     void poolRefusesAfterShutDown();
-    void tasksOfOneThingRunInOrder();
+    void tasksWithSameKeyRunInOrder();
     void threadNamesNestAndAreListed();
     void folderLockIsExclusive();
-    void folderLockNamesWhatIsWrong();
+    void folderLockReportsErrors();
 };
 
 namespace {
 
-// Starts a thread that waits for a permit, and returns when it stands in line: the semaphore has no
-// view of its line, so the next is only started once the one before is known to block (its state in
-// the kernel).
+// Waits until the kernel reports the thread as blocked. The semaphore does not expose its queue, so
+// this is how tests add waiters in a known order.
 void waitUntilBlocked(const std::atomic<pid_t> &tid)
 {
     for (;;) {
@@ -78,7 +77,7 @@ void TestConcurrency::fiftyWaitersAreServedInArrivalOrder()
     QVERIFY(std::is_sorted(order.begin(), order.end()));
 }
 
-void TestConcurrency::stoppedWaiterLeavesItsPlaceToTheNext()
+void TestConcurrency::canceledWaiterYieldsToNext()
 {
     FairSemaphore semaphore(1);
     auto first = semaphore.acquire();
@@ -134,7 +133,7 @@ void TestConcurrency::poolRefusesAfterShutDown()
     QVERIFY(!pool.run([] {}).valid());
 }
 
-void TestConcurrency::tasksOfOneThingRunInOrder()
+void TestConcurrency::tasksWithSameKeyRunInOrder()
 {
     WorkerPool pool;
     OrderedTasks tasks(pool);
@@ -187,7 +186,7 @@ void TestConcurrency::folderLockIsExclusive()
     QVERIFY(FolderLock::take(dir.filePath(u"data"_s)));
 }
 
-void TestConcurrency::folderLockNamesWhatIsWrong()
+void TestConcurrency::folderLockReportsErrors()
 {
     QTemporaryDir dir;
     QFile file(dir.filePath(u"file"_s));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A large block is the system's own, whatever was freed before.
+// Tests that large blocks are allocated directly from the system, regardless of earlier frees.
 #include "engine/base/large_blocks.h"
 #include "tests/support/test_main.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How fast data types read a message to XML and write it back, in nanoseconds for each byte of the
-// message; for several sizes, as no step is to be over linear.
+// Measures conversion to XML and back in nanoseconds per byte, at several sizes to reveal
+// superlinear behavior.
 //
-//   bench_datatypes [--seconds 0.5]
+// bench_datatypes [--seconds 0.5]
 //
-// Compare lines of one run with each other, never figures of two machines.
+// Results are comparable only within one run.
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A store with millions of messages: how long a person waits for the first page, the next ones, a
-// filter by status or by date; how long pruning a day and removing all take, and how long another
-// channel's commit waits meanwhile at most.
+// Measures paging, filtering, pruning and removal in a store with millions of messages, and the
+// longest delay that removal causes for another channel's commits.
 //
-//   bench_large_store [--dir FOLDER] [--metadata 5000000] [--development 500000] [--keep]
+// bench_large_store [--dir FOLDER] [--metadata 5000000] [--development 500000] [--keep]
 //
-// Compare lines of one run with each other, never figures of two machines.
+// Results are comparable only within one run.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How fast the store takes what a channel with a transformer and two destinations in one chain
-// writes: the six transactions T1 to T5 of spec/engine.md section 3 for each message, about 20
-// rows, each awaited before the next.
+// Measures store throughput for a channel with a transformer and two chained destinations: six
+// sequential transactions and about 20 rows per message.
 //
-//   bench_store [--dir FOLDER] [--threads 1,2,8] [--modes development,…] [--seconds 3]
-//   valgrind --tool=callgrind … bench_store --modes development --messages 100
+// bench_store [--dir FOLDER] [--threads 1,2,8] [--modes development,…] [--seconds 3]
+// valgrind --tool=callgrind … bench_store --modes development --messages 100
 //
-// Compare lines of one run with each other, never figures of two machines. With --messages each
-// sender writes that many, to count instructions.
+// Results are comparable only within one run. Use --messages, a fixed count per sender, to count
+// instructions.
 
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"

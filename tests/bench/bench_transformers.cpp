@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How many transformer runs a second one thread makes: the script alone, and with HL7 v2 parsed
-// before it and written after it. Then what the loop costs as the message grows, so that a step
-// over linear shows.
+// Measures transformer runs per second on one thread, with and without HL7 v2 conversion, and how
+// the cost grows with message size.
 //
-//   bench_transformers [--seconds 2]
-//   valgrind --tool=callgrind build/release/tests/bench/bench_transformers --runs 1000
+// bench_transformers [--seconds 2]
+// valgrind --tool=callgrind bench_transformers --runs 1000
 //
-// Compare lines of one run with each other, never figures of two machines. With --runs it makes
-// that many of the first script alone and nothing else: the difference between two counts of
-// instructions does not depend on what else the machine does.
+// Results are comparable only within one run. --runs executes only the first script a fixed number
+// of times, which gives instruction counts that are independent of machine load.
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window by the clock: from the start to a window one can use, and its memory; opening channels
-// with millions of messages; searching contents, and giving up; a field chosen in a message of 1 MB
-// until it is marked in all panes; opening the editor of a large channel; and for how long the
-// window's thread is away at most while one works and a channel receives messages.
+// Measures UI responsiveness: startup time and memory, opening and searching channels with millions
+// of messages, selecting a field in a 1 MB message, opening a large channel's editor, and UI thread
+// stalls under load.
 //
-//   bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM] [start | open | search | select
-//   | editor | stalls]…
+// bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM]
+// [start | open | search | select | editor | stalls]…
 //
-// FOLDER holds the messages, filled by fill_store once (see the ids below), so that millions need
-// not be made each time. PROGRAM is tests/tools/mllp_load, built. Compare lines of one run with
-// each other, never figures of two machines.
+// FOLDER is a store prepared by fill_store with the channel IDs below. PROGRAM is the mllp_load
+// executable. Results are comparable only within one run.
 
 #include "engine/authoring/documents.h"
 #include "engine/base/large_blocks.h"
@@ -58,8 +56,7 @@ const Filled tenMillions{u"5b7f0a52-0000-4000-8000-000000000002"_s, "10 millions
 const Filled withContents{u"5b7f0a52-0000-4000-8000-000000000003"_s,
                           "500,000 with contents of 1 KB"}; // --mode raw
 
-// By the clock, and of that what this thread ran: on a busy machine only the second tells whose
-// fault it was.
+// Elapsed time and this thread's CPU time. Only the latter is reliable on a busy machine.
 class Stopwatch
 {
 public:
@@ -253,7 +250,7 @@ void importFilled(Engine &engine, const Filled &filled)
 
 MessageBrowser *openMessages(MainWindow &window, const ChannelId &id)
 {
-    window.navigateTo(messagesPlace(id));
+    window.navigateTo(targetForMessages(id));
     auto *page = qobject_cast<MessagesPage *>(window.pages()->current());
     if (!page)
         qFatal("no such channel");
@@ -482,7 +479,7 @@ void benchEditor()
     }
 }
 
-// One at work: a tenth of a second between two keys or clicks, a few seconds at each place.
+// Simulates a user: 100 ms between keys or clicks, and a few seconds on each page.
 class Session
 {
 public:
@@ -589,7 +586,7 @@ private:
 
     void messages(const ChannelId &channel, const QString &phase)
     {
-        go(phase, messagesPlace(channel));
+        go(phase, targetForMessages(channel));
         auto *page = qobject_cast<MessagesPage *>(m_window.pages()->current());
         for (int times = 0; times < 20; ++times)
             key(page->browser()->table(), Qt::Key_Down);
@@ -604,7 +601,7 @@ private:
 
     void largeMessage()
     {
-        go(u"a message of 20 MB"_s, messagePlace(m_largeMessage.first, m_largeMessage.second));
+        go(u"a message of 20 MB"_s, targetForMessage(m_largeMessage.first, m_largeMessage.second));
         auto *page = qobject_cast<MessagesPage *>(m_window.pages()->current());
         wait("20 MB", [&] { return page->browser()->shownMessage() == m_largeMessage.second; });
         settle(1500);
@@ -647,7 +644,7 @@ private:
 
     void mediumMessage()
     {
-        go(u"a message of 60 KB"_s, messagePlace(m_example, m_mediumMessage));
+        go(u"a message of 60 KB"_s, targetForMessage(m_example, m_mediumMessage));
         auto *page = qobject_cast<MessagesPage *>(m_window.pages()->current());
         wait("60 KB", [&] { return page->browser()->shownMessage() == m_mediumMessage; });
         settle(700);

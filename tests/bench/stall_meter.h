@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How long the window's thread is away from its events. Each event it is given is measured, by the
-// clock and by the time the thread itself ran: on a busy machine only the second tells whose fault
-// it was. What itself runs too long is looked into: the stack at that moment goes to stderr, for
-// addr2line. Used by bench_window. Window thread only.
-
 #include <QApplication>
 #include <QElapsedTimer>
 
@@ -15,19 +10,21 @@
 
 namespace millrace {
 
+/// Measures the elapsed and CPU time of each UI event. If an event uses too much CPU time, prints a
+/// stack trace to stderr for addr2line. UI thread only.
 class StallMeter : public QApplication
 {
 public:
     struct Stall
     {
         double wallMillis = 0;
-        double ownMillis = 0; // the thread ran
-        QString what; // event, receiver
+        double ownMillis = 0; ///< The UI thread's CPU time.
+        QString what; ///< The event and its receiver.
     };
     struct Figures
     {
         qint64 events = 0;
-        qint64 over50 = 0; // of own time
+        qint64 over50 = 0; ///< Events that used more than 50 ms of CPU time.
         Stall longestOwn;
         Stall longestWall;
     };
@@ -35,7 +32,7 @@ public:
     StallMeter(int &argc, char **argv);
     ~StallMeter() override;
 
-    // What is counted under: the phase of a session. Empty: nothing is measured.
+    /// Sets the name under which events are recorded. An empty name stops recording.
     void setPhase(const QString &phase) { m_phase = phase; }
     const std::map<QString, Figures> &figures() const { return m_figures; }
     bool notify(QObject *receiver, QEvent *event) override;
@@ -46,7 +43,7 @@ private:
     QString m_phase;
     std::map<QString, Figures> m_figures;
     int m_depth = 0;
-    std::atomic<qint64> m_busySince{0}; // its own time, ns; 0: waits for events
+    std::atomic<qint64> m_busySince{0}; ///< CPU time in nanoseconds, or 0 while idle.
     pthread_t m_thread;
     std::jthread m_watcher;
 };

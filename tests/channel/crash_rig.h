@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the crash rig is made of. A channel works through a few messages, and at each commit of each
-// transaction and at each effect outside the process the rig keeps what the disk would hold if the
-// process were killed there, or the power lost, and what the world outside knew at that moment.
-// Each of these moments is then started from again, so one run covers them all, without luck.
-// (Kills of the whole program at random moments: tests/tools/kill_under_load.py.)
+/// \file
+/// Deterministic crash simulation. At each commit and external effect, the rig saves the disk as a
+/// process kill or power loss would leave it, along with what the peers have seen. Tests then
+/// recover from each snapshot. tests/tools/kill_under_load.py kills the real program instead.
 
 #include "engine/store/message_store.h"
 #include "tests/support/pipeline_harness.h"
@@ -23,7 +22,8 @@ namespace millrace::test {
 enum class QueueMode { Never, OnFailure, Always };
 enum class ResponseTransformer { No, Yes };
 
-struct Shape // of a channel with two destinations
+/// The configuration of a channel with two destinations.
+struct Shape
 {
     bool sourceQueue = false;
     QueueMode queue = QueueMode::Never;
@@ -31,44 +31,47 @@ struct Shape // of a channel with two destinations
     int chains = 1;
 };
 
-// What happened outside: what peers took in, and which replies the sender has.
+/// The deliveries and acknowledgments that peers have seen.
 struct Happened
 {
-    std::map<MetaDataId, std::vector<QByteArray>> delivered; // in order, by destination
+    std::map<MetaDataId, std::vector<QByteArray>> delivered; ///< In delivery order.
     std::map<std::pair<MetaDataId, QByteArray>, int> attempts;
     std::set<QByteArray> acknowledged;
 };
 
 enum class Crash { Killed, PowerLost };
 
+/// A snapshot of the disk and the peers at one crash point.
 struct Moment
 {
-    QString point; // "T1 committed", "send done"
+    QString point; ///< For example, "send done".
     int occurrence = 0;
     Crash crash = Crash::Killed;
     std::shared_ptr<QTemporaryDir> disk;
     Happened happened;
 };
 
-// The world outside the process, with a camera. All functions: any thread.
+/// Simulates the channel's peers and takes snapshots. Thread-safe unless noted.
 class World
 {
 public:
-    // Without a disk to look at it only remembers.
+    /// If `disk` is null, records traffic but takes no snapshots.
     World(Happened before, const PowerLossVfs *disk, QString folder)
         : m_happened(std::move(before)), m_disk(disk), m_folder(std::move(folder))
     {}
 
-    // A peer that refuses every third message once, and takes in all the rest.
+    /// Delivers to a peer that rejects every third message once.
     Response send(MetaDataId destination, const QByteArray &content);
     void acknowledged(const QByteArray &content);
-    // Keeps this moment, if it is among those wanted.
+    /// Takes a snapshot if this occurrence of `point` is wanted.
     void at(const QString &point);
-    // Of each point only these occurrences, counted from 1; empty: all.
+    /// The occurrences to capture, counted from 1. Empty means all. Set before starting the
+    /// channel.
     std::set<int> wanted;
 
     Happened happened() const;
-    const std::vector<Moment> &moments() const { return m_moments; } // when all threads have ended
+    /// Call this only after the channel's threads have finished.
+    const std::vector<Moment> &moments() const { return m_moments; }
 
 private:
     void keep(const QString &point, int occurrence, Crash crash);
@@ -81,7 +84,7 @@ private:
     const QString m_folder;
 };
 
-// A store that tells the world before each commit, and after it but before anybody goes on.
+/// Calls World::at() before each commit, and again after it before processing continues.
 class WatchedStore : public MessageStore
 {
 public:
@@ -119,10 +122,10 @@ private:
     World &m_world;
 };
 
-// The number of the message whose preprocessor throws.
+/// The number of the message whose preprocessor throws.
 inline constexpr int failingNumber = 4;
 
-// Makes the harness's channel one of this shape that sends to `world`.
+/// Configures the harness's channel according to `shape`, sending to `world`.
 void configure(PipelineHarness &harness, const Shape &shape, World &world);
 
 } // namespace millrace::test

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the attachment handlers take out of a message, and the tokens they leave. spec/engine.md
-// sections 18 and 25.
+// Tests how attachment handlers extract content and replace it with tokens.
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/attachment/attachment_tokens.h"
@@ -341,7 +340,7 @@ void TestAttachmentHandler::tokens()
 void TestAttachmentHandler::handlersTokenIsFound()
 {
     const QString id = Attachment::newId();
-    QCOMPARE(localAttachmentToken(id).size(), 46); // spec section 25
+    QCOMPARE(localAttachmentToken(id).size(), 46);
     QCOMPARE(findAttachmentToken(localAttachmentToken(id))->id, id);
     QCOMPARE(findAttachmentToken("x" + absoluteAttachmentToken(u"c"_s, 7, id))->messageId, 7);
 }

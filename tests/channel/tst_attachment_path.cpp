@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Attachments on a message's path through a channel: stored with T1, put back for the send, read
-// and written by scripts, removed on completion. spec/engine.md sections 2, 6, 18 and 25.
+// Tests attachments in a channel: storage on receipt, reattachment for sending, script access and
+// removal on completion.
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "tests/support/dicom_samples.h"
@@ -26,7 +26,7 @@ private Q_SLOTS:
     void storedWithTheMessage();
     void putBack_data();
     void putBack();
-    void whatIsStoredKeepsTheToken();
+    void storedContentKeepsToken();
     void putBackByTheQueue();
     void absoluteTokens();
     void outboundReplacements();
@@ -36,12 +36,12 @@ private Q_SLOTS:
     void scriptsAttachAtOnce();
     void scriptsReachOtherMessages();
     void scriptsPutBack();
-    void takenAlongWhenRunAnew_data();
-    void takenAlongWhenRunAnew();
+    void reprocessingKeepsAttachments_data();
+    void reprocessingKeepsAttachments();
     void removedOnCompletion_data();
     void removedOnCompletion();
     void binaryMessage();
-    void largeAttachmentComesBack();
+    void largeAttachmentRoundTrips();
     void dicomWithItsPixels_data();
     void dicomWithItsPixels();
     void dicomByTheQueue();
@@ -141,7 +141,7 @@ void TestAttachmentPath::putBack()
                                : '<' + absolute + '|' + absolute + '|' + none + '>'});
 }
 
-void TestAttachmentPath::whatIsStoredKeepsTheToken()
+void TestAttachmentPath::storedContentKeepsToken()
 {
     entireMessage();
     addRecorder();
@@ -241,7 +241,7 @@ void TestAttachmentPath::notStored()
     deploy();
     auto result = h->dispatch("gone");
     QVERIFY(result.ok());
-    QCOMPARE(sent, QByteArrayList{"[]00"}); // the token was put in, and stands for nothing
+    QCOMPARE(sent, QByteArrayList{"[]00"}); // The inserted token refers to no attachment.
     if (mode != StorageMode::Disabled) {
         const Message message = h->load(result->messageId);
         QCOMPARE(message.attachments.size(), size_t(0));
@@ -334,14 +334,14 @@ void TestAttachmentPath::scriptsPutBack()
              u"aGk=aGk=,true,true,aGk=,hi"_s);
 }
 
-void TestAttachmentPath::takenAlongWhenRunAnew_data()
+void TestAttachmentPath::reprocessingKeepsAttachments_data()
 {
     QTest::addColumn<bool>("overwrites");
     QTest::newRow("as a new message") << false;
     QTest::newRow("in its place") << true;
 }
 
-void TestAttachmentPath::takenAlongWhenRunAnew()
+void TestAttachmentPath::reprocessingKeepsAttachments()
 {
     QFETCH(bool, overwrites);
     entireMessage();
@@ -369,7 +369,7 @@ void TestAttachmentPath::takenAlongWhenRunAnew()
     QCOMPARE(again.attachments.size(), 2u);
     const QByteArray token = again.connectorMessages[0].raw->data;
     QVERIFY(token.startsWith("${ATTACH:")
-            && !token.contains(firstId.toUtf8())); // the handler took it out anew
+            && !token.contains(firstId.toUtf8())); // The handler extracted it again.
     const auto reader = h->store().openReader();
     QCOMPARE(reader->attachment(h->config.id, again.messageId, u"beside"_s)->content,
              QByteArray("no token names it"));
@@ -414,7 +414,7 @@ void TestAttachmentPath::binaryMessage()
     QCOMPARE(sent, QByteArrayList{"AP8="});
 }
 
-void TestAttachmentPath::largeAttachmentComesBack()
+void TestAttachmentPath::largeAttachmentRoundTrips()
 {
     h->config.attachmentHandler = {
         u"Regex"_s, {}, {{u"regex.pattern"_s, u"OBX\\|5\\|ED\\|([^|\\r]*)"_s}}};

@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(place(b.h.load(1)), u"1 1 false"_s);
     }
 
-    void aBatchThatRunsGoesOnWhileTheChannelStops()
+    void runningBatchContinuesDuringStop()
     {
         BatchChannel b;
         std::latch inFirst(1), goOn(1);
@@ -351,7 +351,6 @@ private Q_SLOTS:
         QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
     }
 
-    // Decision O21.
     void aScriptThatThrowsFailsTheBatch()
     {
         BatchChannel b("JavaScript",
@@ -376,7 +375,7 @@ private Q_SLOTS:
         QCOMPARE(b.got(), QByteArrayList{"MSH|^~\\&|1"});
     }
 
-    void whatCannotBeSplitIsRefusedAtDeploy()
+    void deployRejectsInvalidBatchSettings()
     {
         BatchChannel b("JavaScript", "// nothing");
         const auto deployed = b.h.deploy();

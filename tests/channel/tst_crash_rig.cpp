@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Dies at every commit of every transaction and around every effect outside the process, in every
-// shape of channel; starts again from what the disk then holds, and accounts for each message: what
-// was acknowledged or sent is there and reaches its end, each destination gets the messages in
-// order, none is sent again but the one in flight, and the counters are the sum of what is stored.
-// Once as a killed process and once as a lost power. spec/engine.md sections 3 and 10.
+// Simulates a process kill and a power loss at every commit and external effect, for each channel
+// configuration. After recovery, acknowledged or sent messages must be stored and complete,
+// delivery must be in order, only the message in flight may be sent twice, and statistics must
+// match the stored rows.
 //
-// MILLRACE_RIG=full takes every occurrence of every point; without it the first and the fourth,
-// which a CI has time for.
+// MILLRACE_RIG=full tests every occurrence of each crash point. The default is the first and
+// fourth.
 #include "engine/base/literals.h"
 #include "tests/channel/crash_rig.h"
 #include "tests/support/test_main.h"
@@ -89,8 +88,7 @@ bool allFinished(PipelineHarness &harness)
     return std::all_of(messages.begin(), messages.end(), isFinished);
 }
 
-// What the stored rows say the counters must be: nothing here is deleted, so each row counts once,
-// with the status it has.
+// Computes the expected statistics. Nothing is deleted, so each row counts once under its status.
 ChannelStatistics sumOf(const std::vector<Message> &messages)
 {
     ChannelStatistics sum;
@@ -164,7 +162,7 @@ void check(PipelineHarness &harness, const Shape &shape, const Moment &moment,
                      content.constData());
         }
     }
-    // No effect outside before what it stands on is on the disk.
+    // An external effect may happen only after the data it depends on is durable.
     for (const auto &[destination, taken] : moment.happened.delivered) {
         for (const QByteArray &content : taken) {
             if (!stored.contains(content)) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Destination queues: what is queued when, who sends it in which order, and what stays when a
-// channel stops. spec/engine.md section 8; the numbers of cases/bugs.md stand at the tests.
+// Tests destination queues: when messages are queued, the order of sending, and stopping a channel.
 #include "engine/base/literals.h"
 #include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
@@ -167,32 +166,32 @@ private Q_SLOTS:
     void allDirectAttemptsAreStoredAtOnce();
     void anErrorIsNotQueued();
     void aQueueThatTriesAgainWarnsOnce();
-    void aQueuedMessageDoesNotStopTheChain(); // cases/bugs.md 3 (d)
-    void whatWasBuiltWhenQueuedIsSent();
+    void aQueuedMessageDoesNotStopTheChain();
+    void sendsContentBuiltWhenQueued();
     void regeneratedTemplatesAreThoseOfNow();
     void anotherTypeOfConnectorCannotSendIt();
-    void whatWasNeverTransformedCannotBeSent();
+    void cannotSendUntransformedMessage();
     void filterAndTransformerRunAtEachAttempt();
     void aFilterMayRejectOnARetry();
-    void theErrorOfAnEarlierAttemptGoes(); // decision O8
+    void clearsErrorOfEarlierAttempt();
     void pendingIsCommittedBeforeTheResponseTransformer();
     void aResponseTransformerMayQueue();
-    void whatCouldNotBeStoredIsTriedAgain();
-    void whatIsPendingIsNotSentAgainAfterAFailure();
+    void retriesAfterStoreFailure();
+    void doesNotResendPendingAfterFailure();
     void theHeadBlocksWithoutRotation();
-    void rotationLetsOthersPassAndWaitsAfterALap();
-    void messageBeyondTheBufferIsSent(); // cases/bugs.md 18
+    void rotationSkipsFailuresAndWaitsAfterEachPass();
+    void messageBeyondTheBufferIsSent();
     void stopWakesAThreadThatWaits();
     void haltCutsASendAndLeavesItQueued();
-    void pauseGoesOnSending();
-    void aRestartGoesOnInOrder();
+    void keepsSendingWhilePaused();
+    void restartResumesInOrder();
     void aDestinationStopsAndStartsAlone();
     void withoutAQueueADestinationDoesNotStopAlone();
-    void backlogOfASwitchedOffQueueStays(); // cases/bugs.md 16
+    void backlogOfASwitchedOffQueueStays();
     void orderPerKeyWithSeveralThreads_data();
-    void orderPerKeyWithSeveralThreads(); // cases/bugs.md 18
-    void contentGoesWhenAllIsComplete_data();
-    void contentGoesWhenAllIsComplete(); // cases/bugs.md 21
+    void orderPerKeyWithSeveralThreads();
+    void removesContentOnCompletion_data();
+    void removesContentOnCompletion();
     void aStorageModeThatKeepsTooLittleIsRefused_data();
     void aStorageModeThatKeepsTooLittleIsRefused();
 };
@@ -364,7 +363,7 @@ void TestDestinationQueue::aQueuedMessageDoesNotStopTheChain()
     }
 }
 
-void TestDestinationQueue::whatWasBuiltWhenQueuedIsSent()
+void TestDestinationQueue::sendsContentBuiltWhenQueued()
 {
     QueueHarness h;
     Peer peer;
@@ -421,7 +420,7 @@ void TestDestinationQueue::anotherTypeOfConnectorCannotSendIt()
     QCOMPARE(h.queued(), 0);
 }
 
-void TestDestinationQueue::whatWasNeverTransformedCannotBeSent()
+void TestDestinationQueue::cannotSendUntransformedMessage()
 {
     QueueHarness h;
     Peer peer;
@@ -491,7 +490,7 @@ void TestDestinationQueue::aFilterMayRejectOnARetry()
     QCOMPARE(h.row(1, 2).sendAttempts, 0);
 }
 
-void TestDestinationQueue::theErrorOfAnEarlierAttemptGoes()
+void TestDestinationQueue::clearsErrorOfEarlierAttempt()
 {
     QueueHarness h;
     Peer peer;
@@ -546,7 +545,7 @@ void TestDestinationQueue::aResponseTransformerMayQueue()
     QCOMPARE(h.queued(), 0);
 }
 
-void TestDestinationQueue::whatCouldNotBeStoredIsTriedAgain()
+void TestDestinationQueue::retriesAfterStoreFailure()
 {
     QueueHarness h;
     WatchedStore &store = h.watch();
@@ -563,9 +562,9 @@ void TestDestinationQueue::whatCouldNotBeStoredIsTriedAgain()
     QCOMPARE(h.row(1).sendAttempts, 1); // what was not stored does not count
 }
 
-// The answer is stored, what the response transformer made of it is not: that goes on when the disk
-// is back, without a restart.
-void TestDestinationQueue::whatIsPendingIsNotSentAgainAfterAFailure()
+// The response is stored but its transformation is not. Processing must resume without a restart
+// when the disk recovers.
+void TestDestinationQueue::doesNotResendPendingAfterFailure()
 {
     for (const char *rotate : {"false", "true"}) {
         QueueHarness h;
@@ -608,7 +607,7 @@ void TestDestinationQueue::theHeadBlocksWithoutRotation()
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2"}));
 }
 
-void TestDestinationQueue::rotationLetsOthersPassAndWaitsAfterALap()
+void TestDestinationQueue::rotationSkipsFailuresAndWaitsAfterEachPass()
 {
     QueueHarness h;
     Peer peer;
@@ -684,7 +683,7 @@ void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
     QCOMPARE(h.queued(), 1);
 }
 
-void TestDestinationQueue::pauseGoesOnSending()
+void TestDestinationQueue::keepsSendingWhilePaused()
 {
     QueueHarness h;
     Peer peer;
@@ -698,7 +697,7 @@ void TestDestinationQueue::pauseGoesOnSending()
     QCOMPARE(h.status(1), MessageStatus::Sent);
 }
 
-void TestDestinationQueue::aRestartGoesOnInOrder()
+void TestDestinationQueue::restartResumesInOrder()
 {
     QueueHarness h;
     Peer peer;
@@ -854,7 +853,7 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
     }
 }
 
-void TestDestinationQueue::contentGoesWhenAllIsComplete_data()
+void TestDestinationQueue::removesContentOnCompletion_data()
 {
     QTest::addColumn<bool>("onlyFiltered");
     QTest::addColumn<bool>("attachments");
@@ -872,7 +871,7 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete_data()
     }
 }
 
-void TestDestinationQueue::contentGoesWhenAllIsComplete()
+void TestDestinationQueue::removesContentOnCompletion()
 {
     QFETCH(bool, onlyFiltered);
     QFETCH(bool, attachments);
@@ -900,7 +899,7 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     QVERIFY(h.deploy());
     h.process("x");
     QVERIFY(h.waitForCommit([&] { return h.row(1).sendAttempts > 1; }));
-    QVERIFY(h.row(1, 0).raw); // nothing goes while one is queued
+    QVERIFY(h.row(1, 0).raw); // Nothing is removed while one is queued.
     QVERIFY(outcome != "filtered" || h.row(1, 2).channelMap.contains(u"k"_s));
     first.isUp = true;
     QVERIFY(h.waitForQueues());
@@ -912,7 +911,7 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     QCOMPARE(h.row(1, 0).raw.has_value(), !isComplete || onlyFiltered);
     QCOMPARE(h.row(1, 1).sent.has_value(), !isComplete || onlyFiltered);
     QCOMPARE(h.row(1, 2).channelMap.contains(u"k"_s),
-             false); // a filtered one goes either way
+             false); // Filtered content is removed either way.
     QVERIFY(store.count(Transaction::Removal) > 0);
 }
 

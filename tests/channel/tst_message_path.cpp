@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The path of one message through a channel: statuses, what each storage mode keeps, chains,
-// responses, failures.
+// Tests message processing: statuses, storage modes, destination chains, responses and failures.
 #include "engine/base/literals.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
@@ -87,9 +86,9 @@ private Q_SLOTS:
     void tablesOfSettingsAreTemplates();
     void filteredAtTheSource();
     void failingTransformerStoresTheError();
-    void eachStorageModeKeepsWhatItsTableSays_data();
-    void eachStorageModeKeepsWhatItsTableSays();
-    void whatStopsAChain(); // cases/bugs.md 3
+    void storageModesKeepExpectedContent_data();
+    void storageModesKeepExpectedContent();
+    void chainStopConditions();
     void nextDestinationSeesMapsOfTheOneBefore();
     void pendingIsCommittedBeforeTheResponseTransformer();
     void failingResponseTransformerIsAResponseError();
@@ -107,7 +106,7 @@ private Q_SLOTS:
     void sendingToItselfIsRefusedNotBlocked();
     void sendersAreServedInArrivalOrder();
     void haltCutsAnEndlessScriptAndAStuckSend();
-    void stopLetsTheMessageInsideFinish();
+    void stopFinishesCurrentMessage();
     void statisticsFollowTheStatuses();
 };
 
@@ -210,14 +209,14 @@ void TestMessagePath::failingTransformerStoresTheError()
     QCOMPARE(message.connectorMessages.size(), size_t(1));
 }
 
-void TestMessagePath::eachStorageModeKeepsWhatItsTableSays_data()
+void TestMessagePath::storageModesKeepExpectedContent_data()
 {
     QTest::addColumn<int>("mode");
     for (const StorageMode mode : allStorageModes)
         QTest::addRow("%s", qPrintable(storageModeName(mode))) << int(mode);
 }
 
-void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
+void TestMessagePath::storageModesKeepExpectedContent()
 {
     QFETCH(int, mode);
     PipelineHarness h;
@@ -266,7 +265,7 @@ void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
     QCOMPARE(one.status, MessageStatus::Sent);
 }
 
-void TestMessagePath::whatStopsAChain()
+void TestMessagePath::chainStopConditions()
 {
     struct Case
     {
@@ -527,7 +526,7 @@ void TestMessagePath::nothingIsSentOrAnsweredWhenTheDiskIsFull()
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Io);
     QCOMPARE(calls.load(), 0);
-    disk->full = false; // and on it goes without a restart
+    disk->full = false; // Processing resumes without a restart.
     QVERIFY(h.dispatch("y"));
     QCOMPARE(calls.load(), 1);
 }
@@ -542,8 +541,7 @@ void TestMessagePath::encryptionIsRefusedNotIgnored()
              qPrintable(deployed.error().message));
 }
 
-// What the chains wrote is lost while the disk is full for a moment; T4 must not then call the
-// message processed.
+// If a briefly full disk loses the chains' writes, the message must not be marked as processed.
 void TestMessagePath::aGapIsNeverMarkedProcessed()
 {
     PipelineHarness h;
@@ -635,7 +633,7 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
                 completed += content;
         });
         QTRY_VERIFY_WITH_TIMEOUT(sending && h.channel().waitingCount() == i,
-                                 pollTimeoutMs); // the first is inside, the others stand in line
+                                 pollTimeoutMs); // The first is being processed; the others wait.
     }
     open = true;
     open.notify_all();
@@ -661,7 +659,7 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     scripted.channel().halt();
     sender.join();
     QCOMPARE(scripted.channel().state(), ChannelState::Stopped);
-    // What was committed stays as it was, for recovery: a halt is no outcome of a message.
+    // A halt leaves committed rows unchanged for recovery.
     QCOMPARE(scripted.load(1).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(!scripted.load(1).processed);
 
@@ -700,7 +698,7 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     QCOMPARE(answered.connectorMessage(answered.load(1), 1)->status, MessageStatus::Pending);
 }
 
-void TestMessagePath::stopLetsTheMessageInsideFinish()
+void TestMessagePath::stopFinishesCurrentMessage()
 {
     Waitable<bool> sending, release;
     PipelineHarness h;

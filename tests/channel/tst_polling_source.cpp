@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(polls, 3);
     }
 
-    // What fell due while a poll ran comes once, right after it.
+    // Polls that become due during a poll are merged into one that follows immediately.
     void pollsNeverOverlap()
     {
         std::vector<Timestamp> began;
@@ -445,7 +445,7 @@ private Q_SLOTS:
         m_source->stop();
     }
 
-    void failuresAreSaidOnce()
+    void reportsFailuresOnce()
     {
         int polls = 0;
         make(settings({{"pollingFrequency", "1000"}}),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of a queue that is in memory, over rows that the test holds in place of a database.
+// Tests the in-memory queue buffer against a fake store.
 #include "engine/base/literals.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "tests/support/test_main.h"
@@ -21,7 +21,7 @@ namespace {
 
 using Ids = std::vector<MessageId>;
 
-// The rows of one queue, and what its writer does: a row is committed first, the buffer told after.
+// Simulates a queue's rows and its writer, which commits a row and then notifies the buffer.
 class Rows
 {
 public:
@@ -105,7 +105,7 @@ struct Queue
     explicit Queue(QueueBuffer::Options options) : buffer(std::move(options)) {}
 
     void start() { QVERIFY(buffer.start(rows.extent(), rows.reader())); }
-    // As the store has one writer: the buffer is told before the next commit.
+    // With a single writer, the buffer is notified before the next commit.
     void add(const ConnectorMessage &message)
     {
         const std::lock_guard writer(m_writer);
@@ -173,21 +173,21 @@ class TestQueueBuffer : public QObject
 private Q_SLOTS:
     void messagesAreTakenInTheOrderOfTheirIds();
     void aTakenMessageIsTakenOnce();
-    void whatIsGivenBackComesFirstAgain();
+    void returnedEntryIsTakenFirst();
     void messageBeyondTheBufferIsNotForgotten_data();
-    void messageBeyondTheBufferIsNotForgotten(); // cases/bugs.md 18: #1682
+    void messageBeyondTheBufferIsNotForgotten();
     void bytesBoundTheBufferToo();
-    void aBacklogIsReadInOrderBeforeWhatIsNew();
-    void whatIsCommittedDuringAReadIsNeitherLostNorDoubled();
-    void whatLeavesDuringAReadDoesNotComeBack();
-    void whatComesBackDuringAReadIsTakenAsItIsNow();
+    void readsBacklogBeforeNewEntries();
+    void commitDuringReadAppearsOnce();
+    void entryRemovedDuringReadStaysRemoved();
+    void entryReturnedDuringReadIsCurrent();
     void aPageBegunBeforeAnInvalidationIsDropped();
-    void aFailedReadIsToldAndTriedAgain();
+    void reportsAndRetriesFailedRead();
     void onlyAnEmptyPageEndsTheReading();
     void withdrawnMessagesAreNotHandedOut();
     void anOverwrittenMessageIsTakenAsItIsNow();
     void rotationTakesTheOthersFirst();
-    void aLapDoesNotTakeInWhatIsNew();
+    void rotationPassExcludesNewEntries();
     void aLapMayBeLongerThanTheBuffer();
     void aStandingBucketDoesNotHoldUpTheOthers();
     void stopEndsTheWaiting();
@@ -227,7 +227,7 @@ void TestQueueBuffer::aTakenMessageIsTakenOnce()
     QVERIFY(q.buffer.isEmpty());
 }
 
-void TestQueueBuffer::whatIsGivenBackComesFirstAgain()
+void TestQueueBuffer::returnedEntryIsTakenFirst()
 {
     Queue q(options(10));
     q.start();
@@ -284,7 +284,7 @@ void TestQueueBuffer::bytesBoundTheBufferToo()
     QCOMPARE(q.drain(), range(4, 7));
 }
 
-void TestQueueBuffer::aBacklogIsReadInOrderBeforeWhatIsNew()
+void TestQueueBuffer::readsBacklogBeforeNewEntries()
 {
     Queue q(options(4));
     q.rows.insertRange(1, 10);
@@ -297,7 +297,7 @@ void TestQueueBuffer::aBacklogIsReadInOrderBeforeWhatIsNew()
     QVERIFY(q.buffer.isEmpty());
 }
 
-void TestQueueBuffer::whatIsCommittedDuringAReadIsNeitherLostNorDoubled()
+void TestQueueBuffer::commitDuringReadAppearsOnce()
 {
     Queue q(options(10));
     q.rows.insert(1);
@@ -315,7 +315,7 @@ void TestQueueBuffer::whatIsCommittedDuringAReadIsNeitherLostNorDoubled()
     QCOMPARE(q.buffer.size(), 0);
 }
 
-void TestQueueBuffer::whatLeavesDuringAReadDoesNotComeBack()
+void TestQueueBuffer::entryRemovedDuringReadStaysRemoved()
 {
     Queue q(options(2));
     q.start();
@@ -330,7 +330,7 @@ void TestQueueBuffer::whatLeavesDuringAReadDoesNotComeBack()
     QCOMPARE(q.drain(), range(4, 6));
 }
 
-void TestQueueBuffer::whatComesBackDuringAReadIsTakenAsItIsNow()
+void TestQueueBuffer::entryReturnedDuringReadIsCurrent()
 {
     Queue q(options(2));
     q.start();
@@ -352,7 +352,7 @@ void TestQueueBuffer::aPageBegunBeforeAnInvalidationIsDropped()
     Queue q(options(10));
     q.rows.insertRange(1, 3);
     q.rows.afterSnapshot = [&q] {
-        q.rows.erase(2); // deleted by a person
+        q.rows.erase(2); // Deleted by the user.
         q.buffer.invalidate();
     };
     q.start();
@@ -360,7 +360,7 @@ void TestQueueBuffer::aPageBegunBeforeAnInvalidationIsDropped()
     QVERIFY(q.buffer.isEmpty());
 }
 
-void TestQueueBuffer::aFailedReadIsToldAndTriedAgain()
+void TestQueueBuffer::reportsAndRetriesFailedRead()
 {
     Queue q(options(10));
     q.rows.insertRange(1, 2);
@@ -467,7 +467,7 @@ void TestQueueBuffer::rotationTakesTheOthersFirst()
     QCOMPARE(q.lap, 2);
 }
 
-void TestQueueBuffer::aLapDoesNotTakeInWhatIsNew()
+void TestQueueBuffer::rotationPassExcludesNewEntries()
 {
     Queue q(options(10, QueueBuffer::Order::Rotating));
     q.start();
@@ -515,7 +515,7 @@ void TestQueueBuffer::aStandingBucketDoesNotHoldUpTheOthers()
     q.rows.insertRange(1, 30);
     q.start();
     q.addRange(31, 60);
-    QCOMPARE(q.take(0), 1); // and stands there
+    QCOMPARE(q.take(0), 1);
     QCOMPARE(q.drain(1), (Ids{10, 20, 30, 40, 50, 60}));
     q.finish(1);
     Ids rest;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recovery on start (spec/engine.md section 10): what was inside a channel when it crashed comes to
-// its end, in order, once.
+// Tests that messages left unfinished by a crash are completed once, in order, on start.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
@@ -127,7 +126,7 @@ private:
     PipelineHarness &m_harness;
 };
 
-// What arrived at a destination, in order.
+// Records a destination's deliveries in order.
 class Arrivals
 {
 public:
@@ -222,26 +221,26 @@ class TestRecovery : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void olderMessagesComeFirst(); // cases/bugs.md 1
+    void olderMessagesComeFirst();
     void manyMessagesArePagedInOrder();
-    void aDestinationAddedLaterGetsNoOldMessage(); // cases/bugs.md 2
+    void aDestinationAddedLaterGetsNoOldMessage();
     void receivedIsProcessedWithoutAReply();
-    void anUnfinishedChainGoesOnWhereItStood();
+    void resumesUnfinishedChain();
     void aReplyIsSelectedUnlessItIsStored_data();
     void aReplyIsSelectedUnlessItIsStored();
-    void pendingKeepsWhatTheLivePathKeeps_data(); // cases/bugs.md 14
-    void pendingKeepsWhatTheLivePathKeeps();
+    void pendingRecoveryMatchesNormalStorage_data();
+    void pendingRecoveryMatchesNormalStorage();
     void aPendingResponseMayQueueTheMessage();
     void pendingCompletesTheMessage();
-    void queuesWaitForRecovery(); // cases/bugs.md 12
+    void queuesWaitForRecovery();
     void pendingWithoutAStoredResponseIsAnError();
     void receivedWithoutAStoredRawIsAnError();
     void aFailingMessageIsSkipped();
     void aHaltAbortsTheStart();
     void aHaltIsNotLostToAStart();
     void aHaltLeavesAllToTheNextStart();
-    void modesWithoutRecoverySayThatThereAreMessages_data();
-    void modesWithoutRecoverySayThatThereAreMessages();
+    void modesWithoutRecoveryReportUnfinishedMessages_data();
+    void modesWithoutRecoveryReportUnfinishedMessages();
     void destinationsThatAreGoneAreLeftAlone();
 };
 
@@ -355,7 +354,7 @@ void TestRecovery::receivedIsProcessedWithoutAReply()
     QVERIFY(h.recoveredReplies.empty());
 }
 
-void TestRecovery::anUnfinishedChainGoesOnWhereItStood()
+void TestRecovery::resumesUnfinishedChain()
 {
     Arrivals arrivals;
     PipelineHarness h;
@@ -428,7 +427,7 @@ void TestRecovery::aReplyIsSelectedUnlessItIsStored()
     QCOMPARE(source.responseError, isDelivered ? QString() : u"no connection"_s);
 }
 
-void TestRecovery::pendingKeepsWhatTheLivePathKeeps_data()
+void TestRecovery::pendingRecoveryMatchesNormalStorage_data()
 {
     QTest::addColumn<QByteArray>("script"); // empty: the response transformer was removed meanwhile
     QTest::addColumn<char>("status");
@@ -440,7 +439,7 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps_data()
     QTest::newRow("removed") << QByteArray() << 'S';
 }
 
-void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
+void TestRecovery::pendingRecoveryMatchesNormalStorage()
 {
     QFETCH(QByteArray, script);
     QFETCH(char, status);
@@ -479,7 +478,7 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
         QCOMPARE(one.responseTransformed.has_value(), wanted.responseTransformed.has_value());
     }
     QCOMPARE(recovered.list(), QByteArrayList()); // no second send
-    QVERIFY(h.deploy()); // nor a second try of what failed (decision O13)
+    QVERIFY(h.deploy()); // Failed messages are not retried.
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.sent, qint64(status == 'S' ? 2 : 0));
     QCOMPARE(counters.error, qint64(status == 'E' ? 2 : 0));
@@ -703,14 +702,14 @@ void TestRecovery::aHaltLeavesAllToTheNextStart()
     }
 }
 
-void TestRecovery::modesWithoutRecoverySayThatThereAreMessages_data()
+void TestRecovery::modesWithoutRecoveryReportUnfinishedMessages_data()
 {
     QTest::addColumn<int>("mode");
     QTest::newRow("RAW") << int(StorageMode::Raw);
     QTest::newRow("METADATA") << int(StorageMode::Metadata);
 }
 
-void TestRecovery::modesWithoutRecoverySayThatThereAreMessages()
+void TestRecovery::modesWithoutRecoveryReportUnfinishedMessages()
 {
     QFETCH(int, mode);
     Arrivals arrivals;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SerializerFactory and ACKGenerator, from the script to the data types; replacer.
+// Tests SerializerFactory, ACKGenerator and replacer from scripts.
 #include "engine/base/literals.h"
 #include "engine/channel/script_data_types.h"
 #include "tests/script/script_fixture.h"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order of global and channel scripts (spec/engine.md section 14), and which error event each
-// failing step publishes (sections 5 and 23).
+// Tests the order of global and channel scripts, and the error event published by each step.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/validation/problem_report.h"
@@ -21,7 +20,7 @@ using namespace millrace::test;
 
 namespace {
 
-// What was published, in order, as "FILTER 0".
+// Records published events in order, as "FILTER 0".
 class Published
 {
 public:
@@ -88,11 +87,11 @@ private Q_SLOTS:
     void errorEvents();
     void aFailureIsLoggedOnce_data();
     void aFailureIsLoggedOnce();
-    void anErrorEventTellsWhereItHappened();
+    void errorEventHasLocation();
     void anAttachmentHandlerThatFails();
     void lifecycleScriptsThatFail();
     void aHaltIsNoError();
-    void eachChangeOfStateIsTold();
+    void reportsEachStateChange();
 };
 
 void tst_ScriptsAndErrors::errorLocationIsStored_data()
@@ -205,9 +204,8 @@ void tst_ScriptsAndErrors::preprocessors_data()
     QTest::newRow("a global null leaves the message")
         << u"return null;"_s << u"return message + 'c';"_s << u"mc"_s << u"mc"_s;
     QTest::newRow("both return nothing") << u"var a = 1;"_s << u"var b = 2;"_s << none << u"m"_s;
-    QTest::newRow("O17: shipped texts are absent")
-        << u"// Modify the message below\nreturn message;"_s << u"/* ours */ return message;"_s
-        << none << u"m"_s;
+    QTest::newRow("shipped texts are absent") << u"// Modify the message below\nreturn message;"_s
+                                              << u"/* ours */ return message;"_s << none << u"m"_s;
 }
 
 void tst_ScriptsAndErrors::preprocessors()
@@ -440,7 +438,7 @@ void tst_ScriptsAndErrors::aFailureIsLoggedOnce()
     QTEST(lines[0].field(u"reason"), "reason");
 }
 
-void tst_ScriptsAndErrors::anErrorEventTellsWhereItHappened()
+void tst_ScriptsAndErrors::errorEventHasLocation()
 {
     PipelineHarness h;
     Published published(h.eventBus);
@@ -521,7 +519,7 @@ void tst_ScriptsAndErrors::aHaltIsNoError()
     QCOMPARE(published.names(), QStringList());
 }
 
-void tst_ScriptsAndErrors::eachChangeOfStateIsTold()
+void tst_ScriptsAndErrors::reportsEachStateChange()
 {
     PipelineHarness h;
     Published published(h.eventBus);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The source queue (spec/engine.md section 7): a message is answered when it is stored, and
-// processed later, in order.
+// Tests the source queue, which responds once a message is stored and processes it later, in order.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -159,14 +158,14 @@ private Q_SLOTS:
     void pauseDrainsTheQueue();
     void stopEndsTheMessageInHand();
     void haltLeavesAllToTheNextStart();
-    void olderUnfinishedMessagesComeFirst(); // cases/bugs.md 1, with the queue on
-    void rawModeKeepsTheSourceMap(); // cases/bugs.md 7
+    void olderUnfinishedMessagesComeFirst();
+    void rawModeKeepsTheSourceMap();
     void modesThatKeepTooLittleAreRefused_data();
     void modesThatKeepTooLittleAreRefused();
     void aFailingStoreIsTriedAgain();
     void aMessageThatOthersEndedIsForgotten();
     void switchedOffTheBacklogIsRecovered();
-    void aDestinationAddedLaterGetsNoQueuedMessage(); // cases/bugs.md 2
+    void aDestinationAddedLaterGetsNoQueuedMessage();
 };
 
 void TestSourceQueue::theReplyLeavesBeforeTheMessageIsProcessed()
@@ -196,7 +195,7 @@ void TestSourceQueue::theReplyLeavesBeforeTheMessageIsProcessed()
     const ConnectorMessage source = message.connectorMessages[0];
     QCOMPARE(source.status, MessageStatus::Transformed);
     QCOMPARE(source.sendAttempts, 1);
-    QCOMPARE(source.response->status, MessageStatus::Received); // spec section 25, source queue 8
+    QCOMPARE(source.response->status, MessageStatus::Received);
     QVERIFY(source.responseMap.contains(MapKey::postprocessor));
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Sent);
 }
@@ -436,7 +435,7 @@ void TestSourceQueue::pauseDrainsTheQueue()
     QVERIFY(h.waitForQueues());
     QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     QCOMPARE(gate.passed(), numbers(1, 5));
-    QVERIFY(h.dispatch("6", Channel::Admission::Forced)); // from a person
+    QVERIFY(h.dispatch("6", Channel::Admission::Forced)); // Sent by the user.
     QVERIFY(h.waitForQueues());
     QCOMPARE(gate.passed(), numbers(1, 6));
 }

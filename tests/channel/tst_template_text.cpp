@@ -31,7 +31,7 @@ private Q_SLOTS:
     void bytesPassUnchanged();
     void uuidAndCountDiffer();
     void uuidIsOneInATemplate();
-    void problemIsTold();
+    void reportsProblem();
 };
 
 void TestTemplateText::renders_data()
@@ -130,8 +130,7 @@ void TestTemplateText::uuidAndCountDiffer()
     QCOMPARE(TemplateText("${UUID}").render({}).size(), qsizetype(36));
 }
 
-void TestTemplateText::uuidIsOneInATemplate() // as in the reference: COUNT is another each time,
-                                              // the rest is not
+void TestTemplateText::uuidIsOneInATemplate() // As in OIE, only COUNT changes on each use.
 {
     const QByteArrayList parts =
         TemplateText("${UUID} ${UUID} ${COUNT} ${COUNT}").render({}).split(' ');
@@ -139,7 +138,7 @@ void TestTemplateText::uuidIsOneInATemplate() // as in the reference: COUNT is a
     QCOMPARE(parts[3].toInt(), parts[2].toInt() + 1);
 }
 
-void TestTemplateText::problemIsTold()
+void TestTemplateText::reportsProblem()
 {
     QVERIFY(TemplateText("#if(").problem().isEmpty()); // no '$', no template
     QVERIFY(TemplateText("$x").problem().isEmpty());

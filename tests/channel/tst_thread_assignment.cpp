@@ -112,7 +112,7 @@ void TestThreadAssignment::valuesAreFoundInTheMapsInOrder()
 
     const ThreadAssignment nowhere(settings(2, key), {});
     QCOMPARE(nowhere.threadOf(withKey(u"null"_s)), 0);
-    QCOMPARE(nowhere.threadOf(ConnectorMessage()), 0); // no value goes with the text "null"
+    QCOMPARE(nowhere.threadOf(ConnectorMessage()), 0); // A missing value is treated as "null".
 }
 
 void TestThreadAssignment::theVariableIsThatOfThenUnlessRegenerated()

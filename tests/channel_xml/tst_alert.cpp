@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Alerts: what files say, and which errors they answer (spec/engine.md section 23).
+// Tests reading alerts and matching errors against them.
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_parts.h"
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(!alert.trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"1\rx"_s)));
     }
 
-    void readsWhatTheFileSays()
+    void readsAlertFile()
     {
         const Alert alert = alertFrom(alertFile);
         QCOMPARE(alert.id, u"a-1"_s);
@@ -218,7 +218,7 @@ private Q_SLOTS:
                                                         u"x"_s))); // none selected
     }
 
-    void whatCannotRunIsNamed()
+    void reportsUnsupportedAlerts()
     {
         const QStringList mail = alertProblems(alertFrom(alertFile));
         QCOMPARE(mail.size(), 1);
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(backup->clearGlobalMap, std::optional(false));
     }
 
-    void dependenciesOfABackupGoIntoItsChannels()
+    void appliesBackupDependenciesToChannels()
     {
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -46,7 +46,7 @@ bool mentions(const QStringList &warnings, const char *text)
     return !warnings.filter(QLatin1String(text)).isEmpty();
 }
 
-// What XML itself does not keep: which quotes are written as entities.
+// Normalizes quote entities, which XML parsing does not preserve.
 QByteArray withPlainQuotes(QByteArray xml)
 {
     return xml.replace("&apos;", "'").replace("&quot;", "\"");
@@ -65,18 +65,18 @@ private Q_SLOTS:
     void readsQueueSettings();
     void survivesWriting_data();
     void survivesWriting();
-    void keepsWhatItDoesNotKnow();
+    void preservesUnknownElements();
     void keepsControlCharacters();
     void encodings_data();
     void encodings();
     void ordersStepsByDigits();
     void decodesTemplates();
-    void fillsInWhatIsMissing();
+    void fillsInDefaults();
     void versions_data();
     void versions();
     void wrappers();
     void backup();
-    void leavesOutWhatIsBroken();
+    void skipsBrokenParts();
     void refuses_data();
     void refuses();
     void changesSettings();
@@ -168,7 +168,7 @@ void TestChannelReader::survivesWriting()
     QCOMPARE(withPlainQuotes(written), withPlainQuotes(xml));
 }
 
-void TestChannelReader::keepsWhatItDoesNotKnow()
+void TestChannelReader::preservesUnknownElements()
 {
     const QByteArray xml = smallChannel(
         "26.6.0",
@@ -269,7 +269,7 @@ void TestChannelReader::decodesTemplates()
     QCOMPARE(file->channels.front().source.transformer.outboundTemplate, "not base64!");
 }
 
-void TestChannelReader::fillsInWhatIsMissing()
+void TestChannelReader::fillsInDefaults()
 {
     const QByteArray xml = smallChannel("3.12.0",
                                         "<destinationConnectors><connector><transformer><"
@@ -357,7 +357,7 @@ void TestChannelReader::backup()
     QVERIFY(mentions(file->warnings, "global scripts can't be read"));
 }
 
-void TestChannelReader::leavesOutWhatIsBroken()
+void TestChannelReader::skipsBrokenParts()
 {
     const QByteArray old = smallChannel("3.3.1").replace("Small", "Old");
     const Result<ImportFile> file = readChannels("<list>" + old + smallChannel() + "</list>");

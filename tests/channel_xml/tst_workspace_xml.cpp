@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Groups, tags, code template libraries and the configuration map, in and out of the reference's
-// files.
+// Tests reading and writing groups, tags, code template libraries and the configuration map in
+// OIE's formats.
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
@@ -98,7 +98,7 @@ class tst_WorkspaceXml : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void librariesGoRound()
+    void librariesRoundTrip()
     {
         const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(tree(libraryXml));
         QVERIFY(library);
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(again->templates[0].code, library.templates[0].code);
     }
 
-    void filesOfTheirOwn()
+    void standaloneFiles()
     {
         const Result<ImportFile> one = readChannels(libraryXml);
         QVERIFY(one);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(parts.libraries[0].enabledChannels == std::set<ChannelId>{u"three"_s});
         QCOMPARE(parts.tags.size(), size_t(1));
         QVERIFY(parts.tags[0].channels.contains(u"three"_s));
-        QCOMPARE(parts.tags[0].colour, (TagColor{250, 10, 0, 255}));
+        QCOMPARE(parts.tags[0].color, (TagColor{250, 10, 0, 255}));
         QVERIFY(!channel.document.find("exportData/codeTemplateLibraries"));
         QVERIFY(!channel.document.find("exportData/channelTags"));
         QVERIFY(channel.document.find("exportData/metadata"));
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(!takeBundledParts(channel).libraries[0].isEnabledFor(u"two"_s));
     }
 
-    void whatCannotBeReadStaysAndIsNamed()
+    void keepsAndReportsUnreadableParts()
     {
         const QByteArray nameless =
             "<codeTemplateLibrary><id>x</id><codeTemplates/></codeTemplateLibrary>";
@@ -224,7 +224,7 @@ private Q_SLOTS:
                  size_t(2));
     }
 
-    void whatChannelsBringAlongFindsItsPlace()
+    void mergesPartsEmbeddedInChannels()
     {
         const auto library = [](const char *id, const char *name, int revision,
                                 std::vector<CodeTemplate> templates) {
@@ -285,7 +285,7 @@ private Q_SLOTS:
         QCOMPARE(all[0].templates[0].code, QByteArray("newest"));
     }
 
-    void mergingKeepsWhatTheFileLacks()
+    void mergeKeepsEntriesMissingFromFile()
     {
         std::vector<CodeTemplateLibrary> libraries{*readCodeTemplateLibrary(tree(libraryXml))};
         libraries[0].templates.push_back({u"mine"_s, "1;", {}, u"t-2"_s});
@@ -389,7 +389,7 @@ private Q_SLOTS:
         QVERIFY(!checkSettings({.scriptMegabytes = 15}));
     }
 
-    void everySettingGoesRoundAsText()
+    void settingsRoundTripAsText()
     {
         std::set<QString> names, storedNames;
         for (const WorkspaceSetting &setting : workspaceSettingList()) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What connector tests share: connectors built from the reference's default properties, a host that
-// writes down what it is told, and waiting for a condition without sleeping for luck.
+/// \file
+/// Configuration and synchronization helpers for connector tests.
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
@@ -18,6 +18,7 @@
 
 namespace millrace::test {
 
+/// Reads the current element and its children, ignoring attributes.
 inline PropertyTree readElement(QXmlStreamReader &xml)
 {
     PropertyTree tree;
@@ -36,7 +37,8 @@ inline PropertyTree readElement(QXmlStreamReader &xml)
     return tree;
 }
 
-// The reference's defaults of a properties class: "TcpReceiverProperties".
+/// Returns OIE's defaults for a class such as "TcpReceiverProperties". Aborts if its file is
+/// missing.
 inline PropertyTree defaultProperties(const QString &className)
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/connectors/data/%1.xml").arg(className));
@@ -47,6 +49,7 @@ inline PropertyTree defaultProperties(const QString &className)
     return readElement(xml);
 }
 
+/// Records connection events and routed messages from any thread.
 class RecordingHost : public FakeChannel
 {
 public:
@@ -72,7 +75,8 @@ public:
         m_changed.notify_all();
     }
 
-    // Waits for so many events of this state whose text has `part`.
+    /// Waits for `count` events with `state` whose text contains `part`. Returns false after 20
+    /// seconds.
     bool waitFor(ConnectionState state, const QString &part, qsizetype count = 1)
     {
         std::unique_lock lock(m_mutex);
@@ -88,6 +92,7 @@ public:
         const std::lock_guard lock(m_mutex);
         return has(state, part);
     }
+    /// Sets the result of routeMessage().
     void setAnswer(Result<std::optional<Response>> answer)
     {
         const std::lock_guard lock(m_mutex);
@@ -114,7 +119,7 @@ private:
     Result<std::optional<Response>> m_answer{std::nullopt}; // guarded by m_mutex
 };
 
-// A one-way door that threads wait at until the test opens it.
+/// Blocks threads until open() is called. wait() returns false after 20 seconds. Thread-safe.
 class Gate
 {
 public:

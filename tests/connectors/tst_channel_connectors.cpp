@@ -92,7 +92,7 @@ private Q_SLOTS:
         QCOMPARE(raw.heldChannels, std::vector<ChannelId>({text("outer"), text("me")}));
     }
 
-    void validationIsAskedForWhereItIsSet()
+    void requestsValidationWhenEnabled()
     {
         m_properties.set("channelId", "target");
         m_properties.set("destinationConnectorProperties/validateResponse", "true");
@@ -111,7 +111,7 @@ private Q_SLOTS:
                  text("Channel Writer error\nERROR MESSAGE: ") + response.statusMessage);
     }
 
-    void theFirstHopTellsWhereFrom()
+    void firstHopRecordsOrigin()
     {
         m_properties.set("channelId", "target");
         send("Channel Writer");
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(routedSourceMap().value(text("sourceChannelId")).toText(), text("me"));
     }
 
-    void mapVariablesGoAlong()
+    void forwardsMapVariables()
     {
         m_properties.set("channelId", "target");
         PropertyTree *const variables = m_properties.child("mapVariables");

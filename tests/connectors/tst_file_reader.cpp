@@ -27,7 +27,7 @@ QByteArray contentOf(const QString &path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray("<no file>");
 }
 
-// The channel: keeps what it is given, and answers as it is told.
+// A fake channel that records messages and returns a configured response.
 class Received
 {
 public:
@@ -203,7 +203,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_reader.reset(); }
 
-    // What is read.
+    // Reading files.
 
     void filesBecomeMessages()
     {
@@ -381,7 +381,7 @@ private Q_SLOTS:
         QCOMPARE(m_received->names(), QByteArrayList{"new.txt"});
     }
 
-    // What becomes of them.
+    // Actions after processing.
 
     void noneLeavesThem()
     {
@@ -412,7 +412,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path("in/a.hl7")));
     }
 
-    void moveReplacesWhatIsThere()
+    void moveReplacesExistingFile()
     {
         write("in/a.hl7", "new");
         write("done/a.hl7", "old");
@@ -520,8 +520,7 @@ private Q_SLOTS:
         QVERIFY(m_received->messages().empty());
     }
 
-    // What the channel could not make into a message is an error of the file; what it did not take
-    // now is not.
+    // Failing to create a message is a file error. A temporary refusal by the channel is not.
     void aMessageThatCannotBeMade()
     {
         m_received->answer([](const RawMessage &) {
@@ -624,7 +623,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(path("in")).entryList(QDir::Files).size(), count - 1);
     }
 
-    void aFolderThatIsNotThereYet()
+    void folderCreatedLater()
     {
         QVERIFY(QDir().rmdir(path("in")));
         start({"afterProcessingAction=DELETE"});

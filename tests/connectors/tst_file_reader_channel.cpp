@@ -150,8 +150,8 @@ private Q_SLOTS:
         QCOMPARE(m_pipeline->events().filter(u"bad line"_s).size(), 1);
     }
 
-    // cases/bugs.md 7: with the source queue in Raw mode the maps that the connector gives came
-    // back empty once the queue was read from disk, and custom columns with them.
+    // In Raw mode, the source map and custom metadata columns must survive reloading the source
+    // queue from disk.
     void rawStorageWithASourceQueueKeepsSourceMaps()
     {
         constexpr int count = 20;

@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(m_writer->start().ok());
     }
 
-    void appendsAndTellsWhere()
+    void appendsAndReportsPath()
     {
         const Response response = send(settings("a.txt", "one\n"));
         QVERIFY(response.status == MessageStatus::Sent);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(path("form.txt")), written);
     }
 
-    void whatIsThereIsNotTouched()
+    void preservesExistingFile()
     {
         for (const QByteArrayList &changes :
              {QByteArrayList{"errorOnExists=true"},

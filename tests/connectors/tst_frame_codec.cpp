@@ -129,7 +129,7 @@ private Q_SLOTS:
         }
     }
 
-    void whatHasNoEndBytesEndsWithTheStream()
+    void frameWithoutEndBytesEndsWithStream()
     {
         FrameReader reader({"\x0b", ""}, noLimit);
         QVERIFY(readAll(reader, "\013abc").isEmpty());

@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(peer.requests().value(0).header("content-type").isEmpty(), body.isEmpty());
     }
 
-    void statusSaysWhatCameOfIt_data()
+    void statusReflectsOutcome_data()
     {
         QTest::addColumn<QByteArray>("statusLine");
         QTest::addColumn<bool>("isSent");
@@ -153,7 +153,7 @@ private Q_SLOTS:
                                            {"500 Broken", false}})
             QTest::newRow(line) << QByteArray(line) << isSent;
     }
-    void statusSaysWhatCameOfIt()
+    void statusReflectsOutcome()
     {
         QFETCH(const QByteArray, statusLine);
         QFETCH(const bool, isSent);

@@ -152,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(routed[0].destinationIds == std::vector<MetaDataId>{3});
     }
 
-    // A failing script is told, and the next poll runs it again.
+    // A script failure is reported, and the next poll runs the script again.
     void aScriptThatThrowsIsRunAgain()
     {
         QVERIFY(deploy("var n = ($gc('n') || 0) * 1 + 1; globalChannelMap.put('n', n); if (n == 1) "
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(sent(), (QByteArrayList{"a", "b", "c"}));
     }
 
-    void haltTellsHowManyMessagesAreLost()
+    void haltReportsLostMessageCount()
     {
         Gate first;
         m_pipeline->config.destinations.clear();

@@ -51,7 +51,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(type.transportName)) << type.transportName << int(type.mode);
     }
 
-    // Every setting of the reference's properties class is there, in its order, with its default.
+    // Every setting of OIE's properties class must be present, with the same order and default.
     void rows()
     {
         QFETCH(const QString, name);
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(templates, keys);
     }
 
-    void validatorsSayWhatIsAllowed()
+    void validatorsDescribeAllowedValues()
     {
         const ConnectorRegistry registry = builtinConnectors();
         const ConnectorType *const type = registry.find(u"TCP Listener"_s, ConnectorMode::Source);

@@ -60,8 +60,7 @@ public:
     Waitable<int> messageCount;
     Waitable<int> delivered;
     std::optional<Error> error;
-    std::unique_ptr<SourceConnector>
-        connector; // last: goes first, and ends the threads that use the rest
+    std::unique_ptr<SourceConnector> connector; // Declared last so that its threads stop first.
 
 private:
     Result<DispatchResult> split(const RawMessage &envelope, ByteSource &payload,
@@ -135,8 +134,7 @@ private Q_SLOTS:
         QCOMPARE(listener.received(), QByteArrayList({"MSH|1\rPID|1\r", "MSH|2\r", "MSH|3\r"}));
     }
 
-    // cases/bugs.md 24.
-    void bug24NulsBetweenFrames()
+    void nulsBetweenFrames()
     {
         BatchListener listener;
         MllpClient client(listener.port);

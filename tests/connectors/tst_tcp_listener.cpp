@@ -82,8 +82,7 @@ public:
     std::vector<QString> threads; // guarded by mutex
     std::function<Result<DispatchResult>(const RawMessage &)> answer = echo;
     std::optional<Error> error;
-    std::unique_ptr<SourceConnector>
-        connector; // last: goes first, and ends the threads that use the rest
+    std::unique_ptr<SourceConnector> connector; // Declared last so that its threads stop first.
 };
 
 } // namespace
@@ -124,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(!listener.host.hasEvent(ConnectionState::Failure, {}));
     }
 
-    void repliesAreDeliveredBeforeThePermitGoes()
+    void deliversRepliesBeforeReleasingPermit()
     {
         FairSemaphore permits(1);
         std::mutex mutex;
@@ -172,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"disk full"_s));
     }
 
-    void aReplyThatCannotBeSentIsToldOnce()
+    void reportsFailedReplyOnce()
     {
         Gate gone;
         Gate told;
@@ -349,7 +348,7 @@ private Q_SLOTS:
         QVERIFY(listener.received().empty());
     }
 
-    void aPeerThatLeavesInAFrameIsTold()
+    void reportsDisconnectWithinFrame()
     {
         Listener listener;
         MllpClient client(listener.port);
@@ -441,7 +440,7 @@ private Q_SLOTS:
         QCOMPARE(responder.connectionCount(), 2);
     }
 
-    void recoveredRepliesGoOnANewConnectionWhereTheyMay()
+    void recoveredRepliesUseNewConnectionIfAllowed()
     {
         MllpResponder responder([](const QByteArray &) { return MllpResponder::Answer(); });
         const QByteArrayList address{"responseAddress=127.0.0.1",
@@ -526,7 +525,7 @@ private Q_SLOTS:
         QCOMPARE(again.ask("c"), QByteArray("c"));
     }
 
-    void haltCutsWhatStopWaitsFor()
+    void haltInterruptsPendingStop()
     {
         Gate entered;
         Gate told;

@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(response.message, QByteArray());
         QVERIFY(response.check == ResponseCheck::None);
         QVERIFY(m_host.hasEvent(ConnectionState::Failure, told));
-        // What the peer may still say to this message must not be taken for the answer to the next.
+        // A late response must not be mistaken for the response to the next message.
         send("y");
         QCOMPARE(peer.connectionCount(), 2);
     }
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QCOMPARE(response.statusMessage, u"Timeout waiting for response"_s);
     }
 
-    void nobodyListens()
+    void connectionRefused()
     {
         const quint16 port = freePort();
         use(port);
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QCOMPARE(peer.connectionCount(), 20);
     }
 
-    void whatCameUnaskedIsNotTheNextResponse()
+    void ignoresUnsolicitedResponse()
     {
         MllpResponder peer([](const QByteArray &content) {
             return Answer{mllpFrame("reply to " + content) + mllpFrame("late")};
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QVERIFY(send("?!").status == MessageStatus::Error);
     }
 
-    void ownFrames()
+    void customFraming()
     {
         MllpResponder peer([](const QByteArray &asked) {
             return Answer{"<<" + asked + ">>", Answer::Then::Close};

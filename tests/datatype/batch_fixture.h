@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Splits payloads by a data type's batch properties, for the tests of splitters.
+/// \file
+/// Helpers for testing batch splitters.
 
 #include "engine/datatype/data_type.h"
 #include "tests/support/batch_sources.h"
@@ -25,7 +26,7 @@ inline Result<BatchFormat> formatOf(const QString &type, const Properties &prope
     return DataTypeRegistry().find(type)->batchFormat(treeOf(properties));
 }
 
-// The messages; where it fails, the error comes last in angle brackets.
+/// Returns the messages, followed by the error in angle brackets if splitting fails.
 inline QByteArrayList split(const BatchFormat &format, ByteSource &source, BatchOrigin origin,
                             qint64 maxMessageBytes = 0)
 {
@@ -42,7 +43,7 @@ inline QByteArrayList split(const BatchFormat &format, ByteSource &source, Batch
     }
 }
 
-// Whole, a byte at a time and in random pieces: all must give the same.
+/// Verifies that `payload` splits into `expected`, both whole and in randomly sized pieces.
 inline void compareSplit(const BatchFormat &format, const QByteArray &payload, BatchOrigin origin,
                          const QByteArrayList &expected)
 {

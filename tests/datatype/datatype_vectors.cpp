@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Runs files of test vectors, one JSON object a line, and prints each that fails and "N passed, N
-// failed":
-//   datatype_vectors [FILE…]      without arguments those in datatype/data
-// A vector is a message on its way to XML and back (type, serialization, deserialization, in, xml,
-// out, error, meta), or an acknowledgement (in, code, text, error, dateFormat, out with <TS> for
-// its times).
+// Runs test vectors, one JSON object per line, and prints the failures and "N passed, N failed".
+//
+// datatype_vectors [FILE…]
+//
+// The default files are in tests/datatype/data. A vector describes an XML round trip (type,
+// serialization, deserialization, in, xml, out, error, meta) or an acknowledgment (in, code, text,
+// error, dateFormat, and out with <TS> for timestamps).
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
@@ -66,7 +67,7 @@ QString checkMetaData(const DataType &type, const QByteArray &content, const QJs
         : difference("metadata", QJsonDocument(found).toJson(), QJsonDocument(wanted).toJson());
 }
 
-// What went wrong; empty when nothing did.
+// Returns the failure, or an empty string on success.
 QString runRoundTrip(const DataTypeRegistry &types, const QJsonObject &vector)
 {
     PropertyTree properties{"properties", {}, {}, {}};

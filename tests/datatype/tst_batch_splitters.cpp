@@ -87,9 +87,8 @@ private Q_SLOTS:
         compareSplit(*format, payload, origin, messages);
     }
 
-    // cases/bugs.md 24: exactly three messages, whatever ends the lines and whatever line feeds
-    // stand in OBX-5.
-    void bug24LineEndsAndLineFeedsInAField_data()
+    // There must be exactly three messages, regardless of line endings and of line feeds in OBX-5.
+    void lineEndsAndLineFeedsInAField_data()
     {
         QTest::addColumn<QByteArray>("lineEnd");
         QTest::addColumn<bool>("converts");
@@ -100,7 +99,7 @@ private Q_SLOTS:
                 << QByteArray("\r\n") << converts;
         }
     }
-    void bug24LineEndsAndLineFeedsInAField()
+    void lineEndsAndLineFeedsInAField()
     {
         QFETCH(QByteArray, lineEnd);
         QFETCH(bool, converts);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What must hold for any message of a kind, tried on random ones. The seed is fixed and printed
-// with what fails; MILLRACE_ROUNDS says how many are tried (2000).
+// Property-based tests of data types. The seed is fixed and printed on failure. MILLRACE_ROUNDS
+// sets the number of random messages (default 2000).
 
 #include "engine/datatype/data_type.h"
 #include "engine/xml/xml_reader.h"
@@ -33,8 +33,8 @@ QByteArray valueOf(const Result<QByteArray> &result)
     return result ? *result : "error: " + result.error().message.toUtf8();
 }
 
-// The texts of the leaves that have one, by "segment/repetition/name"; parts that the text form
-// can't tell apart, as a lone component from a field's text, have the same path.
+// The nonempty leaf texts by "segment/repetition/name". Parts that serialize identically, such as a
+// lone component and a field's text, share a path.
 std::map<QByteArray, QByteArray> leavesOf(const QByteArray &xml, int deepest)
 {
     std::map<QByteArray, QByteArray> leaves;
@@ -83,7 +83,7 @@ public:
         return text;
     }
 
-    // As it stands in XML.
+    // In its XML representation.
     QByteArray value()
     {
         return some({"x", "O&apos;Brien", " a ", "&lt;b&gt;", "é", "&#128512;", "\\F\\", "&#1;",

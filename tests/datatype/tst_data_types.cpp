@@ -98,7 +98,7 @@ private Q_SLOTS:
     void validates_data();
     void validates();
     void validatesAgainstAVariable();
-    void validatesWithOwnCodes();
+    void validatesWithCustomCodes();
     void stripsNamespaces_data();
     void stripsNamespaces();
     void rawIsUntouched();
@@ -420,7 +420,7 @@ void TestDataTypes::othersAnswerWithTheStatus()
     }
 }
 
-void TestDataTypes::validates_data() // among them bugs.md no. 8 and decision O12
+void TestDataTypes::validates_data()
 {
     QTest::addColumn<QByteArray>("reply");
     QTest::addColumn<MessageStatus>("status");
@@ -507,7 +507,7 @@ void TestDataTypes::validatesAgainstAVariable()
     QCOMPARE(type->validateResponse(reply, "", noVariable, unchanged).status, MessageStatus::Error);
 }
 
-void TestDataTypes::validatesWithOwnCodes()
+void TestDataTypes::validatesWithCustomCodes()
 {
     const auto type = make("HL7V2",
                            {{"responseValidationProperties/successfulACKCode", "${good},OK"},

@@ -25,11 +25,11 @@ QByteArray read(const QByteArray &text, const DelimitedReadOptions &options = {}
     DelimitedReader reader(text, options.format);
     while (!reader.atEnd()) {
         QByteArrayView value;
-        bool goesOn = true;
-        while (goesOn) {
-            goesOn = reader.nextColumn(value);
+        bool continues = true;
+        while (continues) {
+            continues = reader.nextColumn(value);
             values += value;
-            values += goesOn ? '|' : ';';
+            values += continues ? '|' : ';';
         }
     }
     return values;
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(read(text), values);
     }
 
-    void readsWithTokensOfItsOwn()
+    void readsCustomTokens()
     {
         DelimitedReadOptions options;
         options.format.columnDelimiter = "||";
@@ -145,7 +145,7 @@ private Q_SLOTS:
         options.ignoresCr = false;
         QVERIFY(delimitedToXml("1\r\n", options).contains("<id>1&#13;</id>"));
         QVERIFY(delimitedToXml("1\r,\"a\rb\"\n", {})
-                    .contains("<column1>1</column1><column2>ab</column2>")); // wherever it stands
+                    .contains("<column1>1</column1><column2>ab</column2>")); // At any position.
     }
 
     void writes_data()
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(write(rows), text);
     }
 
-    void writesWithTokensOfItsOwn()
+    void writesCustomTokens()
     {
         DelimitedFormat format;
         format.escapesWithDoubleQuote = false;
@@ -214,7 +214,7 @@ private Q_SLOTS:
                     .message.contains(QLatin1String("batchGroupingColumn")));
     }
 
-    void ownRulesNeedSerialization()
+    void customRulesNeedSerialization()
     {
         const DataTypeRegistry types;
         const auto made = [&](const Properties &properties) {
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QCOMPARE(split(*format, failing, BatchOrigin::Payload).last(), "<gone>");
     }
 
-    void tellsTheScriptItsSettings()
+    void passesSettingsToScript()
     {
         const auto format = formatOf(u"DELIMITED"_s,
                                      batchBy("JavaScript",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// DICOM to the XML of scripts and back. spec/datatypes.md section 8.
+// Tests conversion between DICOM and XML.
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/dicom/dicom_deflate.h"
@@ -205,7 +205,7 @@ private Q_SLOTS:
         row("UV", QByteArray("\xff\xff\xff\xff\xff\xff\xff\xff", 8), "18446744073709551615");
         row("FL", QByteArray("\0\0\x80\x3f\xcd\xcc\xcc\x3d", 8), "1.0\\0.1");
         row("FD", QByteArray("\0\0\0\0\0\0\0\xc0\0\0\0\x20\x5f\xa0\x02\x42", 16),
-            "-2.0\\1.0E10"); // the reference drops the last one
+            "-2.0\\1.0E10"); // OIE drops the last one.
         row("OF", QByteArray("\0\0\x80\x7f\0\0\x80\xff", 8), "Infinity\\-Infinity");
         row("OB", QByteArray("\0\xab", 2), "00\\AB");
         row("UN", QByteArray("a\\\n ", 4), "a\\\\\\0A ");
@@ -286,7 +286,7 @@ private Q_SLOTS:
         QCOMPARE(fileOf(xmlOf(file)), file);
     }
 
-    // An item has the set of what it stands in, or its own.
+    // An item inherits its parent's character set unless it has its own.
     void characterSetsOfItems()
     {
         DicomBytes set;
@@ -475,7 +475,7 @@ private Q_SLOTS:
         QVERIFY2(result.startsWith("error: ") && result.contains(named), result.left(1000));
     }
 
-    void refusesWhatIsNoBase64()
+    void rejectsInvalidBase64()
     {
         for (const QByteArray &text :
              {QByteArray("MSH|^~\\&"), QByteArray("äöü"), QByteArray("a"), QByteArray("\n")})
@@ -549,7 +549,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(fileOf(xmlOf(file)), "00080100"), "CT42");
     }
 
-    void groupLengthsAreMadeAnew()
+    void recomputesGroupLengths()
     {
         const QByteArray file = dicomFile(
             DicomUid::explicitLittle,
@@ -607,7 +607,7 @@ private Q_SLOTS:
                     .message.contains(QLatin1String("larger than 2 MB")));
     }
 
-    void saysWhatItIs()
+    void describesMessage()
     {
         QCOMPARE(m_type->metaData("x").type, std::nullopt);
         QCOMPARE(m_type->describe("x").type, u"DICOM"_s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Random data sets go to XML and back, and no element is lost. The seed is fixed and printed with
-// what fails; MILLRACE_ROUNDS says how many are tried (300).
+// Tests that random data sets survive an XML round trip. The seed is fixed and printed on failure.
+// MILLRACE_ROUNDS sets their number (default 300).
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
@@ -172,7 +172,7 @@ class tst_DicomProperties : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyElementComesBack_data()
+    void everyElementRoundTrips_data()
     {
         QTest::addColumn<QByteArray>("syntax");
         QTest::newRow("implicit") << DicomUid::implicit;
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTest::newRow("deflated") << DicomUid::deflated;
         QTest::newRow("encapsulated") << DicomUid::jpeg;
     }
-    void everyElementComesBack()
+    void everyElementRoundTrips()
     {
         QFETCH(const QByteArray, syntax);
         const auto type = DataTypeRegistry().create(u"DICOM"_s, {}).value();

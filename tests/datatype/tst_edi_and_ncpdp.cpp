@@ -31,7 +31,7 @@ QByteArray valueOf(const Result<QByteArray> &result)
     return result ? *result : "error: " + result.error().message.toUtf8();
 }
 
-// Of a message in XML: what stands in its root.
+// Returns the content of the message's root element.
 QByteArray body(const Result<QByteArray> &xml)
 {
     const QByteArray text = valueOf(xml);
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(valueOf(asSet->serialize(isa)).contains("segmentDelimiter=\"|\""));
     }
 
-    // The reference makes the delimiter a line feed before it looks for it.
+    // OIE converts the delimiter to a line feed before searching for it.
     void ediSegmentsMayEndInCarriageReturns()
     {
         const auto type = make("X12");
@@ -211,8 +211,8 @@ private Q_SLOTS:
                                 "PatientResidence></Patient>"));
     }
 
-    // The reference writes "ZZ_field" for the id, and markup in values as it stands.
-    void ncpdpKeepsWhatItDoesNotKnow()
+    // OIE writes "ZZ_field" for the ID and leaves markup in values unescaped.
+    void ncpdpPreservesUnknownParts()
     {
         const auto type = make("NCPDP");
         const QByteArray message = claim

@@ -48,7 +48,7 @@ private Q_SLOTS:
     void characterBeyondAsciiAsDelimiter();
     void writes_data();
     void writes();
-    void bug5SubcomponentStateDoesNotLeak();
+    void subcomponentStateDoesNotLeak();
     void refusesXml_data();
     void refusesXml();
     void takesAnyBytes();
@@ -112,8 +112,8 @@ void TestEr7::writesWhatOtherCharactersNeed()
 {
     const QByteArray xml = toXml(header + "|é😀|\x01|a\tb|<>\"'|\xff|\xed\xa0\x80");
     QVERIFY(
-        xml.contains("<MSH.4.1>&#233;&#128512;</MSH.4.1>")); // one reference, where the reference
-                                                             // engine writes two surrogates
+        // One character reference; OIE writes two surrogates.
+        xml.contains("<MSH.4.1>&#233;&#128512;</MSH.4.1>"));
     QVERIFY(xml.contains("<MSH.5.1>\x01</MSH.5.1>"));
     QVERIFY(xml.contains("<MSH.6.1>a\tb</MSH.6.1>"));
     QVERIFY(xml.contains("<MSH.7.1>&lt;&gt;&quot;&apos;</MSH.7.1>"));
@@ -184,7 +184,7 @@ void TestEr7::writes()
     QCOMPARE(toEr7(xml), er7);
 }
 
-void TestEr7::bug5SubcomponentStateDoesNotLeak() // bugs.md no. 5
+void TestEr7::subcomponentStateDoesNotLeak()
 {
     QCOMPARE(
         toEr7("<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</"

@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(ids.join(' '), found);
     }
 
-    void whatIsWrongIsRefusedAtDeploy_data()
+    void deployRejectsInvalidSettings_data()
     {
         QTest::addColumn<Properties>("properties");
         QTest::addColumn<QString>("problem");
@@ -218,7 +218,7 @@ private Q_SLOTS:
         row(byQuery("//a) | (//b"), "query: a ) is missing");
         row(byQuery(QByteArray(1000, '(')), "query: it is nested too deeply");
     }
-    void whatIsWrongIsRefusedAtDeploy()
+    void deployRejectsInvalidSettings()
     {
         QFETCH(Properties, properties);
         QFETCH(QString, problem);
@@ -227,7 +227,7 @@ private Q_SLOTS:
         QVERIFY2(format.error().message.startsWith(problem), qPrintable(format.error().message));
     }
 
-    void whatIsNotWellFormedFailsTheBatchWhereItIs()
+    void batchFailsAtMalformedXml()
     {
         const auto format = formatOf(u"XML"_s, byLevel(1));
         MemorySource open("<r><a/><b></r>");
@@ -289,8 +289,7 @@ private Q_SLOTS:
                 "<The XPath query cannot be evaluated: nodes are needed where there are none>"});
     }
 
-    // What a splitter has read shows in how far its source was read: no further ahead than a piece
-    // or two.
+    // The splitter must not read more than one or two chunks ahead.
     void onePartIsReadAtATime()
     {
         const QByteArray part = "<a>" + QByteArray(1000, 'x') + "</a>";

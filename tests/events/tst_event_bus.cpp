@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events reach whoever asked for their kind, in order, and nobody who publishes waits for them.
+// Tests that events reach their subscribers in order without blocking the publisher.
 #include "engine/base/literals.h"
 #include "engine/events/event_bus.h"
 #include "tests/support/test_main.h"
@@ -90,7 +90,7 @@ private Q_SLOTS:
         bus.publish(DeployedStateEvent());
         bus.publish(MessageCountEvent()); // nobody's
         bus.publish(named(u"c"_s));
-        first.reset(); // what has come is handled before it goes
+        first.reset(); // Pending events are handled before destruction.
         second.reset();
         QCOMPARE(servers.names(), QStringList({u"a"_s, u"b"_s, u"c"_s}));
         QCOMPARE(errors.load(), 2);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(servers.names().size(), 3);
     }
 
-    void aListenerThatHangsHoldsUpNobody()
+    void blockedListenerDoesNotBlockOthers()
     {
         EventBus bus;
         Collector stuck, other;
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(stuck.names().last(), u"9"_s);
     }
 
-    void aListenerThatFailsGoesOn()
+    void listenerContinuesAfterFailure()
     {
         EventBus bus;
         Collector failing;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the fuzzers of data types share. They are libFuzzer programs, built with the preset "fuzz"
-// (clang): any bytes are to end with a value or an error, and no sanitizer may speak up.
-//
-//   cmake --preset fuzz && cmake --build --preset fuzz && build/fuzz/tests/fuzz_hl7
-//   -max_total_time=60
+/// \file
+/// Helpers for the libFuzzer targets. Any input must yield a value or an error without a sanitizer
+/// report. Build them with Clang and run one with, for example, -max_total_time=60:
+///
+/// cmake --preset fuzz && cmake --build --preset fuzz
 
 #include "engine/datatype/data_type.h"
 #include "tests/support/batch_sources.h"
@@ -42,7 +42,8 @@ inline void require(bool holds)
         std::abort();
 }
 
-// Both ways, there and back again, and all that reads a message on the side.
+/// Passes `input` through both round trips, metadata extraction, acknowledgment and response
+/// validation.
 inline void tryAll(const DataType &type, const QByteArray &input)
 {
     if (const auto serialized = type.serialize(input))
@@ -63,8 +64,8 @@ inline void tryAll(const DataType &type, const QByteArray &input)
             == input);
 }
 
-// The messages, up to an error if there is one: comments behind an XML document are looked into
-// only where they come in one piece with the end of its root.
+/// Returns the messages up to the first error. Errors are ignored because comments after an XML
+/// document are checked only if they arrive with the end of its root.
 inline QByteArrayList split(const BatchFormat &format, ByteSource &source)
 {
     const auto splitter = format.createSplitter({source, BatchOrigin::Payload, 0});
@@ -85,7 +86,7 @@ inline BatchFormat splitBy(const char *type, const Properties &properties = {})
         .value();
 }
 
-// A payload in pieces is split as the whole one is.
+/// Aborts unless `payload` splits the same way whole and in pieces.
 inline void trySplitting(const BatchFormat &format, const QByteArray &payload)
 {
     MemorySource whole(payload);

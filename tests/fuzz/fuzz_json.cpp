@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// JSON messages are passed on as they are, and parsed by scripts; the JSON that the engine reads
-// itself are the stored maps.
+// Fuzzes JSON handling, including the stored maps that the engine parses itself.
 
 #include "tests/fuzz/fuzz_data_type.h"
 

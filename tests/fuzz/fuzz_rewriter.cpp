@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rewriter of scripts, and the XML that scripts parse. See fuzz_data_type.h.
+// Fuzzes the script rewriter and E4X parsing. See fuzz_data_type.h.
 
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"

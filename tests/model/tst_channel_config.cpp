@@ -22,7 +22,7 @@ private Q_SLOTS:
     void writesProperties();
 };
 
-void TestChannelConfig::chains_data() // decision O14
+void TestChannelConfig::chains_data()
 {
     // Destinations: their number, '|' before one that starts a chain, '-' after one that is
     // disabled.
@@ -40,7 +40,7 @@ void TestChannelConfig::chains_data() // decision O14
     row("ids out of order", "4 |2 7", "4:1.1 | 2:2.1 7:2.2");
     row("disabled in the middle", "1 2- 3", "1:1.1 3:1.2");
     row("disabled one starts a chain", "1 |2- 3",
-        "1:1.1 | 3:2.1"); // the reference would join 3 to 1
+        "1:1.1 | 3:2.1"); // OIE would chain 3 to 1.
     row("empty chain dropped", "1 |2- |3", "1:1.1 | 3:2.1");
     row("first chain empty", "1- |2", "2:1.1");
     row("all disabled", "1- |2-", "");

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order in which channels are deployed and stopped because of what they depend on
-// (spec/engine.md section 13).
+// Tests the deploy and stop order of dependent channels.
 #include "engine/base/literals.h"
 #include "engine/model/channel_dependencies.h"
 #include "tests/support/test_main.h"

@@ -17,8 +17,8 @@ class TestMessageDocument : public QObject
 
 private Q_SLOTS:
     void nothingIsLost();
-    void refusesWhatIsNoMessage_data();
-    void refusesWhatIsNoMessage();
+    void rejectsInvalidDocuments_data();
+    void rejectsInvalidDocuments();
 };
 
 void TestMessageDocument::nothingIsLost()
@@ -92,7 +92,7 @@ void TestMessageDocument::nothingIsLost()
     QCOMPARE(read->attachments[0].type, u"image/png"_s);
 }
 
-void TestMessageDocument::refusesWhatIsNoMessage_data()
+void TestMessageDocument::rejectsInvalidDocuments_data()
 {
     QTest::addColumn<QByteArray>("line");
     QTest::addColumn<int>("code");
@@ -107,7 +107,7 @@ void TestMessageDocument::refusesWhatIsNoMessage_data()
                                 << int(ErrorCode::Invalid);
 }
 
-void TestMessageDocument::refusesWhatIsNoMessage()
+void TestMessageDocument::rejectsInvalidDocuments()
 {
     QFETCH(QByteArray, line);
     QFETCH(int, code);

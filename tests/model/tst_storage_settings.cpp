@@ -10,8 +10,7 @@ namespace tst_storage_settings {
 
 using namespace millrace;
 
-// Each row of the seed's table "Message storage modes", with the decisions that change it
-// (spec/engine.md section 2).
+// The expected settings of each storage mode. See docs/storage.md.
 class TestStorageSettings : public QObject
 {
     Q_OBJECT
@@ -51,7 +50,7 @@ void TestStorageSettings::table_data()
         "YNNNN");
     row("source response", [](const StorageSettings &s) { return s.storeSourceResponse; }, "YYNNN");
     row("maps", [](const StorageSettings &s) { return s.storeMaps; }, "YYNNN");
-    row("source map (O1)", [](const StorageSettings &s) { return s.storeSourceMap; }, "YYYNN");
+    row("source map", [](const StorageSettings &s) { return s.storeSourceMap; }, "YYYNN");
     row(
         "custom metadata columns", [](const StorageSettings &s) { return s.storeCustomMetaData; },
         "YYYYN");

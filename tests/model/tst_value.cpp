@@ -57,8 +57,8 @@ private Q_SLOTS:
     void survivesStoring();
     void responseSurvivesStoring();
     void scriptObjectsAreStoredAsTheirText();
-    void refusesWhatItCantRead();
-    void keepsWhatItDoesNotKnow();
+    void rejectsUnreadableInput();
+    void preservesUnknownValues();
 };
 
 void TestValue::text_data()
@@ -165,14 +165,14 @@ void TestValue::responseSurvivesStoring()
     QCOMPARE(Response::fromStored("junk").error().code, ErrorCode::Corrupt);
 }
 
-void TestValue::scriptObjectsAreStoredAsTheirText() // spec/engine.md section 25, 8
+void TestValue::scriptObjectsAreStoredAsTheirText()
 {
     const Result<ValueMap> map = mapFromStored(
         mapToStored({{u"x"_s, std::shared_ptr<const ScriptObject>(std::make_shared<MarkUp>())}}));
     QCOMPARE(*map->value(u"x"_s).get<QString>(), u"<a/>"_s);
 }
 
-void TestValue::refusesWhatItCantRead()
+void TestValue::rejectsUnreadableInput()
 {
     for (const char *stored : {"", "[1]", "{\"a\":", "\xff"}) {
         const Result<ValueMap> map = mapFromStored(stored);
@@ -182,7 +182,7 @@ void TestValue::refusesWhatItCantRead()
     QVERIFY(mapFromStored("{}")->isEmpty());
 }
 
-void TestValue::keepsWhatItDoesNotKnow()
+void TestValue::preservesUnknownValues()
 {
     const Result<ValueMap> map = mapFromStored("{\"k\":{\"newer\":[1]}}");
     QVERIFY(map.ok());

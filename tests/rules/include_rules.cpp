@@ -24,7 +24,7 @@ const QStringList belowChannel = foundation + QStringList{"engine/events/",   "e
 const QStringList belowSpi = foundation
     + QStringList{"engine/script/", "engine/datatype/", "engine/template/"};
 const QStringList belowConnectors = belowSpi + QStringList{"engine/channel/spi/", "engine/net/"};
-// What is seen of the engine from outside.
+// The engine's public modules.
 const QStringList publicEngine = {"engine/base/", "engine/model/", "engine/authoring/",
                                   "engine/api/"};
 const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
@@ -112,7 +112,7 @@ const std::vector<Owned> ownedHeaders = {
 const QRegularExpression qtThreading("^Q(Thread|ThreadPool|Runnable|Mutex|MutexLocker|"
                                      "RecursiveMutex|ReadWriteLock|WaitCondition|Semaphore)$");
 
-// channel/ knows connectors only through the registry: none of their names may stand in its code.
+// The channel module must use connectors only through the registry, never by name.
 const QRegularExpression connectorName("\"(TCP|HTTP|File|Channel|Database|JavaScript|SMTP|Document|"
                                        "JMS|DICOM|Web Service|AMQP|AS4|Email)"
                                        " (Listener|Sender|Reader|Writer)\"");

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The rules of ARCHITECTURE.md's "Who may include whom", as a check on source text. Pure: it reads
-// no files, so that its own test can feed it trees that break every rule.
+/// \file
+/// Checks source text against the dependency rules in ARCHITECTURE.md. It reads no files, so tests
+/// can supply invented source trees.
 
 #include <QString>
 #include <QStringList>
@@ -14,18 +15,18 @@ namespace millrace::rules {
 
 struct SourceFile
 {
-    QString path; // from the top of the repository, with forward slashes: "engine/store/schema.cpp"
+    QString path; ///< Relative to the repository root, with forward slashes.
     QString text;
 };
 
-// Which Qt module a header such as "QSqlQuery" belongs to, as its include folder is named
-// ("QtSql"). Empty: not Qt's.
+/// Maps a header such as "QSqlQuery" to its Qt module ("QtSql"), or to an empty string if it has
+/// none.
 using QtModuleOf = std::function<QString(const QString &header)>;
 
-// One line for each breach, "path:line: what is wrong", in the order of the files.
+/// Returns one "path:line: description" entry per violation, in file order.
 QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtModuleOf);
 
-// Source text with its comments blanked out; line numbers and string literals stay.
+/// Blanks out comments, preserving line numbers and string literals.
 QString withoutComments(const QString &text);
 
 } // namespace millrace::rules

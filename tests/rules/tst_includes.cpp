@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dependency rule, checked on what the sources include; and the checker, checked on trees that
-// break it.
+// Checks the sources against the module dependency rules, and tests the checker itself.
 
 #include "tests/rules/include_rules.h"
 #include "tests/rules/type_rules.h"
@@ -68,8 +67,8 @@ private Q_SLOTS:
     void typesAreDefinedOnce();
     void findsDuplicateTypes();
     void installedQtIsUnderstood();
-    void checkerTellsBreaches_data();
-    void checkerTellsBreaches();
+    void checkerReportsViolations_data();
+    void checkerReportsViolations();
     void commentsAreBlankedOut_data();
     void commentsAreBlankedOut();
 };
@@ -120,7 +119,7 @@ void IncludesTest::installedQtIsUnderstood()
     QCOMPARE(installedQtModule("vector"), QString());
 }
 
-void IncludesTest::checkerTellsBreaches_data()
+void IncludesTest::checkerReportsViolations_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QString>("text");
@@ -227,7 +226,7 @@ void IncludesTest::checkerTellsBreaches_data()
         << "";
 }
 
-void IncludesTest::checkerTellsBreaches()
+void IncludesTest::checkerReportsViolations()
 {
     QFETCH(QString, path);
     QFETCH(QString, text);

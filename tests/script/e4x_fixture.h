@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A QuickJS runtime with E4X and nothing else, for the tests of the natives. Scripts are written as
-// the rewriter's output: `E` stands for `__e4x`.
-
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 
@@ -13,6 +10,8 @@
 
 namespace millrace::test {
 
+/// A QuickJS runtime with only E4X installed. Scripts must be in the rewriter's output form, with
+/// `E` as an alias for `__e4x`. Not thread-safe.
 class E4xRuntime
 {
 public:
@@ -33,7 +32,8 @@ public:
 
     JSContext *context() const { return m_context; }
 
-    // Makes `msg` of the text, with the root's namespace as the default one.
+    /// Parses `xml` into `msg` and makes its root namespace the default. Malformed XML fails the
+    /// test.
     void setMessage(const QByteArray &xml)
     {
         const JSValue value = e4x::xmlFromText(m_context, xml);
@@ -42,6 +42,7 @@ public:
         setGlobal("msg", value);
     }
 
+    /// Sets a global variable, taking ownership of `value`.
     void setGlobal(const char *name, JSValue value)
     {
         const JSValue global = JS_GetGlobalObject(m_context);
@@ -49,7 +50,7 @@ public:
         JS_FreeValue(m_context, global);
     }
 
-    // String(script's last value), or "threw Name: message".
+    /// Returns the script's last value as a string, or "threw Name: message".
     QString evaluate(const QByteArray &script)
     {
         const JSValue value = JS_Eval(m_context, script.constData(), size_t(script.size()), "test",
@@ -70,8 +71,8 @@ private:
     JSContext *m_context = nullptr;
 };
 
-// oru: an ORU^R01 as the HL7 v2 data type hands it to scripts; order: plain XML with a bit of
-// everything; cda: namespaces.
+/// Returns the sample "oru" (an ORU^R01 as XML), "order" (plain XML) or "cda" (with namespaces).
+/// The result is empty for an unknown name.
 inline QByteArray testMessage(const char *name)
 {
     QFile file(
@@ -79,7 +80,7 @@ inline QByteArray testMessage(const char *name)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-// One row: a script and what String() of its last value is. Each runs in a runtime of its own.
+/// Adds a data row with a script and its expected result. "threw" matches any exception.
 inline void scriptRow(const char *name, const char *script, const char *expected)
 {
     QTest::newRow(name) << QByteArray(script) << QString::fromUtf8(expected);
@@ -91,6 +92,7 @@ inline void scriptColumns()
     QTest::addColumn<QString>("expected");
 }
 
+/// Checks the current row in a new runtime, with the sample named `message` as `msg`.
 inline void checkScriptRow(const char *message)
 {
     QFETCH(QByteArray, script);

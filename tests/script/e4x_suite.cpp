@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Runs Rhino's suite for E4X, which is not ours to keep here: github.com/mozilla/rhino,
-// tests/testsrc/tests/e4x.
+// Runs Rhino's E4X test suite, available separately from github.com/mozilla/rhino.
 //
-//     e4x_suite SUITE_FOLDER [LIST_FILE]
+// e4x_suite SUITE_FOLDER [LIST_FILE]
 //
-// SUITE_FOLDER is that e4x folder (the shell above it is found from there). LIST_FILE, one of
-// Rhino's *.tests, names the files to run: its lines "e4x/…"; without it all are run. Prints each
-// file that fails, its reason, and `N passed, N failed`. White space is read and written as
-// ECMA-357 has it, which the files are about; the reference's own ways are for the golden cases. A
-// test passes that printed PASSED at least once and FAILED never, and let no error out; one named
-// *-n.js passes by throwing. spec/scripting.md, "E4X suite facts".
+// SUITE_FOLDER is testsrc/tests/e4x in Rhino's tests folder. LIST_FILE is one of Rhino's *.tests
+// files, whose "e4x/…" lines select the tests; the default is all. Prints each failure and "N
+// passed, N failed".
+//
+// Whitespace follows ECMA-357 here; the golden cases cover OIE's settings. A test passes if it
+// prints PASSED, never prints FAILED and does not throw. A test named *-n.js must throw.
 
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Rows for the tests of the Java classes: a script, and the text that it returns. What it throws
-// stands in angle brackets.
-
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 
@@ -11,6 +8,7 @@
 
 namespace millrace {
 
+/// A script that uses Java classes, and its expected result. Errors are written in angle brackets.
 struct JavaRow
 {
     const char *name;
@@ -26,7 +24,7 @@ inline void addRows(std::initializer_list<JavaRow> rows)
         QTest::newRow(row.name) << QByteArray(row.script) << QString::fromUtf8(row.expected);
 }
 
-// Runs the row at hand. `@DIR@` in script and expectation stands for a folder of its own.
+/// Checks the current row, replacing `@DIR@` in the script and result with a temporary folder.
 inline void runRow()
 {
     QFETCH(QByteArray, script);

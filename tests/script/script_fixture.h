@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A pool and a message to run scripts on, for the script tests.
-
 #include "engine/base/literals.h"
 #include "engine/script/script_pool.h"
 
@@ -10,6 +8,7 @@
 
 namespace millrace {
 
+/// A script pool with a message and maps to run scripts on. Not thread-safe.
 struct ScriptFixture
 {
     explicit ScriptFixture(const ScriptLimits &limits = {},
@@ -62,6 +61,7 @@ struct ScriptFixture
         return result;
     }
 
+    /// Compiles and runs `source` on `text`. Compilation errors are returned as SyntaxError.
     ScriptOutcome<FilterTransformerOutput> transform(const FilterTransformerSource &source,
                                                      const QByteArray &text,
                                                      MessageForm form = MessageForm::Raw,
@@ -80,7 +80,7 @@ struct ScriptFixture
         return pool->runFilterTransformer(*id, context, input);
     }
 
-    // The transformer's output; where the script fails, its failure in angle brackets.
+    /// Returns the transformer's output, or its error in angle brackets.
     QString transformed(const std::vector<QByteArray> &steps, const QByteArray &text,
                         MessageForm form = MessageForm::Raw)
     {
@@ -92,7 +92,7 @@ struct ScriptFixture
                              : QLatin1Char('<') + outcome.failure->message + QLatin1Char('>');
     }
 
-    // What a JavaScript Writer's script returns; where it fails, its failure in angle brackets.
+    /// Runs `script` as a JavaScript Writer. Returns its response, or its error in angle brackets.
     QString returned(const QByteArray &script)
     {
         const auto id = pool->compileScript(u"Destination 1 'Lab'"_s, QString::fromUtf8(script));

@@ -153,7 +153,7 @@ private Q_SLOTS:
                  u"a|<JavaException: java.io.IOException: gone>"_s);
     }
 
-    void aDataTypeTellsItsSettings()
+    void dataTypeProvidesSettings()
     {
         ScriptFixture f;
         f.context.connectorMessage = nullptr;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What 390 real channels write, a row each: the census of spec/scripting.md, by its own names. The
-// first columns of those tables tell how often; here is what with two or more uses in channels' own
-// scripts. Details are for the tests of each part.
+// Tests each script construct used at least twice in a survey of 390 real channels. Edge cases are
+// covered by the tests of each feature.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
@@ -20,8 +19,8 @@ const QByteArray adt =
     "<PID.5><PID.5.1>DOE</PID.5.1></PID.5></PID></HL7Message>";
 const QByteArray templateText = "<HL7Message><PID><PID.5><PID.5.1/></PID.5></PID></HL7Message>";
 
-// A transformer's step on `adt`: what it returns, or where it returns nothing, the message that
-// comes out (tmp's where the script names it). A failure stands in angle brackets.
+// Runs a transformer step on `adt`. Returns the step's result or, if there is none, the output
+// message (tmp if the script uses it). Errors are returned in angle brackets.
 QString outcomeOf(ScriptFixture &f, const QByteArray &script)
 {
     const QByteArray step = "var __result = (function () { " + script
@@ -556,7 +555,7 @@ private Q_SLOTS:
             "java.lang.String('abc').getBytes()) + new "
             "java.lang.String(java.util.Base64.getDecoder().decode('YWJj'));",
             "YWJjabc");
-        // Not here, and said so by name.
+        // Unsupported classes are named in the error.
         row("com.amazonaws.services.s3.AmazonS3ClientBuilder",
             "try { Packages.com.amazonaws.services.s3.AmazonS3ClientBuilder.standard(); } catch "
             "(e) { return e; }",

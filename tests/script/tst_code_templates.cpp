@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What scripts share by code templates: model/code_template.h, and how a pool runs them.
+// Tests code templates and their execution in a script pool.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
@@ -72,7 +72,7 @@ private Q_SLOTS:
                  QByteArray("function"));
     }
 
-    // Rules and steps of one run share them; the next run starts anew.
+    // They are shared by the rules and steps of one run and reset for the next.
     void runOnceARun()
     {
         ScriptFixture f({},

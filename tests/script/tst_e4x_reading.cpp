@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What scripts read from XML: spec/scripting.md, "Reading XML".
+// Tests reading XML with E4X.
 
 #include "e4x_fixture.h"
 #include "tests/support/test_main.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The C++ face: parsing errors, limits, XML in maps, and what is left of a run.
-// engine/script/e4x/e4x_runtime.h.
+// Tests the C++ interface of E4X: parse errors, limits, XML in maps and cleanup after a run.
 
 #include "e4x_fixture.h"
 #include "engine/base/literals.h"
@@ -30,7 +29,7 @@ private Q_SLOTS:
     void objectsCrossRuntimesAsCopies();
     void aListCrossesAsAList();
     void otherValuesAreNotXml();
-    void eachRunStartsAnew();
+    void resetsStateForEachRun();
     void aLongChainOfMissingNames();
     void functionsShowTheirSource();
     void standardLayoutRules_data();
@@ -225,7 +224,7 @@ void TestE4xRuntime::otherValuesAreNotXml()
     QCOMPARE(e4x::xmlToText(runtime.context(), JS_NULL), QByteArray());
 }
 
-void TestE4xRuntime::eachRunStartsAnew()
+void TestE4xRuntime::resetsStateForEachRun()
 {
     E4xRuntime runtime;
     runtime.evaluate("XML.ignoreWhitespace = false; XML.prettyPrinting = true; E.pushNamespace(); "

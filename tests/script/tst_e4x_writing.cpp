@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// How scripts change XML and what comes out: spec/scripting.md, "Writing XML out", "Changing XML".
+// Tests modifying and serializing XML with E4X.
 
 #include "e4x_fixture.h"
 #include "tests/support/test_main.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scripts that want too much: each ends with the reason, the next one runs, and the process stays
-// within its limits. Issue 4, must-show 5; design.md section 8.
+// Tests scripts that exceed resource limits. Each must fail with a reason, without affecting the
+// next script or exhausting the process.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"

@@ -9,7 +9,7 @@ namespace tst_java_lang {
 
 using namespace millrace;
 
-// java.lang, java.math, and how classes and packages are named. spec/scripting.md, "Java values".
+// Tests java.lang, java.math, and class and package lookup.
 class tst_JavaLang : public QObject
 {
     Q_OBJECT

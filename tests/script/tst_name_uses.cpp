@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a script's tokens say of the names it uses, and where they say nothing.
+// Tests the token-based analysis of the names that a script uses.
 #include "engine/base/literals.h"
 #include "engine/script/name_uses.h"
 #include "tests/support/test_main.h"
@@ -47,8 +47,8 @@ private Q_SLOTS:
     void uses();
     void puts_data();
     void puts();
-    void whatCannotBeToldMayBeAnything_data();
-    void whatCannotBeToldMayBeAnything();
+    void undecidableUsesMatchAnything_data();
+    void undecidableUsesMatchAnything();
     void declaredNamesAreMentioned();
 };
 
@@ -75,7 +75,7 @@ void TestNameUses::uses_data()
         {"destination Lab 1", "destination A 1", "destination B 1"});
     row("toIso(x); a.b(c); new Thing(); if (x) {} for (;;) {} return (1);", {"call toIso 1"});
     row("msg.OBX.(name() == 'x'); name();",
-        {"call name 1"}); // an element's own methods stand alone in a filter
+        {"call name 1"}); // In a filter, the element's methods are unqualified.
     row("function own() {} var o = {method() {}}; own();", {"call own 1"});
 }
 
@@ -112,7 +112,7 @@ void TestNameUses::puts()
     QVERIFY(!names.mayPutAnything);
 }
 
-void TestNameUses::whatCannotBeToldMayBeAnything_data()
+void TestNameUses::undecidableUsesMatchAnything_data()
 {
     QTest::addColumn<QByteArray>("script");
     for (const char *script :
@@ -123,7 +123,7 @@ void TestNameUses::whatCannotBeToldMayBeAnything_data()
         QTest::newRow(script) << QByteArray(script);
 }
 
-void TestNameUses::whatCannotBeToldMayBeAnything()
+void TestNameUses::undecidableUsesMatchAnything()
 {
     QFETCH(QByteArray, script);
     QVERIFY(namesIn(script).mayPutAnything);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Attachments as scripts see them, over a store in memory. spec/engine.md sections 18 and 25;
-// spec/scripting.md.
+// Tests the attachment API of scripts against an in-memory store.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an editor is told of a script's syntax: nothing, or the line, the column and the reason.
+// Tests the line, column and message of script syntax errors.
 #include "engine/base/literals.h"
 #include "engine/script/script_check.h"
 #include "tests/support/test_main.h"

@@ -343,7 +343,7 @@ private Q_SLOTS:
         QCOMPARE(f.transformed({"msg = 'fine';"}, "x"), u"fine"_s);
     }
 
-    void whatIsNoErrorTellsItsPlaceToo_data()
+    void thrownNonErrorHasLocation_data()
     {
         QTest::addColumn<QByteArrayList>("steps");
         QTest::addColumn<QString>("message");
@@ -373,7 +373,7 @@ private Q_SLOTS:
         row("an error after one that was caught", {"try { throw 'a'; } catch (e) {}\nnull.x;"},
             "TypeError: cannot read property 'x' of null", "step 1 'edit', line 2");
     }
-    void whatIsNoErrorTellsItsPlaceToo()
+    void thrownNonErrorHasLocation()
     {
         QFETCH(QByteArrayList, steps);
         ScriptFixture f;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The table of what scripts may name against what they find, and against the page made from it.
+// Checks the script API table against the runtime and the generated reference page.
 #include "engine/base/literals.h"
 #include "engine/script/host/js.h"
 #include "engine/script/host/runtime_code.h"
@@ -19,7 +19,7 @@ class tst_ScriptReference : public QObject
 {
     Q_OBJECT
 
-    // What a script of that place returns, for an expression.
+    // Evaluates an expression in the given script context.
     static QString evaluated(CodeContext context, const QString &expression)
     {
         ScriptFixture f;
@@ -91,7 +91,7 @@ private Q_SLOTS:
                 QFileInfo(made).absoluteFilePath())));
     }
 
-    void namesAreThere_data()
+    void namesExist_data()
     {
         QTest::addColumn<CodeContext>("context");
         for (const CodeContext context :
@@ -101,7 +101,7 @@ private Q_SLOTS:
               CodeContext::DestinationDispatcher, CodeContext::ResponseTransformer})
             QTest::newRow(qPrintable(codeContextLabel(context))) << context;
     }
-    void namesAreThere()
+    void namesExist()
     {
         QFETCH(CodeContext, context);
         QStringList present, absent;
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(evaluated(context, tooMany.arg(absent.join(QLatin1Char(',')))), QString());
     }
 
-    void membersAreThere_data()
+    void membersExist_data()
     {
         QTest::addColumn<CodeContext>("context");
         QTest::addColumn<QString>("type");
@@ -145,7 +145,7 @@ private Q_SLOTS:
         for (const char *value : {"'x'", "[]", "Math", "JSON", "Object"})
             row(transformer, *value == '\'' ? "String" : *value == '[' ? "Array" : value, value);
     }
-    void membersAreThere()
+    void membersExist()
     {
         QFETCH(CodeContext, context);
         QFETCH(QString, type);
@@ -177,7 +177,7 @@ private Q_SLOTS:
         }
     }
 
-    void javaClassesAreThere()
+    void javaClassesExist()
     {
         QStringList names;
         for (const QString &name : javaClassNames())

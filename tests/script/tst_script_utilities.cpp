@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The utilities of the script API: XmlUtil, JsonUtil, FileUtil and their like. spec/scripting.md.
+// Tests script utilities such as XmlUtil, JsonUtil and FileUtil.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SMTPConnectionFactory, against a server in this test.
+// Tests SMTPConnectionFactory against a local server.
 #include "engine/base/literals.h"
 #include "engine/net/smtp.h"
 #include "tests/script/script_fixture.h"

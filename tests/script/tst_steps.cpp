@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Steps and rules that stand for scripts: spec/scripting.md, "Steps and rules".
+// Tests the scripts generated from transformer steps and filter rules.
 #include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
@@ -148,7 +148,7 @@ private Q_SLOTS:
                  u"{\"a\":[{\"b\":{\"c\":\"a\"}},{\"b\":{\"c\":\"b\"}}]}"_s);
     }
 
-    void iteratorLengthIsAskedEachRound()
+    void reevaluatesIteratorLength()
     {
         QCOMPARE(run({}, {iteratorStep("msg.o", "i", {javaScript("delete msg.o[i];")})}),
                  u"<r><o n=\"2\"><c>b</c></o></r>"_s);

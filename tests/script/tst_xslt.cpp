@@ -81,7 +81,7 @@ private Q_SLOTS:
                 "<a b=\"1\" a=\"2\">\n    <!-- c -->\n    <x>&lt;</x>\n    text mixed\n</a>\n"));
     }
 
-    void errorsSayWhy()
+    void errorsIncludeReason()
     {
         XsltRequest request;
         request.source = "no xml";
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(!transformed(request).contains("classified"));
     }
 
-    // libxslt tells errors to one function for all threads.
+    // libxslt has one error handler for all threads.
     void threadsKeepTheirErrors()
     {
         std::vector<std::thread> threads;

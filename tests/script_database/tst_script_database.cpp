@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// DatabaseConnectionFactory, from the script to SQLite.
+// Tests DatabaseConnectionFactory with SQLite.
 #include "engine/base/literals.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/script_database/sql_script_databases.h"
@@ -176,7 +176,7 @@ private Q_SLOTS:
                           "db.executeUpdate('INSERT INTO t VALUES (2)'); db.commit(); "
                           "db.executeUpdate('INSERT INTO t VALUES (3)');"),
                  QString());
-        // What was not committed went with the connection.
+        // Closing the connection rolled back uncommitted changes.
         QCOMPARE(returned("var r = db.executeCachedQuery('SELECT group_concat(x) FROM t'); "
                           "r.next(); return r.getString(1);"),
                  u"2"_s);

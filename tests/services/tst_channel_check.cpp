@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All that is wrong with a channel, kind by kind, and that deploying is refused for exactly the
-// errors.
+// Tests channel validation, and that only errors prevent deployment.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
@@ -29,7 +28,7 @@ QByteArray fileText(const QString &path)
     return file.readAll();
 }
 
-// A channel file with all that ids and folders stand for in it.
+// Returns a channel file with its ID and folder placeholders replaced.
 ChannelConfig caseChannel(const QString &name, const QString &out)
 {
     QByteArray xml = fileText(name);
@@ -122,13 +121,13 @@ QByteArray written(const ChannelProblem &problem)
     static const QByteArrayList parts{
         "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
         "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
-    const QByteArray connector = problem.place.connector
-        ? QByteArray::number(*problem.place.connector)
+    const QByteArray connector = problem.location.connector
+        ? QByteArray::number(*problem.location.connector)
         : QByteArray("-");
     return QByteArrayList{problem.isError() ? "Error" : "Warning", kinds.at(int(problem.kind)),
-                          connector, parts.at(int(problem.place.part)),
-                          problem.place.item.toUtf8() + ':'
-                              + QByteArray::number(problem.place.line)}
+                          connector, parts.at(int(problem.location.part)),
+                          problem.location.item.toUtf8() + ':'
+                              + QByteArray::number(problem.location.line)}
         .join(' ');
 }
 
@@ -679,7 +678,7 @@ void TestChannelCheck::triesDestinationsWhenAsked()
              qPrintable(problems[0].text));
 }
 
-// What the reference ran is no mistake: all golden channels together.
+// The golden channels ran in OIE, so they must pass validation.
 void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
 {
     QDirIterator files(QStringLiteral(MILLRACE_TEST_DATA "/cases"), {u"channel*.xml"_s},
@@ -705,9 +704,9 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         for (const ChannelProblem &problem : problems) {
             const bool isAlarm = problem.kind == ProblemKind::Variable
                 || problem.kind == ProblemKind::Function || problem.isError();
-            const bool isMeant = problem.text.contains(
+            const bool isMatch = problem.text.contains(
                 QLatin1String("\"nope\"")); // what a variable is that nobody sets
-            if (isAlarm && !isMeant
+            if (isAlarm && !isMatch
                 && problem.kind != ProblemKind::File) // their scripts' files are the runner's
                 alarms << files.fileInfo().dir().dirName() + QLatin1String(": ")
                         + problem.sentence();

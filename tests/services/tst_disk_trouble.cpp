@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A disk that is full, broken or read-only, or a database that somebody else holds: nothing that is
-// not stored is acknowledged, and when the trouble is over, work goes on without a restart. Over
-// the whole path, with each way of queueing.
+// Tests a full, failing or read-only disk and a locked database in each queue mode. Only stored
+// messages may be acknowledged, and processing must resume without a restart.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
@@ -80,12 +79,12 @@ class TestDiskTrouble : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void workGoesOnAfterwards_data();
-    void workGoesOnAfterwards();
+    void resumesAfterFault_data();
+    void resumesAfterFault();
     void queuesThatCannotBeReadAreAnError();
 };
 
-void TestDiskTrouble::workGoesOnAfterwards_data()
+void TestDiskTrouble::resumesAfterFault_data()
 {
     QTest::addColumn<Trouble>("trouble");
     QTest::addColumn<Queues>("queues");
@@ -96,15 +95,15 @@ void TestDiskTrouble::workGoesOnAfterwards_data()
     const std::pair<const char *, Queues> all[] = {{"no queue", Queues::None},
                                                    {"source queue", Queues::Source},
                                                    {"all queues", Queues::SourceAndDestinations}};
-    // With the source queue on, what was acknowledged before may be cut anywhere on its way: it
-    // goes on from there.
+    // With the source queue on, acknowledged messages may be interrupted at any stage and must
+    // resume from there.
     for (const auto &[name, trouble] : troubles) {
         for (const auto &[queueName, queues] : all)
             QTest::addRow("%s, %s", name, queueName) << trouble << queues;
     }
 }
 
-void TestDiskTrouble::workGoesOnAfterwards()
+void TestDiskTrouble::resumesAfterFault()
 {
     QFETCH(Trouble, trouble);
     QFETCH(Queues, queues);

@@ -69,13 +69,13 @@ private Q_SLOTS:
 
     void importsDeploysAndReadsMessages();
     void aChannelNeverDeployedHasNoMessages();
-    void endpointsAreToldBeforeDeployment();
+    void reportsEndpointsBeforeDeployment();
     void redeployedTogetherNoChannelTakesAnothersPlace();
     void channelsAndMessagesSurviveReopening();
     void importingAgainRaisesTheRevisionOnlyOnChange();
     void theLargestRevisionStays_data();
     void theLargestRevisionStays();
-    void signalsTellOfChannelsAndMessages();
+    void signalsChannelAndMessageChanges();
     void pauseResumeAndStop();
     void aPortInUseIsNamed();
     void badFilesAreNamed_data();
@@ -131,7 +131,7 @@ void TestEngine::aChannelNeverDeployedHasNoMessages()
 }
 
 // Which port a channel would take was to be seen in its editor only.
-void TestEngine::endpointsAreToldBeforeDeployment()
+void TestEngine::reportsEndpointsBeforeDeployment()
 {
     const ChannelId id = importAdt();
     const QString port = u"127.0.0.1:%1"_s.arg(m_port);
@@ -148,7 +148,7 @@ void TestEngine::endpointsAreToldBeforeDeployment()
     QCOMPARE(snapshot(id).connectors[0].endpoint, QString());
 }
 
-// One that can't be redeployed goes on, and with it its port.
+// A channel that cannot be redeployed keeps running and keeps its port.
 void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
 {
     const QString first = u"first"_s, second = u"second"_s;
@@ -283,7 +283,7 @@ void TestEngine::theLargestRevisionStays()
              std::numeric_limits<int>::max());
 }
 
-void TestEngine::signalsTellOfChannelsAndMessages()
+void TestEngine::signalsChannelAndMessageChanges()
 {
     qRegisterMetaType<std::vector<ChannelSnapshot>>();
     QSignalSpy list(&m_engine->channels(), &ChannelService::channelListChanged);
@@ -307,7 +307,7 @@ void TestEngine::pauseResumeAndStop()
     QVERIFY(mllp(m_port, adt).isEmpty()); // nobody listens
     RawMessage message;
     message.content = adt;
-    QVERIFY(m_engine->messages().send(id, message).result()); // a person may
+    QVERIFY(m_engine->messages().send(id, message).result()); // The user may still do this.
     QVERIFY(m_engine->deployment().apply(ChannelAction::Start, id).result());
     QVERIFY(mllp(m_port, adt).contains("|AA|"));
     QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, id).result());
@@ -383,7 +383,7 @@ void TestEngine::aFolderIsOpenedOnce()
     QCOMPARE(second.error().code, ErrorCode::Busy);
 }
 
-// The task that removes a channel has told so and is still on the channel's own thread.
+// The removal task has reported its result but is still running on the channel's thread.
 void TestEngine::closingWhileARemovalEnds()
 {
     std::binary_semaphore told(0);
@@ -391,7 +391,7 @@ void TestEngine::closingWhileARemovalEnds()
                            .removeChannel(importAdt())
                            .then(QtFuture::Launch::Sync, [&told](const Result<void> &removed) {
                                told.release();
-                               QThread::msleep(200); // on that thread; the engine goes meanwhile
+                               QThread::msleep(200); // The engine is destroyed during this sleep.
                                return removed;
                            });
     told.acquire();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reprocess, delete, export and import over a real workspace: spec/engine.md section 16.
+// Tests reprocessing, deleting, exporting and importing messages in a real workspace.
 #include "engine/base/literals.h"
 #include "engine/model/message_document.h"
 #include "engine/services/engine.h"
@@ -57,20 +57,20 @@ private Q_SLOTS:
     void reprocessingKeepsAttachments();
     void attachmentsThatNothingNamesAreNotLost();
     void reprocessesChosenDestinations();
-    void reprocessesWhatAQueryFinds();
-    void reprocessNotesWhatCanNotBeRun();
+    void reprocessesQueryResults();
+    void reprocessReportsSkippedMessages();
     void reprocessEndsWithTheChannel();
-    void aJobTellsItsProgressAndCanBeCancelled();
-    void reprocessesWhatIsQueued();
-    void deletesWhatIsQueued();
+    void jobReportsProgressAndCanBeCanceled();
+    void reprocessesQueuedMessages();
+    void deletesQueuedMessages();
     void deletesProcessedMessages();
     void deletesConnectorMessages();
     void deletesOfAnUndeployedChannel();
     void deletesAllOfAStoppedChannelOnly();
     void deletesAllAndRestarts();
-    void exportedMessagesComeBack();
-    void importNamesWhatIsWrong();
-    void importedMetaDataIsWhatTheColumnsHold();
+    void exportRoundTrips();
+    void importReportsErrors();
+    void importedMetaDataMatchesColumns();
     void exportsOneContent();
     void clearsStatistics();
 
@@ -181,8 +181,8 @@ void TestMessageJobs::reprocessesInPlace()
     QCOMPARE(snapshot().statistics.lifetime, (Counters{2, 0, 4, 0, 0}));
 }
 
-// What the handler took out is put back first: the new run takes it out again, and keeps it where
-// the old one is replaced.
+// Reprocessing reinserts attachments and extracts them again, so they survive replacing the
+// message.
 void TestMessageJobs::reprocessingKeepsAttachments()
 {
     QByteArray xml = channelXml();
@@ -254,7 +254,7 @@ void TestMessageJobs::reprocessesChosenDestinations()
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 3, 0, 0}));
 }
 
-void TestMessageJobs::reprocessesWhatAQueryFinds()
+void TestMessageJobs::reprocessesQueryResults()
 {
     send("one");
     const MessageId failed = send("fail");
@@ -268,7 +268,7 @@ void TestMessageJobs::reprocessesWhatAQueryFinds()
     QCOMPARE(ids().size(), 6u);
 }
 
-void TestMessageJobs::reprocessNotesWhatCanNotBeRun()
+void TestMessageJobs::reprocessReportsSkippedMessages()
 {
     const MessageId id = send("one");
     const auto outcome = m_engine->messages().reprocess({named({77, id})}).result();
@@ -294,7 +294,7 @@ void TestMessageJobs::reprocessEndsWithTheChannel()
              ErrorCode::Stopped);
 }
 
-void TestMessageJobs::aJobTellsItsProgressAndCanBeCancelled()
+void TestMessageJobs::jobReportsProgressAndCanBeCanceled()
 {
     constexpr int count = 30;
     QByteArray xml = channelXml();
@@ -344,7 +344,7 @@ void TestMessageJobs::bringTarget()
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"target"_s).result());
 }
 
-void TestMessageJobs::reprocessesWhatIsQueued()
+void TestMessageJobs::reprocessesQueuedMessages()
 {
     useQueue();
     const MessageId id = send("one");
@@ -367,7 +367,7 @@ void TestMessageJobs::reprocessesWhatIsQueued()
              2u); // each once
 }
 
-void TestMessageJobs::deletesWhatIsQueued()
+void TestMessageJobs::deletesQueuedMessages()
 {
     useQueue();
     for (const char *content : {"one", "two", "three"})
@@ -425,7 +425,7 @@ void TestMessageJobs::deletesOfAnUndeployedChannel()
                 .result());
     QVERIFY(ids().empty());
     QCOMPARE(snapshot().statistics.current, Counters());
-    QCOMPARE(snapshot().connectors[0].statistics.current, Counters()); // decision O18
+    QCOMPARE(snapshot().connectors[0].statistics.current, Counters());
     QCOMPARE(snapshot().statistics.lifetime.received, 2);
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
     QCOMPARE(send("three"), 3);
@@ -463,7 +463,7 @@ void TestMessageJobs::deletesAllAndRestarts()
     }
 }
 
-void TestMessageJobs::exportedMessagesComeBack()
+void TestMessageJobs::exportRoundTrips()
 {
     send("one");
     send("fail");
@@ -494,7 +494,7 @@ void TestMessageJobs::exportedMessagesComeBack()
              ErrorCode::Stopped);
 }
 
-void TestMessageJobs::importNamesWhatIsWrong()
+void TestMessageJobs::importReportsErrors()
 {
     send("one");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
@@ -518,7 +518,7 @@ void TestMessageJobs::importNamesWhatIsWrong()
 }
 
 // A value of another type would be a wrong one on SQLite, and none that PostgreSQL takes.
-void TestMessageJobs::importedMetaDataIsWhatTheColumnsHold()
+void TestMessageJobs::importedMetaDataMatchesColumns()
 {
     QByteArray xml = channelXml();
     xml.replace(

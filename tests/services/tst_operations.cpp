@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Operations on sets of channels (dependencies, global scripts), alerts and the list of events,
-// over a real workspace. spec/engine.md sections 13, 14 and 23.
+// Tests operations on multiple channels, global scripts, alerts and the event log in a real
+// workspace.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -18,7 +18,7 @@ using namespace millrace::test;
 
 namespace {
 
-// What a channel of these tests is made of; its id is its name.
+// Describes a test channel. Its ID is also its name.
 struct Make
 {
     QString name;
@@ -102,12 +102,12 @@ private Q_SLOTS:
     }
     void cleanup() { m_engine.reset(); }
 
-    void dependenciesComeUpFirstAndGoDownLast();
-    void redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data();
-    void redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo();
-    void aFailureHoldsBackWhatDependsOnIt();
-    void whatWillNotStopKeepsItsDependenciesRunning();
-    void onlyTheChannelsAskedForAreTouched();
+    void dependenciesStartFirstAndStopLast();
+    void redeployClearsGlobalMapIfConfigured_data();
+    void redeployClearsGlobalMapIfConfigured();
+    void failureBlocksDependents();
+    void failedStopKeepsDependenciesRunning();
+    void affectsOnlyRequestedChannels();
     void oneChannelAloneRunsTheGlobalScriptsToo();
     void aGlobalScriptThatFailsStopsNothing();
     void channelsThatWouldDependOnEachOtherAreRefused();
@@ -117,9 +117,9 @@ private Q_SLOTS:
     void anAlertIsSentToAChannel();
     void anAlertDoesNotAnswerItself();
     void aBrokenConnectionIsAnErrorOfTheSource();
-    void whatAnAlertCannotDoIsSaid();
+    void reportsAlertProblems();
     void alertsAndSettingsSurviveReopening();
-    void whatHappensIsListed();
+    void logsEvents();
     void flushEmitsPendingSignalsOnce();
     void announcesAlertAndGlobalScriptChanges();
     void sharedMapsHoldNoLiveScriptObjects();
@@ -199,7 +199,7 @@ private:
     qint64 m_logStart = 0;
 };
 
-void tst_Operations::dependenciesComeUpFirstAndGoDownLast()
+void tst_Operations::dependenciesStartFirstAndStopLast()
 {
     make({.name = u"a"_s, .needs = {u"b"_s}});
     make({.name = u"b"_s, .needs = {u"c"_s}});
@@ -221,14 +221,14 @@ void tst_Operations::dependenciesComeUpFirstAndGoDownLast()
     QCOMPARE(said(), u"down a, down b, down c, global down"_s);
 }
 
-void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data()
+void tst_Operations::redeployClearsGlobalMapIfConfigured_data()
 {
     QTest::addColumn<bool>("clears");
     QTest::newRow("yes") << true;
     QTest::newRow("no") << false;
 }
 
-void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo()
+void tst_Operations::redeployClearsGlobalMapIfConfigured()
 {
     QFETCH(bool, clears);
     QVERIFY(m_engine->configuration()
@@ -246,7 +246,7 @@ void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo()
     QCOMPARE(said(), clears ? u"down a, had null"_s : u"down a, had 1"_s);
 }
 
-void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
+void tst_Operations::failureBlocksDependents()
 {
     make({.name = u"top"_s, .needs = {u"middle"_s}});
     make({.name = u"middle"_s, .needs = {u"bottom"_s}});
@@ -269,7 +269,7 @@ void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
     QVERIFY(snapshot(u"top"_s).problem.isEmpty());
 }
 
-void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
+void tst_Operations::failedStopKeepsDependenciesRunning()
 {
     make({.name = u"above"_s, .needs = {u"below"_s}});
     make({.name = u"below"_s, .needs = {}});
@@ -294,7 +294,7 @@ void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
     QCOMPARE(snapshot(u"other"_s).state, ChannelState::Started);
 }
 
-void tst_Operations::onlyTheChannelsAskedForAreTouched()
+void tst_Operations::affectsOnlyRequestedChannels()
 {
     make({.name = u"a"_s, .needs = {u"b"_s}});
     make({.name = u"b"_s, .needs = {u"c"_s}});
@@ -395,7 +395,7 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
     make({.name = broken, .needs = {}, .step = "globalMap.put('was',"});
     said();
 
-    const auto goesOn = [&] {
+    const auto continues = [&] {
         const ChannelSnapshot now = snapshot(broken);
         return now.state == ChannelState::Started && now.deployedRevision != now.revision
             && now.problem.contains(u"keeps running"_s) && send(broken).ok();
@@ -405,17 +405,17 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
     QVERIFY(!deployed);
     QVERIFY2(deployed.error().message.contains(u"the previous version keeps running"_s),
              qPrintable(deployed.error().message));
-    QVERIFY(goesOn());
+    QVERIFY(continues());
     QCOMPARE(said(), QString());
 
     QCOMPARE(
         idsOf(m_engine->deployment().applyToSet(ChannelAction::Deploy, {broken, other}).result()),
         QStringList{broken});
-    QVERIFY(goesOn());
+    QVERIFY(continues());
     QCOMPARE(said(), u"down other, up other"_s);
 
     QCOMPARE(idsOf(m_engine->deployment().redeployAll().result()), QStringList{broken});
-    QVERIFY(goesOn());
+    QVERIFY(continues());
     QVERIFY(m_engine->monitor().sharedMaps().result().value().front().values.contains(
         u"was"_s)); // it is also that of what goes on
     QCOMPARE(said(), u"down other, up other"_s);
@@ -471,8 +471,7 @@ void tst_Operations::anAlertIsSentToAChannel()
         parts[12],
         m_engine->messages().loadMessage(u"a"_s, 1).result()->connectorMessages[0].processingError);
     QCOMPARE(dispatched.outcome, EventOutcome::Success);
-    QCOMPARE(dispatched.attributes[u"subject"_s],
-             u"Millrace Alert"_s); // decision O23
+    QCOMPARE(dispatched.attributes[u"subject"_s], u"Millrace Alert"_s);
 
     // Disabled, it is silent; a message that fails later comes after it in the list.
     QVERIFY(m_engine->configuration().setAlertEnabled(u"id-down"_s, false).result());
@@ -525,7 +524,7 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
                 .raw->data.contains("in the middle of a frame"));
 }
 
-void tst_Operations::whatAnAlertCannotDoIsSaid()
+void tst_Operations::reportsAlertProblems()
 {
     make({.name = u"a"_s, .needs = {}, .step = "alerts.sendAlert('look');"});
     const QStringList warnings = import(alertXml("mail", "Email", "x@y.test", "t")).warnings;
@@ -576,7 +575,7 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
     QCOMPARE(m_engine->configuration().alerts().size(), size_t(1));
 }
 
-void tst_Operations::whatHappensIsListed()
+void tst_Operations::logsEvents()
 {
     make({.name = u"a"_s, .needs = {}, .undeploy = "throw 'stays';"});
     make({.name = u"bad"_s, .needs = {}, .deploy = "throw 'no';"});

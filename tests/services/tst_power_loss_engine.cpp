@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A positive acknowledgement is a promise: whenever the power goes after it left, the message is in
-// the database with its raw content. Over the whole path: MLLP in, script, two chains,
-// acknowledgement out. (kill -9 is tests/tools/kill_under_load.py.)
+// Tests end to end over MLLP that a positively acknowledged message and its raw content survive a
+// power loss. tests/tools/kill_under_load.py covers kill -9.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
@@ -48,18 +47,18 @@ class TestPowerLossEngine : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void acknowledgedMessagesAreThere_data();
-    void acknowledgedMessagesAreThere();
+    void acknowledgedMessagesSurvive_data();
+    void acknowledgedMessagesSurvive();
 };
 
-void TestPowerLossEngine::acknowledgedMessagesAreThere_data()
+void TestPowerLossEngine::acknowledgedMessagesSurvive_data()
 {
     QTest::addColumn<QByteArray>("mode");
     for (const char *mode : {"development", "production", "raw"})
         QTest::newRow(mode) << QByteArray(mode);
 }
 
-void TestPowerLossEngine::acknowledgedMessagesAreThere()
+void TestPowerLossEngine::acknowledgedMessagesSurvive()
 {
     QFETCH(QByteArray, mode);
     PowerLossVfs disk; // before any database is opened

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Data Pruner of a workspace: settings, which channels, the archive, one run at a time.
-// spec/engine.md section 17; what it takes from a channel is tested in store/tst_data_pruner.
+// Tests the Data Pruner's settings, channel selection, archiving and exclusive runs.
+// tst_data_pruner covers which messages it removes.
 #include "engine/base/literals.h"
 #include "engine/model/message_document.h"
 #include "engine/services/engine.h"
@@ -30,18 +30,18 @@ private Q_SLOTS:
     void settingsAreKept();
     void badSettingsAreNamed_data();
     void badSettingsAreNamed();
-    void prunesAndTellsTheFigures();
+    void prunesAndReportsCounts();
     void channelsAreLeftAlone_data();
     void channelsAreLeftAlone();
-    void bug20_archiveCanBeImported();
+    void archiveCanBeImported();
     void failedArchivePrunesNothing();
     void runsOnSchedule();
-    void bug20_eventHasTheFigures();
+    void eventIncludesCounts();
     void prunesOldEvents();
 
 private:
     void open();
-    // Everything older than 0 days goes: what has been received in the past.
+    // A retention of 0 days prunes every message received so far.
     ChannelId import(const QByteArray &pruning, const QByteArray &mode = "DEVELOPMENT");
     void send(const ChannelId &id, const QByteArray &content);
     std::vector<MessageId> ids(const ChannelId &id)
@@ -149,7 +149,7 @@ void TestPruner::badSettingsAreNamed()
     QCOMPARE(*m_engine->messages().prunerSettings().result(), PrunerSettings());
 }
 
-void TestPruner::prunesAndTellsTheFigures()
+void TestPruner::prunesAndReportsCounts()
 {
     const ChannelId id = import(
         "<pruneMetaDataDays>7</pruneMetaDataDays><pruneContentDays>0</pruneContentDays>");
@@ -207,7 +207,7 @@ void TestPruner::channelsAreLeftAlone()
     }
 }
 
-void TestPruner::bug20_archiveCanBeImported()
+void TestPruner::archiveCanBeImported()
 {
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
     PrunerSettings settings;
@@ -268,7 +268,7 @@ void TestPruner::runsOnSchedule()
     QVERIFY(m_engine->messages().setPrunerSettings(settings).result());
 }
 
-void TestPruner::bug20_eventHasTheFigures()
+void TestPruner::eventIncludesCounts()
 {
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
     send(id, "one");

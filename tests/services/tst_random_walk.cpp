@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends, queues, fails, reprocesses, deletes, imports and restarts in any order, and looks after
-// each step: what is shown as queued is the number of rows with status Q, and the counters are the
-// sum of the transitions that the rows have made. spec/engine.md sections 15 and 16.
+// Sends, queues, fails, reprocesses, deletes, imports and restarts in random order. After each
+// step, the queued count must equal the number of queued rows, and the statistics must match the
+// status transitions.
 //
-// MILLRACE_WALK=STEPS[,SEED] walks that far (10,000 take some minutes); without it a walk that a CI
-// has time for.
+// MILLRACE_WALK=STEPS[,SEED] selects a longer run. 10,000 steps take a few minutes.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/store/test_database.h"
@@ -34,8 +33,8 @@ QByteArray channelFile()
     QByteArray xml = file.readAll();
     const QByteArray writer =
         "<script>var t = String(connectorMessage.getEncodedData());"
-        " var isInline = connectorMessage.getMetaDataId() == 3;" // has no queue: runs when it is
-                                                                 // told to
+        // Has no queue, so it runs only on request.
+        " var isInline = connectorMessage.getMetaDataId() == 3;"
         " if (isInline &amp;&amp; t.indexOf('|unblock|') > 0) globalMap.remove('blocked');"
         " if (isInline &amp;&amp; t.indexOf('|block|') > 0) globalMap.put('blocked', 'yes');"
         " if (t.indexOf('|queued|') > 0 &amp;&amp; globalMap.get('blocked')) return new "
@@ -228,13 +227,13 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
     request.messages.query.channelId = m_id;
     request.messages.ids = std::vector<MessageId>{*id};
     request.target = target;
-    // An imported message is run anew whole: rows of it that stay would be taken back one day
-    // without ever having counted.
+    // Reprocess imported messages completely. Otherwise their remaining rows could later be
+    // subtracted from statistics that never included them.
     if (m_random() % 3 == 0 && !m_imported.contains(*id))
         request.destinations = std::vector<MetaDataId>{1, 3};
     const auto outcome = m_engine->messages().reprocess(request).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
-    // What is reprocessed may be one that blocks or lets go.
+    // Reprocessing may block or unblock a queue.
     const auto message = m_engine->messages().loadMessage(m_id, *id).result();
     const QByteArray raw = message && message->connectorMessages.front().raw
         ? message->connectorMessages.front().raw->data
@@ -326,8 +325,8 @@ Rows TestRandomWalk::rows()
     }
 }
 
-// Unblocked, the queues run dry. Blocked, a queue stands still as long as one that is blocked is in
-// it: its thread keeps the message it tried last, so others may wait behind it.
+// Unblocked queues drain. A queue with a blocked message stalls because its thread keeps retrying
+// that message.
 bool TestRandomWalk::isQuiet(const Rows &now)
 {
     std::map<MetaDataId, bool> isHeldUp;
@@ -406,7 +405,7 @@ QString TestRandomWalk::disagreement()
     return {};
 }
 
-// What the rows' changes since the last look count.
+// Applies the row changes since the last check to the expected statistics.
 Expected TestRandomWalk::following(const Rows &now) const
 {
     Expected expected = m_expected;

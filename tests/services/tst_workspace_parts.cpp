@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a workspace holds besides channels, over a real one: groups, tags, code template libraries,
-// configuration map, settings.
+// Tests a workspace's groups, tags, code template libraries, configuration map and settings.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -89,11 +88,11 @@ private Q_SLOTS:
     void cleanup() { m_engine.reset(); }
 
     void channelsShareTheWorkspacesLibraries();
-    void codeChangedSinceDeployedIsTold();
-    void theLastSavingStands();
-    void columnsOfNewChannelsComeWithABackup();
+    void reportsCodeChangedSinceDeploy();
+    void lastSaveWins();
+    void backupIncludesDefaultColumns();
     void templatesWithoutALibraryAreRead();
-    void libraryOfAChannelsFileGoesToTheWorkspace();
+    void importsLibraryFromChannelFile();
     void otherCodeOfTheSameRevisionIsKeptBeside();
     void librariesOfOneNameAreBothKept();
     void anOlderLibraryReplacesNothing();
@@ -101,18 +100,18 @@ private Q_SLOTS:
     void channelsOfEarlierVersionsKeepTheirTemplates();
     void globalScriptsSeeLibraries();
     void scriptsSeeTheConfigurationMapAtOnce();
-    void scriptsAreKeptFromWhatTheSettingsForbid();
+    void settingsRestrictScripts();
     void scriptsThatTakeTooLongAreEnded();
     void groupsAndTagsAreKept();
     void groupsAreExportedWithTheirChannels();
     void aRemovedChannelIsForgotten();
     void disablingAChannelIsNoNewRevision();
     void aBackupMakesTheSameWorkspace();
-    void changesAreTold();
-    void whatIsWrongIsRefused();
-    void whatCannotBeReadIsToldAndSurvivesASave_data();
-    void whatCannotBeReadIsToldAndSurvivesASave();
-    void aChannelThatCannotBeReadIsToldAndStays();
+    void signalsChanges();
+    void rejectsInvalidInput();
+    void reportsAndPreservesUnreadableParts_data();
+    void reportsAndPreservesUnreadableParts();
+    void reportsAndPreservesUnreadableChannel();
     void aDamagedEncryptionKeyIsNotReplaced();
 
 private:
@@ -150,7 +149,7 @@ private:
             m_engine->deployment().apply(ChannelAction::Deploy, id).result();
         QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
     }
-    // What the channel's step makes of a message; the error's text where it fails.
+    // Returns the output of the channel's step, or the error text.
     QString made(const ChannelId &id)
     {
         RawMessage raw;
@@ -199,7 +198,7 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
 }
 
 // Side by side, the earlier of two could win.
-void tst_WorkspaceParts::theLastSavingStands()
+void tst_WorkspaceParts::lastSaveWins()
 {
     const int last = 200;
     std::vector<QFuture<Result<void>>> saved;
@@ -223,8 +222,8 @@ void tst_WorkspaceParts::theLastSavingStands()
     QCOMPARE(m_engine->configuration().globalScripts().deploy, QString::number(last));
 }
 
-// Issue 5: as the reference marks it in its column Rev Δ.
-void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
+// OIE shows this in its Rev Δ column.
+void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
 {
     import(channelXml("one", "f()"));
     import(channelXml("two", "typeof f"));
@@ -294,7 +293,7 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
 }
 
-void tst_WorkspaceParts::columnsOfNewChannelsComeWithABackup()
+void tst_WorkspaceParts::backupIncludesDefaultColumns()
 {
     QCOMPARE(m_engine->configuration().workspaceSettings().newChannelColumns.size(), size_t(2));
     import("<serverConfiguration "
@@ -338,7 +337,7 @@ void tst_WorkspaceParts::templatesWithoutALibraryAreRead()
     QCOMPARE(authoring::readCodeTemplates("junk").error().code, ErrorCode::Invalid);
 }
 
-void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
+void tst_WorkspaceParts::importsLibraryFromChannelFile()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'bundled'; }")));
     QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(1));
@@ -367,7 +366,7 @@ void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
     QVERIFY(m_engine->configuration().codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
 }
 
-// Each was changed on a server of its own: no code is lost, and each channel goes on with its own.
+// The copies were edited on different servers, so each channel must keep its own code.
 void tst_WorkspaceParts::otherCodeOfTheSameRevisionIsKeptBeside()
 {
     const QByteArray ours = channelXml("one", "f()",
@@ -541,7 +540,7 @@ void tst_WorkspaceParts::scriptsSeeTheConfigurationMapAtOnce()
     QCOMPARE(made(u"one"_s), u"new.test/null"_s);
 }
 
-void tst_WorkspaceParts::scriptsAreKeptFromWhatTheSettingsForbid()
+void tst_WorkspaceParts::settingsRestrictScripts()
 {
     const QByteArray exists = "new java.io.File('/').exists()";
     import(channelXml("one", exists));
@@ -586,7 +585,7 @@ void tst_WorkspaceParts::groupsAndTagsAreKept()
     QCOMPARE(kept[0].name, u"Laboratory"_s);
     QCOMPARE(kept[0].revision, 2);
     QCOMPARE(kept[1].channels, (std::vector<ChannelId>{u"one"_s, u"two"_s}));
-    QCOMPARE(m_engine->configuration().channelTags()[0].colour, (TagColor{9, 8, 7, 255}));
+    QCOMPARE(m_engine->configuration().channelTags()[0].color, (TagColor{9, 8, 7, 255}));
 }
 
 void tst_WorkspaceParts::groupsAreExportedWithTheirChannels()
@@ -671,7 +670,7 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
     QCOMPARE(made(u"one"_s), u"kept"_s);
 }
 
-void tst_WorkspaceParts::changesAreTold()
+void tst_WorkspaceParts::signalsChanges()
 {
     QSignalSpy changed(&m_engine->configuration(), &ConfigurationService::workspaceChanged);
     QVERIFY(m_engine->configuration().saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
@@ -682,7 +681,7 @@ void tst_WorkspaceParts::changesAreTold()
     QCOMPARE(changed.count(), 2);
 }
 
-void tst_WorkspaceParts::whatIsWrongIsRefused()
+void tst_WorkspaceParts::rejectsInvalidInput()
 {
     QVERIFY(!m_engine->configuration().saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}).result());
     QVERIFY(!m_engine->configuration()
@@ -708,7 +707,7 @@ void tst_WorkspaceParts::whatIsWrongIsRefused()
     QVERIFY(!outcome->warnings.filter(u"already a code template library"_s).isEmpty());
 }
 
-void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave_data()
+void tst_WorkspaceParts::reportsAndPreservesUnreadableParts_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QByteArray>("stored");
@@ -738,7 +737,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave_data()
          "<entry><string>kept as it is</string></entry>");
 }
 
-void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
+void tst_WorkspaceParts::reportsAndPreservesUnreadableParts()
 {
     QFETCH(QString, name);
     QFETCH(QByteArray, stored);
@@ -784,7 +783,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
     }
 }
 
-void tst_WorkspaceParts::aChannelThatCannotBeReadIsToldAndStays()
+void tst_WorkspaceParts::reportsAndPreservesUnreadableChannel()
 {
     const QByteArray broken = "<channel><name>cut o";
     QVERIFY(openStore()->configuration().saveChannel({u"one"_s, u"Broken"_s, 1, broken}));

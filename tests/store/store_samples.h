@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the store's tests share: sample messages and a check of a Result that prints its error.
+/// \file
+/// Sample messages and helpers for store tests.
 
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"
@@ -11,6 +12,7 @@
 
 #include <future>
 
+/// Like QVERIFY for a Result, printing its error on failure.
 #define QVERIFY_OK(result)                                                                         \
     do {                                                                                           \
         const auto &resultToVerify = (result);                                                     \
@@ -45,7 +47,7 @@ inline MessageQuery everythingOf(const ChannelId &channel)
     return query;
 }
 
-// The receive transaction of message `id`: its rows and its Raw.
+/// Returns the batch that stores a newly received message and its raw content.
 inline WriteBatch received(MessageId id, const QByteArray &raw = "raw",
                            const ChannelId &channel = channelA,
                            StorageMode mode = StorageMode::Development)
@@ -58,7 +60,8 @@ inline WriteBatch received(MessageId id, const QByteArray &raw = "raw",
     return batch;
 }
 
-// Keeps the writer's thread busy, so that what is submitted meanwhile becomes one group.
+/// Blocks the writer thread until release() or destruction, so that batches submitted in the
+/// meantime are committed as one group.
 class BusyWriter
 {
 public:

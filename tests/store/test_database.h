@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The databases that the store's tests run on, each test on each: SQLite in a temporary folder, and
-// PostgreSQL where a server is installed. A test class, of the store or of the engine on top of it,
-// has
-//     void initTestCase_data() { TestDatabases::addRows(); }
-//     void init() { NEW_DATABASE(m_databases); … m_databases.current() … }
-
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
@@ -19,6 +13,8 @@
 
 namespace millrace {
 
+/// Runs each test on SQLite and, if installed, PostgreSQL. Call addRows() in initTestCase_data()
+/// and NEW_DATABASE in init(), then open current(). Not thread-safe.
 class TestDatabases
 {
 public:
@@ -31,8 +27,7 @@ public:
         QTest::newRow("PostgreSQL") << Kind::Postgres;
     }
 
-    // An empty one, of the kind that this run is for. Error: NotFound (not here; skip the test),
-    // Io.
+    /// Creates an empty database. Fails with NotFound if PostgreSQL is not installed, or with Io.
     Result<void> make(Kind kind)
     {
         m_kind = kind;
@@ -52,16 +47,15 @@ public:
         return {};
     }
 
+    /// Returns the file path or URL of the database.
     const QString &current() const { return m_current; }
-    QString address() const
-    {
-        return isPostgres() ? m_current : QString();
-    } // for EngineOptions::database
+    /// Returns the value for EngineOptions::database.
+    QString address() const { return isPostgres() ? m_current : QString(); }
     bool isPostgres() const { return m_kind == Kind::Postgres; }
     PostgresServer &server() { return ***m_server; }
     const QTemporaryDir &folder() const { return *m_folder; }
 
-    // One number from it, beside the store.
+    /// Runs `sql` on a separate connection and returns the first value, or -1 on failure.
     qint64 number(const QString &sql) const
     {
         auto connection = SqlConnection::open(m_current, DatabaseAccess::ReadOnly);
@@ -82,7 +76,7 @@ private:
 
 Q_DECLARE_METATYPE(millrace::TestDatabases::Kind)
 
-// In init(): an empty database, or the test is skipped with the reason.
+/// Creates an empty database in init(), or skips the test if that kind is unavailable.
 #define NEW_DATABASE(databases)                                                                    \
     do {                                                                                           \
         QFETCH_GLOBAL(millrace::TestDatabases::Kind, database);                                    \

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The conformance suite of MessageStore for attachments. spec/engine.md sections 2, 18 and 22.
+// MessageStore conformance tests for attachments.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
@@ -20,8 +20,8 @@ class TestAttachments : public QObject
 private Q_SLOTS:
     void initTestCase_data() { TestDatabases::addRows(); }
     void init();
-    void comesBackAsItWas_data();
-    void comesBackAsItWas();
+    void attachmentRoundTrips_data();
+    void attachmentRoundTrips();
     void largeOnesAreKeptInSegments();
     void replacedAsAWhole();
     void listedInTheOrderTheyWereMade();
@@ -77,7 +77,7 @@ std::vector<std::pair<int, qint64>> TestAttachments::segments(MessageId messageI
     return found;
 }
 
-void TestAttachments::comesBackAsItWas_data()
+void TestAttachments::attachmentRoundTrips_data()
 {
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("type");
@@ -88,7 +88,7 @@ void TestAttachments::comesBackAsItWas_data()
     QTest::newRow("no type") << QByteArray("x") << QString();
 }
 
-void TestAttachments::comesBackAsItWas()
+void TestAttachments::attachmentRoundTrips()
 {
     QFETCH(const QByteArray, content);
     QFETCH(const QString, type);

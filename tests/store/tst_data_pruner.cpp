@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Data Pruner takes from a channel, and what it leaves: spec/engine.md section 17,
-// cases/bugs.md 20.
+// Tests which messages and content the Data Pruner removes.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
@@ -25,16 +24,16 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void bug20_contentGoesWithItsAttachments();
-    void bug20_unfinishedNeverAndErrorsOnlyWhenAllowed_data();
-    void bug20_unfinishedNeverAndErrorsOnlyWhenAllowed();
-    void bug20_haltedRunLeavesNoOrphans();
-    void bug20_archiveHoldsAllThatLeft();
+    void prunesAttachmentsWithContent();
+    void keepsUnfinishedAndOptionallyErrors_data();
+    void keepsUnfinishedAndOptionallyErrors();
+    void haltedRunLeavesNoOrphans();
+    void archivesAllPrunedMessages();
     void failedArchivePrunesNothing();
     void contentThresholdCountsOnlyWhenLater();
     void secondRunFindsNothing();
     void contentThatCameBackIsFoundAgain();
-    void messageThatIsRunAnewMeanwhileStays();
+    void keepsConcurrentlyReprocessedMessage();
     void countersStay();
     void manyMessagesInBlocks();
 
@@ -154,7 +153,7 @@ int TestDataPruner::orphans()
     return found;
 }
 
-void TestDataPruner::bug20_contentGoesWithItsAttachments()
+void TestDataPruner::prunesAttachmentsWithContent()
 {
     storeMessage(1, 4);
     storeMessage(2, 2);
@@ -176,7 +175,7 @@ void TestDataPruner::bug20_contentGoesWithItsAttachments()
     QCOMPARE(orphans(), 0);
 }
 
-void TestDataPruner::bug20_unfinishedNeverAndErrorsOnlyWhenAllowed_data()
+void TestDataPruner::keepsUnfinishedAndOptionallyErrors_data()
 {
     QTest::addColumn<bool>("pruneErrored");
     QTest::addColumn<QList<qint64>>("left");
@@ -184,7 +183,7 @@ void TestDataPruner::bug20_unfinishedNeverAndErrorsOnlyWhenAllowed_data()
     QTest::newRow("errors go") << true << QList<qint64>{2, 3, 5};
 }
 
-void TestDataPruner::bug20_unfinishedNeverAndErrorsOnlyWhenAllowed()
+void TestDataPruner::keepsUnfinishedAndOptionallyErrors()
 {
     QFETCH(bool, pruneErrored);
     QFETCH(QList<qint64>, left);
@@ -214,7 +213,7 @@ void TestDataPruner::bug20_unfinishedNeverAndErrorsOnlyWhenAllowed()
         QVERIFY(hasContent(id));
 }
 
-void TestDataPruner::bug20_haltedRunLeavesNoOrphans()
+void TestDataPruner::haltedRunLeavesNoOrphans()
 {
     constexpr qint64 old = 1500, newer = 50;
     for (MessageId id = 1; id <= old + newer; ++id)
@@ -248,7 +247,7 @@ void TestDataPruner::bug20_haltedRunLeavesNoOrphans()
     QCOMPARE(orphans(), 0);
 }
 
-void TestDataPruner::bug20_archiveHoldsAllThatLeft()
+void TestDataPruner::archivesAllPrunedMessages()
 {
     storeMessage(1, 4);
     storeMessage(2, 2);
@@ -332,7 +331,7 @@ void TestDataPruner::contentThatCameBackIsFoundAgain() // only an attachment is 
     QVERIFY(!hasAttachment(1));
 }
 
-void TestDataPruner::messageThatIsRunAnewMeanwhileStays()
+void TestDataPruner::keepsConcurrentlyReprocessedMessage()
 {
     storeMessage(1, 4);
     storeMessage(2, 4);

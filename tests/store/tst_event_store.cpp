@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The workspace's list of events and its named settings.
+// Tests storage of the event log and named settings.
 #include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
@@ -22,7 +22,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_store.reset(); }
 
-    void eventsComeBackWhole()
+    void eventsRoundTrip()
     {
         ServerEvent event = at(1000, EventLevel::Error);
         event.name = u"Deploy channel"_s;
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QTEST(ids, "ids");
     }
 
-    void pruningKeepsTheNewestSoThatIdsGoOn()
+    void pruningKeepsNewestToPreserveIds()
     {
         QVERIFY(m_store->eventStore().appendEvents({at(1000), at(2000), at(3000)}));
         auto pruned = m_store->eventStore().pruneEvents(2000);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a MessageStore removes, replaces and takes in again: spec/engine.md sections 15, 16 and 17.
+// Tests removing, replacing and importing messages in a MessageStore.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
@@ -24,10 +24,10 @@ private Q_SLOTS:
     void removesWholeMessages();
     void removesSomeConnectorMessages();
     void removesContentsOnly();
-    void sparesWhatIsNotDone_data();
-    void sparesWhatIsNotDone();
-    void sparesWhatIsNewer();
-    void tellsWhatMayBeRemoved();
+    void keepsUnfinishedMessages_data();
+    void keepsUnfinishedMessages();
+    void keepsNewerMessages();
+    void listsRemovableMessages();
     void removesMoreThanOneSlice();
     void removesOfAChannelThatIsNotOpen();
     void removedQueueRowsAreNotCountedAnyMore();
@@ -36,18 +36,18 @@ private Q_SLOTS:
     void removeAllKeepsIdsCountersAndColumns();
     void removeAllOfAChannelThatIsNotOpen();
 
-    void reopenedMessageStartsAnew();
+    void reopeningResetsMessage();
     void reopenedMessageKeepsOtherDestinations();
     void reopenedMessageTakesBackItsCounters();
     void reopenedImportCountsNothingBack();
-    void reopeningWhatIsGoneFails();
+    void reopeningRemovedMessageFails();
     void failedReopeningCountsNothing();
     void newRunKnowsItsOriginal();
 
     void importedMessageIsProcessedAndNotCounted();
     void importKeepsContentsAsTheModeDoes();
 
-    void clearsWhatIsChosen();
+    void clearsSelectedStatistics();
     void clearsLifetimeToo();
 
 private:
@@ -208,7 +208,7 @@ void TestMessageRemoval::removesContentsOnly()
     QCOMPARE(rowsOf("d_mc1", 1), 0);
 }
 
-void TestMessageRemoval::sparesWhatIsNotDone_data()
+void TestMessageRemoval::keepsUnfinishedMessages_data()
 {
     QTest::addColumn<int>("spare");
     QTest::addColumn<QList<qint64>>("left");
@@ -220,7 +220,7 @@ void TestMessageRemoval::sparesWhatIsNotDone_data()
         << int(Spare::WaitingOrErrored) << QList<qint64>{2, 3, 4, 5, 6};
 }
 
-void TestMessageRemoval::sparesWhatIsNotDone()
+void TestMessageRemoval::keepsUnfinishedMessages()
 {
     QFETCH(int, spare);
     QFETCH(QList<qint64>, left);
@@ -237,12 +237,12 @@ void TestMessageRemoval::sparesWhatIsNotDone()
     QCOMPARE(QList<qint64>(ids.begin(), ids.end()), left);
 }
 
-void TestMessageRemoval::sparesWhatIsNewer()
+void TestMessageRemoval::keepsNewerMessages()
 {
     storeMessage(1);
     storeMessage(2);
     ConnectorMessage source = connectorMessage(1, 0);
-    source.receivedDate = someTime + 1000; // run anew since
+    source.receivedDate = someTime + 1000; // Reprocessed in the meantime.
     WriteBatch batch(channelA, development());
     batch.reopenMessage(1, std::nullopt);
     batch.insertConnectorMessage(source);
@@ -256,7 +256,7 @@ void TestMessageRemoval::sparesWhatIsNewer()
     QCOMPARE(allIds(), (std::vector<MessageId>{1}));
 }
 
-void TestMessageRemoval::tellsWhatMayBeRemoved()
+void TestMessageRemoval::listsRemovableMessages()
 {
     storeMessage(1);
     storeMessage(2, {Queued});
@@ -384,7 +384,7 @@ void TestMessageRemoval::removeAllOfAChannelThatIsNotOpen()
     QCOMPARE(*m_store->nextMessageId(channelA), 6); // nobody's id twice
 }
 
-void TestMessageRemoval::reopenedMessageStartsAnew()
+void TestMessageRemoval::reopeningResetsMessage()
 {
     storeMessage(1, {Sent, Error});
     ConnectorMessage source = connectorMessage(1, 0);
@@ -467,7 +467,7 @@ void TestMessageRemoval::reopenedImportCountsNothingBack()
     QCOMPARE(m_store->statistics(channelA), before);
 }
 
-void TestMessageRemoval::reopeningWhatIsGoneFails()
+void TestMessageRemoval::reopeningRemovedMessageFails()
 {
     WriteBatch batch(channelA, development());
     batch.reopenMessage(7, std::nullopt);
@@ -597,7 +597,7 @@ void TestMessageRemoval::importKeepsContentsAsTheModeDoes()
     QVERIFY(nothing.isEmpty());
 }
 
-void TestMessageRemoval::clearsWhatIsChosen()
+void TestMessageRemoval::clearsSelectedStatistics()
 {
     storeMessage(1, {Sent, Error, Queued});
     const ChannelStatistics before = m_store->statistics(channelA);
@@ -635,7 +635,7 @@ void TestMessageRemoval::clearsLifetimeToo()
         const ChannelStatistics now = m_store->statistics(channelA);
         QCOMPARE(now.channel.lifetime, (Counters{.queued = 1}));
         QCOMPARE(now.channel.current, (Counters{.queued = 1}));
-        QCOMPARE(now.connectors.at(0).lifetime, Counters()); // md 0 too (decision O18)
+        QCOMPARE(now.connectors.at(0).lifetime, Counters()); // Includes the source connector.
         QCOMPARE(now.connectors.at(1).lifetime, Counters());
         open();
     }

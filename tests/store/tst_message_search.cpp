@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What MessageReader::find takes a message for: every condition of a MessageQuery, alone and
-// together, on each database.
+// Tests MessageReader::find() with each MessageQuery condition, alone and combined, on each
+// database.
 
 #include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
@@ -51,10 +51,10 @@ private Q_SLOTS:
     void finds();
     void findsByColumns();
     void findsByContents();
-    void slicesTellWhereDatesEnd();
+    void slicesReportEndOfDateRange();
     void badPatternIsAnError();
     void aPatternThatNeedsTooMuchIsAnError();
-    void knowsWhatIsASearch();
+    void recognizesSearchQueries();
 
 private:
     void fill();
@@ -341,7 +341,7 @@ void TestMessageSearch::findsByContents()
     QCOMPARE(find({pattern("lab [12]", {Sent}, Wanted::Absent), text("lab")}), (Ids{6, 4}));
 }
 
-void TestMessageSearch::slicesTellWhereDatesEnd()
+void TestMessageSearch::slicesReportEndOfDateRange()
 {
     MessageQuery query = everythingOf(channelA);
     query.receivedFrom = 300;
@@ -400,7 +400,7 @@ void TestMessageSearch::aPatternThatNeedsTooMuchIsAnError()
     }
 }
 
-void TestMessageSearch::knowsWhatIsASearch()
+void TestMessageSearch::recognizesSearchQueries()
 {
     using enum MessageStatus;
     MessageQuery query;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The conformance suite of MessageStore: what it must do on each database. spec/engine.md sections
-// 1, 3, 15, 19 and 22.
+// MessageStore conformance tests, run on each database.
 
 #include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
@@ -29,16 +28,16 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void idsStartAtOneAndGoOn();
+    void idsIncreaseFromOne();
     void idsAreNotReusedByThreads();
-    void messageComesBackWhole();
-    void aNoteSaysWhatFailedAndWhy();
+    void messageRoundTrips();
+    void noteDescribesFailure();
     void contentKeepsItsBytes_data();
     void contentKeepsItsBytes();
     void contentIsReplacedAndRemoved();
     void emptiedMapIsRemoved();
     void contentIsRemovedOnCompletion();
-    void metaDataKeepsWhatItHas();
+    void metaDataKeepsExistingValues();
     void metaDataColumnsFollowTheChannel();
     void metaDataColumnsWithOddNames();
     void badMetaDataColumnsAreRefused();
@@ -48,22 +47,22 @@ private Q_SLOTS:
     void updateOfMissingRowFails_data();
     void updateOfMissingRowFails();
     void batchOfUnknownChannelFails();
-    void readersSeeWhatWaitReturned();
+    void readersSeeAwaitedCommits();
     void parallelCommitsAllArrive();
-    void whoWaitsAloneCommits();
-    void whatNobodyWaitsForIsWritten();
+    void soleWaiterCommits();
+    void writesUnawaitedBatches();
 
     void countersFollowTheStatuses();
     void countersEqualTheSumOfTransitions();
     void countersOfDisabledModeReachTheDatabase();
     void clearedCountersKeepLifetime();
 
-    void pagesGoBackwards();
+    void pagesBackward();
     void findsByStatusAndConnector();
     void findsByDate();
     void findsText_data();
     void findsText();
-    void removedChannelStartsAnew();
+    void removingChannelResetsIt();
     void removedChannelIsFreedInSlices();
 
 private:
@@ -133,7 +132,7 @@ Message TestMessageStore::load(MessageId id)
     return loaded ? std::move(loaded).value() : Message();
 }
 
-void TestMessageStore::idsStartAtOneAndGoOn()
+void TestMessageStore::idsIncreaseFromOne()
 {
     QCOMPARE(*m_store->nextMessageId(channelA), 1);
     QCOMPARE(*m_store->nextMessageId(channelA), 2);
@@ -169,7 +168,7 @@ void TestMessageStore::idsAreNotReusedByThreads()
     QCOMPARE(*all.rbegin(), MessageId(all.size()));
 }
 
-void TestMessageStore::messageComesBackWhole()
+void TestMessageStore::messageRoundTrips()
 {
     ConnectorMessage source = connectorMessage(1, 0);
     source.sourceMap.insert(u"port"_s, 6661);
@@ -252,7 +251,7 @@ void TestMessageStore::messageComesBackWhole()
     QCOMPARE(row.connectors[1].sendAttempts, 2);
 }
 
-void TestMessageStore::aNoteSaysWhatFailedAndWhy()
+void TestMessageStore::noteDescribesFailure()
 {
     ConnectorMessage source = connectorMessage(1, 0);
     source.status = MessageStatus::Error;
@@ -364,7 +363,7 @@ void TestMessageStore::contentIsRemovedOnCompletion()
     }
 }
 
-void TestMessageStore::metaDataKeepsWhatItHas()
+void TestMessageStore::metaDataKeepsExistingValues()
 {
     QVERIFY_OK(m_store->openChannel(channelA,
                                     {{mrn, MetaDataColumnType::String, {}},
@@ -451,7 +450,7 @@ void TestMessageStore::badMetaDataColumnsAreRefused()
 
 // No thread is woken for it. The writer's own thread may come first, where this one was held up for
 // some milliseconds.
-void TestMessageStore::whoWaitsAloneCommits()
+void TestMessageStore::soleWaiterCommits()
 {
     const std::thread::id own = std::this_thread::get_id();
     std::thread::id where;
@@ -463,7 +462,7 @@ void TestMessageStore::whoWaitsAloneCommits()
     QVERIFY(where == own);
 }
 
-void TestMessageStore::whatNobodyWaitsForIsWritten()
+void TestMessageStore::writesUnawaitedBatches()
 {
     Waitable<int> committed;
     for (MessageId id = 1; id <= 10; ++id) {
@@ -566,7 +565,7 @@ void TestMessageStore::batchOfUnknownChannelFails()
     QCOMPARE(m_store->wait(CommitTicket()).error().code, ErrorCode::Invalid);
 }
 
-void TestMessageStore::readersSeeWhatWaitReturned()
+void TestMessageStore::readersSeeAwaitedCommits()
 {
     const auto reader = m_store->openReader();
     for (MessageId id = 1; id <= 50; ++id) {
@@ -629,7 +628,7 @@ void TestMessageStore::countersFollowTheStatuses()
     QVERIFY_OK(commit(std::move(batch)));
     QCOMPARE(m_store->statistics(channelA).channel.current, (Counters{1, 0, 0, 0, 1}));
     QCOMPARE(m_store->statistics(channelA).connectors.at(1).current, (Counters{1, 0, 0, 0, 1}));
-    reopen(); // the queue's size is counted anew
+    reopen(); // The queue size is recounted.
     QCOMPARE(m_store->statistics(channelA).channel.current, (Counters{1, 0, 0, 0, 1}));
 
     const std::pair<MessageStatus, Counters> steps[] = {
@@ -751,7 +750,7 @@ void TestMessageStore::clearedCountersKeepLifetime()
              ErrorCode::NotFound);
 }
 
-void TestMessageStore::pagesGoBackwards()
+void TestMessageStore::pagesBackward()
 {
     for (MessageId id = 1; id <= 10; ++id)
         QVERIFY_OK(commit(received(id)));
@@ -888,7 +887,7 @@ void TestMessageStore::findsText()
     QVERIFY(!found->more);
 }
 
-void TestMessageStore::removedChannelStartsAnew()
+void TestMessageStore::removingChannelResetsIt()
 {
     QVERIFY_OK(commit(received(1)));
     const auto reader = m_store->openReader();
@@ -915,8 +914,8 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     for (MessageId id = 1; id <= 333; ++id)
         (void)m_store->submit(received(id), Durability::Relaxed);
     QVERIFY_OK(m_store->removeChannel(channelA));
-    // The number is taken until the tables are gone, and a store that closes meanwhile goes on when
-    // it opens again.
+    // The number stays reserved until the tables are dropped. An interrupted removal resumes on
+    // reopening.
     m_store.reset();
     auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What only a server does: several writers, connections that are lost, other engines, conflicts.
-// What every database does is in tst_message_store. Skipped where no server is installed.
+// Tests PostgreSQL-specific behavior: concurrent writers, lost connections, competing engines and
+// conflicts. Skipped if no server is installed. See tst_message_store for common behavior.
 
 #include "engine/base/literals.h"
 #include "engine/store/schema.h"
@@ -33,16 +33,16 @@ private Q_SLOTS:
     void batchesOfOneSeriesKeepTheirOrder();
     void batchesOfAFailedSeriesFailOnEveryThread();
     void conflictsAreTriedAgain();
-    void lostConnectionsAreOpenedAnew();
+    void reopensLostConnections();
     void serverThatIsDownFailsBatchesAndNothingElse();
     void relaxedCommitIsNotSynchronous();
     void durableCommitIsSynchronousWhateverTheDefault();
     void secondEngineIsRefused();
-    void engineThatLostItsPlaceIsRefused();
+    void rejectsEngineThatLostItsLock();
     void readOnlyBesideAnEngine();
     void reusedChannelNumberHasFreshStatements();
     void newerVersionAndForeignDatabaseAreRefused();
-    void passwordIsNeverTold();
+    void neverRevealsPassword();
     void longColumnNameIsRefused();
     void textWithANullByteIsStored();
     void anyNumberIsStored();
@@ -135,7 +135,7 @@ void TestPostgres::parallelWritersAgreeOnCounters()
             QCOMPARE(*m_store->openReader()->count(channel), all);
             QCOMPARE(*m_store->nextMessageId(channel), all + 1);
         }
-        m_store.reset(); // and so they stand in the database
+        m_store.reset(); // The database has the same values.
         auto again = open();
         QVERIFY_OK(again);
         m_store = std::move(again).value();
@@ -215,7 +215,7 @@ void TestPostgres::conflictsAreTriedAgain()
     QCOMPARE(failures.load(), 0);
 }
 
-void TestPostgres::lostConnectionsAreOpenedAnew()
+void TestPostgres::reopensLostConnections()
 {
     const auto reader = m_store->openReader();
     for (MessageId id = 1; id <= 3; ++id) {
@@ -297,7 +297,7 @@ void TestPostgres::secondEngineIsRefused()
 }
 
 // Its connections break, another engine starts, and it comes back.
-void TestPostgres::engineThatLostItsPlaceIsRefused()
+void TestPostgres::rejectsEngineThatLostItsLock()
 {
     QVERIFY_OK(m_store->commit(received(1), Durability::Durable));
     QVERIFY_OK(m_server->disconnectAll());
@@ -323,7 +323,7 @@ void TestPostgres::readOnlyBesideAnEngine()
              ErrorCode::Io);
 }
 
-// spec/engine.md section 25.12: "cached plan must not change result type".
+// Guards against PostgreSQL's "cached plan must not change result type" error.
 void TestPostgres::reusedChannelNumberHasFreshStatements()
 {
     const auto reader = m_store->openReader();
@@ -367,7 +367,7 @@ void TestPostgres::newerVersionAndForeignDatabaseAreRefused()
     QCOMPARE(open().error().code, ErrorCode::Corrupt);
 }
 
-void TestPostgres::passwordIsNeverTold()
+void TestPostgres::neverRevealsPassword()
 {
     const QString secret = u"s3cr3t"_s;
     for (const QString &address : {u"postgresql://user:%1@127.0.0.1:1/db"_s.arg(secret),
@@ -411,7 +411,7 @@ void TestPostgres::textWithANullByteIsStored()
     QCOMPARE(loaded->connectorMessages[0].metaData.value(u"MRN"_s).toText(), u"78"_s);
 }
 
-// spec/engine.md section 19: below 10^16, without a lower bound.
+// Numbers must be below 10^16 and have no lower bound.
 void TestPostgres::anyNumberIsStored()
 {
     QVERIFY_OK(m_store->openChannel(channelA, {{u"N"_s, MetaDataColumnType::Number, {}}}));

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is durable survives the loss of power, at any moment; a disk that refuses to work loses no
-// more than it says. design.md section 4.
+// Tests that durable commits survive a power loss, and that disk faults cause no unreported loss.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"

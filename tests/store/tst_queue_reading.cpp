@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What queues and recovery read back from a MessageStore: spec/engine.md sections 7, 8 and 10.
+// Tests the MessageStore reads used by queues and recovery.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
@@ -22,11 +22,11 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void queuedRowComesBackWhole();
-    void receivedSourceComesBackWhole();
-    void pagesGoForward();
+    void queuedRowRoundTrips();
+    void receivedSourceRoundTrips();
+    void pagesForward();
     void pageEndsWithTheMessageThatIsTooMuch();
-    void onlyTheConnectorAndStatusAskedFor();
+    void filtersByConnectorAndStatus();
     void extentIsThatOfTheQueue();
     void processedSourceIsNotWaiting();
     void unfinishedAreTheUnprocessedPastReceived();
@@ -114,7 +114,7 @@ std::vector<MessageId> TestQueueReading::idsOf(const ConnectorMessageQuery &quer
     return ids;
 }
 
-void TestQueueReading::queuedRowComesBackWhole()
+void TestQueueReading::queuedRowRoundTrips()
 {
     WriteBatch batch = received(1, "the source's raw");
     ConnectorMessage source = connectorMessage(1, 0);
@@ -184,7 +184,7 @@ void TestQueueReading::queuedRowComesBackWhole()
     QCOMPARE(row.processingError, u"refused"_s);
 }
 
-void TestQueueReading::receivedSourceComesBackWhole()
+void TestQueueReading::receivedSourceRoundTrips()
 {
     WriteBatch batch = received(1, "the raw");
     ConnectorMessage source = connectorMessage(1, 0);
@@ -201,7 +201,7 @@ void TestQueueReading::receivedSourceComesBackWhole()
     QCOMPARE(rows->front().sourceMap.value(u"port"_s).toText(), u"6661"_s);
 }
 
-void TestQueueReading::pagesGoForward()
+void TestQueueReading::pagesForward()
 {
     for (MessageId id = 1; id <= 10; ++id)
         storeMessage(id, MessageStatus::Transformed,
@@ -244,7 +244,7 @@ void TestQueueReading::pageEndsWithTheMessageThatIsTooMuch()
         QCOMPARE(row.raw->data.size(), row.messageId % 2 ? 5000 : 0);
 }
 
-void TestQueueReading::onlyTheConnectorAndStatusAskedFor()
+void TestQueueReading::filtersByConnectorAndStatus()
 {
     using enum MessageStatus;
     storeMessage(1, Transformed, {Queued, Sent});

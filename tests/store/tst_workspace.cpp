@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The database as a file: opening it in all conditions, beside a running engine, after kill -9;
-// channels and settings in it.
+// Tests opening the database file, including while in use and after kill -9, and storing channels
+// and settings.
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
@@ -264,7 +264,7 @@ void TestWorkspace::readOnlyWithoutAWriter()
     QVERIFY_OK(store);
     QVERIFY_OK((*store)->openReader()->load(channelA, 1));
     QCOMPARE((*store)->statistics(channelA).channel.lifetime.received, 1);
-    auto writer = open(); // and does not stand in the way of one that comes later
+    auto writer = open(); // It does not block a later open.
     QVERIFY_OK(writer);
     QVERIFY_OK((*writer)->openChannel(channelA, {}));
     QVERIFY_OK((*writer)->commit(received(2), Durability::Durable));
@@ -327,7 +327,7 @@ void TestWorkspace::folderRemembersItsDatabase()
     const QString folder = m_folder->path();
     const QString address = u"postgresql://user@db.example/name"_s;
     const QString withPassword = u"postgresql://user:secret@db.example/name"_s;
-    QCOMPARE(*workspaceDatabase(folder, {}), path()); // SQLite, where nothing else is said
+    QCOMPARE(*workspaceDatabase(folder, {}), path()); // SQLite is the default.
     QCOMPARE(workspaceDatabase(folder, u"mysql://x/y"_s).error().code, ErrorCode::Invalid);
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);
     QVERIFY_OK(saveWorkspaceDatabase(folder, withPassword));

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which rows each storage mode keeps: spec/engine.md section 2 with O1, O2 and O25; seed 000,
-// "Message storage modes".
+// Tests which rows each storage mode writes. See docs/storage.md.
 
 #include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
@@ -24,7 +23,7 @@ private Q_SLOTS:
     void newRowNeedsNoDeletions();
     void seriesWritesNothingTwice();
     void seriesKnowsOnlyItsRows();
-    void seriesForgetsWhatIsRemoved();
+    void seriesForgetsRemovedContent();
     void rowIsChangedOnce();
     void emptyBatchIsEmpty();
 };
@@ -164,7 +163,7 @@ void TestWriteBatch::modeKeepsItsRows()
         QCOMPARE(message.metaData.value(u"MRN"_s).toText(), u"1"_s);
     QCOMPARE(loaded->connectorMessages[1].status, MessageStatus::Sent);
 
-    // Removal has no effect in Metadata mode, decision O25: the errors stay.
+    // Content removal has no effect in Metadata mode, so errors are kept.
     WriteBatch removal(channelA, StorageSettings::forMode(mode));
     removal.removeContent(1, WriteBatch::RemovalScope::All);
     QVERIFY_OK(store.commit(std::move(removal), Durability::Durable));
@@ -281,7 +280,7 @@ void TestWriteBatch::seriesKnowsOnlyItsRows()
     }
 }
 
-void TestWriteBatch::seriesForgetsWhatIsRemoved()
+void TestWriteBatch::seriesForgetsRemovedContent()
 {
     const auto series = std::make_shared<BatchSeries>();
     ConnectorMessage source = connectorMessage(1, 0);

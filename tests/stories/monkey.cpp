@@ -464,7 +464,7 @@ QWidget *Monkey::anyWidget(QWidget *window, const std::function<bool(const QWidg
 QPoint Monkey::anyPoint(const QWidget *widget)
 {
     const QRect seen = widget->visibleRegion().boundingRect();
-    // Most lists are short: their rows stand at the top.
+    // Most lists are short, so their rows are near the top.
     const bool isList = qobject_cast<const QAbstractItemView *>(widget->parentWidget());
     const int height = isList && chance(60) ? std::max(1, seen.height() / 5) : seen.height();
     return {seen.left() + random(std::max(1, seen.width())),

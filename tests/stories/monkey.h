@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A monkey at the workbench: runs any command, clicks, drags and types anywhere, at random but by a
-// seed, and looks after each step whether the window is still one that people can use. It comes as
-// a real mouse and keyboard do, by the window system's events, so that popups, modal dialogs and
-// focus are as in earnest. Window thread only. Used by tst_monkey.
-
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/main_window.h"
 
@@ -19,22 +14,26 @@
 
 namespace millrace::ui::test {
 
+/// Runs commands, clicks, drags and types at random from a seed, and checks after each step that
+/// the UI is still usable. It sends window system events so that popups, modal dialogs and focus
+/// behave normally. UI thread only.
 class Monkey : public QObject
 {
     Q_OBJECT
 
 public:
-    // `logFile`: all steps are written there at once, for after a crash. Empty: nowhere.
+    /// Logs each step immediately to `logFile`, unless that is empty. `workspace` must outlive this
+    /// object.
     Monkey(Workspace &workspace, quint32 seed, const QString &logFile);
     ~Monkey() override;
 
-    // One random act and what comes of it: menus that open and dialogs that wait meanwhile are
-    // answered at random too.
+    /// Performs one random action, and answers any resulting menus and dialogs at random.
     void step();
-    // Leaves as a person does who does not want to keep anything.
+    /// Closes the UI, discarding unsaved changes.
     void leave();
 
-    const QStringList &findings() const { return m_findings; } // each once
+    /// Returns the distinct problems found so far.
+    const QStringList &findings() const { return m_findings; }
     QStringList lastSteps() const { return m_trail; }
     qint64 slowestMillis() const { return m_slowest; }
     QString slowestStep() const { return m_slowestStep; }
@@ -54,7 +53,7 @@ private:
     void drag();
     void sendMessage();
 
-    // What opens while an act is under way, in an event loop of its own.
+    // These handle popups and dialogs that run a nested event loop.
     void armAnswer();
     void answer();
     void answerPopup(QWidget *popup);
@@ -93,14 +92,14 @@ private:
     int m_answers = 0; // in this step
     int m_dragSteps = 0; // still to come
     QPointer<QWindow> m_dragWindow;
-    QPointer<QWidget> m_modal; // the one that waits, and for how many steps
+    QPointer<QWidget> m_modal; ///< The open modal dialog.
     int m_modalSteps = 0;
     int m_steps = 0;
     qint64 m_slowest = 0;
     QString m_slowestStep;
     QStringList m_trail;
     QStringList m_findings;
-    QSet<QString> m_named; // places whose widgets were looked at
+    QSet<QString> m_named; ///< Locations whose widgets have been checked.
 };
 
 } // namespace millrace::ui::test

@@ -41,7 +41,7 @@ QString shownText(const QAction *action)
     return action->text().remove(QLatin1Char('&')).section(QLatin1Char('\t'), 0, 0);
 }
 
-// What lies beyond the edge of a scrolled area is brought in first, as a person has to.
+// Scroll the target into view first, as a user would.
 void bringIntoView(QWidget *widget)
 {
     for (QWidget *around = widget->parentWidget(); around; around = around->parentWidget()) {

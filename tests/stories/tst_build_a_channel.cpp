@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From nothing to MLLP → filter → map → two chained destinations: built by clicks, keys and drags,
-// put into service, and what came of three messages from a real socket read in the dashboard and
-// the Message Browser. Issue 5, story 2.
+// Builds and deploys a channel through the UI: an MLLP source, a filter, a mapper and two chained
+// destinations. Then sends three messages and checks the dashboard and the Message Browser.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -60,7 +59,7 @@ private:
     void filterAdmissions();
     void mapTheName();
     void chainTwoDestinations(quint16 labPort);
-    void readWhatCameOfThem();
+    void inspectResults();
     bool dragField(const QString &name);
 
     std::unique_ptr<Workspace> m_workspace;
@@ -174,7 +173,7 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
     m_person->keepScreen("build-9-deployed");
 }
 
-void tst_BuildAChannel::readWhatCameOfThem()
+void tst_BuildAChannel::inspectResults()
 {
     const QString name = u"Admissions"_s;
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
@@ -263,7 +262,7 @@ void tst_BuildAChannel::fromNothingToTwoChainedDestinations()
 
     MllpClient sender(m_port);
     QVERIFY(sender.isConnected());
-    // What is filtered is told to be rejected, as the reference does.
+    // As in OIE, a filtered message is acknowledged as rejected.
     const std::pair<QByteArray, QByteArray> sent[] = {
         {message("A01", "1", "Sampleson"), "MSA|AA|1"},
         {message("A08", "2", "Updated"), "MSA|AR|2"},
@@ -275,7 +274,7 @@ void tst_BuildAChannel::fromNothingToTwoChainedDestinations()
     QCOMPARE(lab.received().size(), size_t(2));
     QVERIFY(lab.received().front().contains("SAMPLESON^Robin"));
     QCOMPARE(late.load(), 2);
-    readWhatCameOfThem();
+    inspectResults();
     if (!QTest::currentTestFailed())
         QVERIFY(m_person->leave());
     m_person.reset();

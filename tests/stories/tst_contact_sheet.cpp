@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error}. Always: no
-// text is cut and no page makes the window grow. Where MILLRACE_SCREENSHOTS names a folder, each
-// screen is kept there, and a sheet of all its variants.
+// Shows every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error} and
+// checks that no text is clipped and no page enlarges the window. Set MILLRACE_SCREENSHOTS to a
+// folder to save screenshots and contact sheets.
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The workbench is killed while one edits a channel that is at work: the next start offers the
-// edits, and no message that was acknowledged is missing. The test starts itself as the process
-// that is killed. Issue 5, story 5.
+// Kills the workbench while a running channel is being edited. The next start must offer the edits
+// and have every acknowledged message. The test runs itself as the process to kill.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -53,7 +52,7 @@ bool openTheSummary(SimulatedUser &user)
     return user.see("channelPage") && user.clickTab("editorTabs", u"Summary"_s);
 }
 
-// The other process: a person who gets as far as half a sentence.
+// The child process, which is killed in the middle of an edit.
 int edit(QApplication &application, const QString &folder)
 {
     Workspace::useSettings(QFileInfo(folder).path());

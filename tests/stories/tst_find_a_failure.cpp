@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One message of 50,000 failed, because a step did not expect what it got. From the number on the
-// dashboard to the line of the script, mended, deployed, and the message sent after all. Issue 5,
-// story 3.
+// Follows one failed message out of 50,000 from the dashboard to the script line, then fixes the
+// script, redeploys and reprocesses the message.
 #include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/stories/simulated_user.h"
@@ -82,13 +81,13 @@ class tst_FindAFailure : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void oneOfFiftyThousandIsFoundMendedAndSent();
+    void findsFixesAndResendsFailedMessage();
 
 private:
     void fill(qint64 count);
     void send(const std::vector<QByteArray> &messages);
     void findIt();
-    void mendTheScript();
+    void fixScript();
     void reprocess();
 
     std::unique_ptr<Workspace> m_workspace;
@@ -182,11 +181,11 @@ void tst_FindAFailure::findIt()
                       errors->cursorRect(link).center() - QPoint(8, 0));
 }
 
-void tst_FindAFailure::mendTheScript()
+void tst_FindAFailure::fixScript()
 {
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor);
-    QCOMPARE(m_person->page()->place().page, u"steps"_s);
+    QCOMPARE(m_person->page()->location().page, u"steps"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(editor->line(), 2);
     QVERIFY(editor->focusProxy()->hasFocus());
@@ -247,12 +246,12 @@ void tst_FindAFailure::reprocess()
     m_person->keepScreen("failure-8-sent");
 }
 
-void tst_FindAFailure::oneOfFiftyThousandIsFoundMendedAndSent()
+void tst_FindAFailure::findsFixesAndResendsFailedMessage()
 {
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     findIt();
     if (!QTest::currentTestFailed())
-        mendTheScript();
+        fixScript();
     if (!QTest::currentTestFailed())
         reprocess();
     if (!QTest::currentTestFailed())

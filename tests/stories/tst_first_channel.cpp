@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The main job, as a person does it: from an empty workspace to a running channel and a message
-// read at every stage, with real clicks and keys, while another process sends by MLLP.
+// Drives the UI from an empty workspace to a running channel, and inspects every stage of a message
+// that another process sends over MLLP.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -92,7 +92,7 @@ void tst_FirstChannel::sendAHundred(int port)
     QCOMPARE(outcome.value(QLatin1String("failed")).toInt(), 0);
 }
 
-// One is selected; its contents stand side by side, all at once.
+// The selected message's contents are shown side by side.
 void tst_FirstChannel::readOne()
 {
     auto *page = qobject_cast<MessagesPage *>(m_person->page());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// More than forty edits of all kinds to one channel, taken back by Ctrl+Z to a clean mark wherever
-// the focus is, and made again to the same end. Issue 5, story 4.
+// Makes more than forty different edits to a channel, undoes them with Ctrl+Z regardless of focus,
+// and redoes them.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -279,7 +279,7 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     QVERIFY(waitForIdle());
     QVERIFY(!canSave());
     QCOMPARE(m_workspace->engine().channels().channelConfig(id)->name, u"Forty edits"_s);
-    // The mark stands where it was saved.
+    // The clean state is at the last save.
     m_person->press(Qt::Key_Z, Qt::ControlModifier);
     QVERIFY(canSave());
     m_person->press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A walk of random commands, clicks and keys through the real window on a workspace with channels,
-// messages and mistakes; then all is closed and the workspace opened again. MILLRACE_MONKEY_STEPS
-// says how many (300), MILLRACE_MONKEY_SEED which walk, MILLRACE_MONKEY_LOG where its steps are
-// written.
+// Sends random commands, clicks and keys to the UI, then reopens the workspace.
+// MILLRACE_MONKEY_STEPS sets the step count (default 300), MILLRACE_MONKEY_SEED the seed and
+// MILLRACE_MONKEY_LOG the log file.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"

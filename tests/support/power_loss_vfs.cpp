@@ -59,8 +59,8 @@ namespace {
 
 using Private = PowerLossVfs::Private;
 
-struct ShimFile // SQLite allocates it and frees it without a destructor; the real file stands
-                // behind it
+// SQLite frees this without calling a destructor. The real file follows it in memory.
+struct ShimFile
 {
     sqlite3_file base;
     Private *disk;

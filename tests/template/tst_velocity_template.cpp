@@ -95,7 +95,7 @@ private Q_SLOTS:
     void staysAsAWhole();
     void tools_data();
     void tools() { check(); }
-    void saysWhatIsWrong();
+    void reportsErrors();
     void endlessTemplatesEnd_data();
     void endlessTemplatesEnd();
     void deepTemplatesAreRefused();
@@ -338,7 +338,7 @@ void TestVelocityTemplate::tools_data()
         "1970-01-01 00:01 1970 {");
 }
 
-void TestVelocityTemplate::saysWhatIsWrong()
+void TestVelocityTemplate::reportsErrors()
 {
     const Result<VelocityTemplate> parsed = VelocityTemplate::parse("one\ntwo $x\n#if($x) three");
     QVERIFY(!parsed);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is written by hand must be what Qt's parser reads.
+// Checks the JSON writer's output against Qt's parser.
 
 #include "engine/base/literals.h"
 #include "engine/text/json_text.h"

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Fills a channel of a workspace that no engine has open with messages (support/store_filler.h).
+// Fills a channel with synthetic messages. The workspace must not be in use.
 //
-//   fill_store --data-dir DIR --channel ID --count N [--mode development] [--state
-//   processed|received|queued] [--bytes 1000]
-//              [--destinations 2] [--days 30]
+// fill_store --data-dir DIR --channel ID --count N [--mode development]
+// [--state processed|received|queued] [--bytes 1000] [--destinations 2] [--days 30]
 
 #include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel that the tests of the Message Browser run, and messages for it.
+/// \file
+/// A sample channel and messages for Message Browser tests.
 
 #include "tests/support/free_port.h"
 
@@ -11,7 +12,8 @@
 
 namespace millrace::ui::test {
 
-// The case channel adt_mllp_basic on a free port, writing below `out`.
+/// Returns the adt_mllp_basic channel with a free port and `out` as its output folder. Aborts if
+/// the file is missing.
 inline QByteArray adtChannel(const QString &out)
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"));
@@ -24,6 +26,7 @@ inline QByteArray adtChannel(const QString &out)
     return xml;
 }
 
+/// Returns an ADT^A01 whose control ID, patient ID and name are derived from `number`.
 inline QByteArray adt(int number)
 {
     return "MSH|^~\\&|SEND|FAC|RECV|FAC|20260102||ADT^A01|MSG" + QByteArray::number(number)

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Texts that do not fit where they are shown: labels and buttons that need more room than they
-// have, and were not made to shorten their text. What scrolls, wraps or can be selected to its end
-// has its room. One line each, for a test to print.
-
 #include "engine/base/literals.h"
 #include "ui/widgets/elided_label.h"
 
@@ -14,6 +10,8 @@
 
 namespace millrace::ui::test {
 
+/// Returns one line for each visible label or button with clipped text. Single-line labels that
+/// elide or allow selection are exempt.
 inline QStringList cutTexts(const QWidget &window)
 {
     QStringList cut;

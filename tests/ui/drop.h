@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Letting go of something that is dragged. The offscreen platform ends each drag at once, so tests
-// deliver what a platform would.
-
 #include <QApplication>
 #include <QDropEvent>
 #include <QMimeData>
@@ -11,7 +8,8 @@
 
 namespace millrace::ui::test {
 
-// True: the widget would take it, and got it.
+/// Sends drag and drop events directly, because the offscreen platform ends real drags immediately.
+/// Returns false if `target` rejects the drag.
 inline bool drop(QWidget *target, const QPoint &position, const QMimeData &data,
                  Qt::DropAction action)
 {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The Message Browser's panes with a message in them, for the tests of what they show.
+/// \file
+/// Sample messages and a fixture for the Message Browser's panes.
 
 #include "engine/base/literals.h"
 #include "tests/ui/screens.h"
@@ -50,6 +51,7 @@ inline QByteArray sentXml(const QByteArray &payload)
         + "</template></com.mirth.connect.connectors.tcp.TcpDispatcherProperties>";
 }
 
+/// Returns a message that was sent by destination 1 and failed at destination 2.
 inline Message message()
 {
     Message message;
@@ -107,8 +109,7 @@ inline ContentSearch searchFor(const QString &text, std::vector<ContentType> typ
     return ContentSearch({{text, ContentCondition::Kind::Text, std::move(types)}}, {});
 }
 
-// The panes, opened anew for each test; a class of tests derives from it and calls both in its own
-// slots.
+/// The base class of pane tests. Call begin() once and openPanes() before each test.
 class PanesFixture : public QObject
 {
 protected:

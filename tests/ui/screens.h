@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Screens for a person to look at: kept where MILLRACE_SCREENSHOTS names a folder, in the theme
-// MILLRACE_THEME says (light or dark). Tests go the same way with and without; QT_SCALE_FACTOR=2
-// gives 200 %.
+/// \file
+/// Optional screenshots. Set MILLRACE_SCREENSHOTS to the output folder, MILLRACE_THEME to light or
+/// dark, and QT_SCALE_FACTOR to the scale. UI thread only.
 
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
@@ -21,7 +21,7 @@ inline bool keepsScreens()
     return qEnvironmentVariableIsSet("MILLRACE_SCREENSHOTS");
 }
 
-// Called once, before the first window: screens are to look as in the program.
+/// Applies the application theme if screenshots are enabled. Call once, before the first window.
 inline void useTheme()
 {
     if (!keepsScreens())
@@ -32,6 +32,7 @@ inline void useTheme()
                          : ThemeChoice::Light);
 }
 
+/// Saves `widget` as NAME-THEME-SCALE.png if screenshots are enabled. Write errors are ignored.
 inline void keepScreen(QWidget &widget, const QString &name)
 {
     if (!keepsScreens())

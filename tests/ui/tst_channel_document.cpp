@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The document that all editors of a channel share: edits, undo, saving, recovery copies.
-// spec/gui.md section 5.4.
+// Tests the document shared by a channel's editors: editing, undo, saving and recovery copies.
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
@@ -112,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(!document->isModified());
     }
 
-    void whatIsNoChannelIsRefused()
+    void rejectsInvalidChannel()
     {
         const auto document = open();
         const auto refused = document->edit(u"Rename"_s, rename(""));
@@ -165,7 +164,7 @@ private Q_SLOTS:
             QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
-        // The next start: nothing was said to the document that died.
+        // Simulate a restart after a crash.
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
                                                          m_workspace->engine().dataDir());
         const auto recoveries = m_documents->recoveries();
@@ -224,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(m_documents->recoveries().front().name, u"Other"_s);
     }
 
-    void whatWasSavedElsewhereIsTaken()
+    void adoptsExternalSave()
     {
         const auto document = open();
         QVERIFY(
@@ -234,11 +233,11 @@ private Q_SLOTS:
         QVERIFY(!document->isModified());
     }
 
-    void whatWasSavedElsewhereIsToldWhereThereAreEdits()
+    void reportsExternalSaveWhenModified()
     {
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
-        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
+        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedExternally);
         QVERIFY(
             ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
         QVERIFY(waitForIdle());
@@ -250,10 +249,10 @@ private Q_SLOTS:
         QVERIFY(!document->isModified());
     }
 
-    void ownSavesAreNoNews()
+    void ignoresOwnSaves()
     {
         const auto document = open();
-        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
+        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedExternally);
         QSignalSpy told(&m_workspace->engine().channels(), &ChannelService::channelsChanged);
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         document->save();
@@ -283,7 +282,7 @@ private Q_SLOTS:
     }
 
     // Typing that went over the saved step left it modified for good.
-    void theSavedTextIsCleanHoweverOneComesToIt()
+    void isCleanWheneverTextMatchesSaved()
     {
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("One"), u"name"_s).ok());
@@ -391,7 +390,7 @@ private Q_SLOTS:
 
     // A Channel Reader answers nobody; that nobody chose that must not silence the listener it
     // becomes.
-    void anotherConnectorTypeTakesItsOwnDefaults()
+    void changingConnectorTypeAppliesDefaults()
     {
         const auto types = authoring::connectorTypes();
         const auto source = [&](const char *name) {
@@ -416,7 +415,7 @@ private Q_SLOTS:
         QCOMPARE(value(), QByteArray("Postprocessor")); // which was chosen
     }
 
-    void placesAreTextAndBack()
+    void locationsRoundTripAsText()
     {
         const NavigationTarget place{u"channel"_s, u"a/b c"_s, {u"destinations"_s, u"2"_s}};
         QCOMPARE(place.toString(), u"channel/a%2Fb%20c/destinations/2"_s);

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The editor of a channel, with real clicks and keys: its tabs, forms, destinations, saving and
-// deploying. spec/gui.md 5.4. With MILLRACE_SCREENSHOTS=<folder> the screens are kept for a person
-// to look at.
+// Tests the channel editor's tabs, forms, destinations, saving and deployment.
 
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
@@ -169,9 +167,10 @@ private Q_SLOTS:
     {
         QTest::mouseClick(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Post}),
                           Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath.value(0), u"scripts"_s);
+        QCOMPARE(m_page->location().subpath.value(0), u"scripts"_s);
         m_page->goTo({u"channel"_s, m_id, {u"scripts"_s, u"Deploy"_s, u"1"_s}});
-        QCOMPARE(m_page->place().subpath, (QStringList{u"scripts"_s, u"deploy"_s, u"1"_s, u"1"_s}));
+        QCOMPARE(m_page->location().subpath,
+                 (QStringList{u"scripts"_s, u"deploy"_s, u"1"_s, u"1"_s}));
         auto *area = qobject_cast<CodeArea *>(m_page->focusWidget());
         QVERIFY(area);
         QTest::keyClicks(area, u"a"_s);
@@ -185,12 +184,12 @@ private Q_SLOTS:
         using enum FlowTarget::Part;
         QCOMPARE(strip->nodes().size(), 4 + channel().destinations.size());
         QTest::mouseClick(strip->node({Source}), Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath, QStringList{u"source"_s});
+        QCOMPARE(m_page->location().subpath, QStringList{u"source"_s});
         const MetaDataId second = channel().destinations[1].metaDataId;
         strip->node({Destination, second})->setFocus();
         QTest::keyClick(strip->node({Destination, second}), Qt::Key_Space);
         QCOMPARE(destinations()->current(), second);
-        QCOMPARE(m_page->place().subpath.value(1), QString::number(second));
+        QCOMPARE(m_page->location().subpath.value(1), QString::number(second));
         shoot(u"destinations"_s);
     }
 
@@ -238,7 +237,7 @@ private Q_SLOTS:
         shoot(u"source"_s);
     }
 
-    void aWrongValueIsToldWhenTheFieldIsLeft()
+    void reportsInvalidValueOnFocusOut()
     {
         openTab(u"Source"_s);
         QLineEdit *port = line("listenerConnectorProperties/port");
@@ -337,7 +336,7 @@ private Q_SLOTS:
         QVERIFY(!command("deleteDestination")->isEnabled());
     }
 
-    void whatOnlyTheEngineFindsIsShownAtItsTab()
+    void showsEngineErrorsOnTheirTab()
     {
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         const auto badge = [this](int tab) {
@@ -548,7 +547,7 @@ private Q_SLOTS:
         shoot(u"deployed"_s);
     }
 
-    void placesLeadToFields()
+    void locationsOpenFields()
     {
         const MetaDataId second = channel().destinations[1].metaDataId;
         m_page->goTo({u"channel"_s,
@@ -562,7 +561,7 @@ private Q_SLOTS:
         QVERIFY(bufferSize); // behind "More", unfolded now
         QVERIFY(waitForIdle());
         QVERIFY(bufferSize->hasFocus());
-        QCOMPARE(m_page->place().subpath, (QStringList{u"source"_s, u"bufferSize"_s}));
+        QCOMPARE(m_page->location().subpath, (QStringList{u"source"_s, u"bufferSize"_s}));
     }
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Summary of a channel: its own settings, and message storage with the table of what each mode
-// keeps, proved against what runs in all five modes stored. spec/gui.md sections 5.4, 5.5 and 6.
+// Tests the channel editor's Summary tab, and checks its storage table against real runs in all
+// five modes.
 
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
@@ -115,13 +115,13 @@ private Q_SLOTS:
         m_workspace.reset();
     }
 
-    void theTableSaysWhatRunsStore_data()
+    void tableMatchesStoredContent_data()
     {
         QTest::addColumn<int>("mode");
         for (const StorageMode mode : allStorageModes)
             QTest::newRow(qPrintable(storageModeName(mode))) << int(mode);
     }
-    void theTableSaysWhatRunsStore()
+    void tableMatchesStoredContent()
     {
         QFETCH(int, mode);
         const auto storageMode = StorageMode(mode);
@@ -164,8 +164,8 @@ private Q_SLOTS:
                                   pollTimeoutMs);
     }
 
-    void theTableSaysWhichQueuesDeploy_data() { theTableSaysWhatRunsStore_data(); }
-    void theTableSaysWhichQueuesDeploy()
+    void tableMatchesDeployableQueues_data() { tableMatchesStoredContent_data(); }
+    void tableMatchesDeployableQueues()
     {
         QFETCH(int, mode);
         const auto storageMode = StorageMode(mode);
@@ -217,7 +217,7 @@ private Q_SLOTS:
             table->model()->index(0, StorageTableModel::firstMode + 3));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, cell.center());
         QCOMPARE(channel().storageMode, StorageMode::Metadata);
-        // The stop stands over its column.
+        // The slider stop is aligned with its column.
         const QPoint stop = slider->mapTo(m_view.get(), QPoint(0, 0));
         Q_UNUSED(stop)
         QTest::mouseClick(
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QVERIFY2(bar->text().contains(u"queues on failure"_s), qPrintable(bar->text()));
         QCOMPARE(SummaryView::problemCount(*m_document), 1);
         shoot(u"conflict"_s);
-        QSignalSpy spots(m_view->storage(), &StorageView::spotRequested);
+        QSignalSpy spots(m_view->storage(), &StorageView::subpathRequested);
         const auto links = bar->findChildren<LinkButton *>();
         QCOMPARE(links.size(), 2);
         QTest::mouseClick(links[0], Qt::LeftButton);
@@ -295,7 +295,7 @@ private Q_SLOTS:
         QVERIFY(channel().removeAttachmentsOnCompletion);
     }
 
-    void theChannelsOwnSettingsAreEdited()
+    void editsChannelSettings()
     {
         auto *name = child<QLineEdit>("field.name");
         name->setFocus();
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QTest::keyClicks(name, u"Renamed"_s);
         QCOMPARE(channel().name, u"Renamed"_s);
         name->selectAll();
-        QTest::keyClick(name, Qt::Key_Delete); // no channel without a name: refused, and told
+        QTest::keyClick(name, Qt::Key_Delete); // An empty name is rejected with an error.
         QCOMPARE(channel().name, u"Renamed"_s);
         QVERIFY(child<QWidget>("problem.name")->isVisible());
         auto *starts = child<QComboBox>("field.properties/initialState");
@@ -321,7 +321,7 @@ private Q_SLOTS:
         QVERIFY(!channel().pruning.contentDays);
     }
 
-    void placesLeadToItsParts()
+    void locationsOpenSections()
     {
         edit([](PropertyTree &document) { setDependencies(document, {u"not-there"_s}); });
         m_view->goTo(u"dependencies"_s);

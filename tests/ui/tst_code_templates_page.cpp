@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page of code templates with real clicks and keys. With MILLRACE_SCREENSHOTS=folder it leaves
-// pictures there.
+// Tests the Code Templates page.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -290,7 +289,7 @@ private Q_SLOTS:
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);
     }
 
-    // Issue 5: an export of one template, as the reference writes it.
+    // A single template as exported by OIE.
     void oneTemplateIsImported()
     {
         const QByteArray xml =
@@ -306,7 +305,7 @@ private Q_SLOTS:
         openWithDates();
         m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
         m_page->importFile(path);
-        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
+        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
         QCOMPARE(area()->text(), u"function pad(n) { return n; }"_s);
         QVERIFY(m_page->isModified());
         save();
@@ -330,7 +329,7 @@ private Q_SLOTS:
         m_page->importFile(m_workspace->file(
             u"pad2.xml"_s, QByteArray(xml).replace("return n;", "return '0' + n;")));
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(0), Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
+        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
         save();
         const CodeTemplateLibrary library =
             engine().configuration().codeTemplateLibraries().front();
@@ -348,7 +347,7 @@ private Q_SLOTS:
         m_page->importFile(m_workspace->file(
             u"twice.xml"_s,
             "<list>" + once + QByteArray(once).replace("return n;", "return -n;") + "</list>"));
-        QCOMPARE(m_page->place().subpath, QStringList(u"t10"_s));
+        QCOMPARE(m_page->location().subpath, QStringList(u"t10"_s));
         QVERIFY(area()->text().contains(QLatin1String("-n")));
     }
 
@@ -360,7 +359,7 @@ private Q_SLOTS:
             "<codeTemplate><id>t9</id><name>pad</name><properties><type>FUNCTION</type><code>1</"
             "code></properties></codeTemplate>"));
         QCOMPARE(tree()->model()->rowCount(), 1);
-        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
+        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
         save();
         QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
                  size_t(1));

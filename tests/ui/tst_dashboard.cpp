@@ -52,7 +52,7 @@ private Q_SLOTS:
     void savedIsNotDeployed();
     void changedCodeIsNotDeployed();
     void filterHides();
-    void problemIsTold();
+    void reportsProblem();
     void actionsFitTheState();
     void groupsHoldTheirChannels();
     void groupsSumAndKeepTheirColours();
@@ -62,7 +62,7 @@ private Q_SLOTS:
     void countersAreCleared();
     void messagesAreRemoved();
     void severalAreDeployedAtOnce();
-    void queuedMessagesAreTold();
+    void reportsQueuedMessages();
     void columnsAreChosenAndKept();
     void sortIsFrozenUnderThePointer();
 
@@ -283,7 +283,7 @@ void tst_Dashboard::savedIsNotDeployed()
     QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
 }
 
-// Issue 5: a code template that the channel uses was changed.
+// A code template that the channel uses was changed.
 void tst_Dashboard::changedCodeIsNotDeployed()
 {
     const ChannelId id = import(u"Shares"_s, freePort());
@@ -323,7 +323,7 @@ void tst_Dashboard::filterHides()
     QCOMPARE(model->rowCount(), 2);
 }
 
-void tst_Dashboard::problemIsTold()
+void tst_Dashboard::reportsProblem()
 {
     const int port = freePort();
     const ChannelId first = import(u"First"_s, port);
@@ -423,7 +423,7 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
              int(Token::Text2));
     QVERIFY(m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
 
-    // Folded by a person it stays so; Enter unfolds it.
+    // A row collapsed by the user stays collapsed. Enter expands it.
     m_page->view()->collapse(cell(u"Lab"_s, 0));
     import(u"Third"_s, freePort());
     QVERIFY(waitForIdle());
@@ -432,7 +432,7 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
     m_page->view()->setCurrentIndex(cell(u"Lab"_s, 0));
     QTest::keyClick(m_page->view(), Qt::Key_Return);
     QVERIFY(m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
-    // The group stands for its channels.
+    // Commands on a group apply to its channels.
     QCOMPARE(m_commands->selection().size(), size_t(2));
 }
 
@@ -557,7 +557,7 @@ void tst_Dashboard::severalAreDeployedAtOnce()
     Q_UNUSED(clash)
 }
 
-void tst_Dashboard::queuedMessagesAreTold()
+void tst_Dashboard::reportsQueuedMessages()
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/channel_xml/data/queue_retry.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands: the registry, keys that a person changes, and the locator that finds them and
-// everything else.
+// Tests the command registry, custom shortcuts and the locator.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -52,7 +51,7 @@ private Q_SLOTS:
     void locatorOpensAMessage();
     void keysAreChangedAndKept();
     void aKeysCommandStaysWhenOthersCome();
-    void conflictsAreTold();
+    void reportsConflicts();
 
 private:
     template<typename T>
@@ -158,7 +157,7 @@ void tst_FrameCommands::everyCommandIsComplete()
                 !action->icon().pixmap(16).isNull(),
                 qPrintable(action->objectName())); // an icon that is not there ended the program
     }
-    // Whatever has a key stands in a menu too, where one learns of it.
+    // Every command with a shortcut must be discoverable in a menu.
     QSet<const QAction *> inMenus;
     for (const QMenu *menu : m_window->menuBar()->findChildren<QMenu *>()) {
         for (const QAction *action : menu->actions())
@@ -186,7 +185,7 @@ void tst_FrameCommands::noTwoCommandsShareAKey()
     const ChannelId id = addChannel(u"Lab"_s);
     m_window->navigateTo({name, isOfAChannel ? id : ChannelId(), {}});
     Page *page = m_window->pages()->current();
-    QCOMPARE(page->place().page, name);
+    QCOMPARE(page->location().page, name);
     const CommandRegistry *registry = m_window->registry();
     const auto expectNoOther = [registry](const QKeySequence &key, const QString &whose,
                                           const QAction *except) {
@@ -216,9 +215,9 @@ void tst_FrameCommands::editorAndExportHaveEachTheirKey()
     QSignalSpy exported(command("messages.export"), &QAction::triggered);
     QTest::keyClick(m_window.get(), Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(exported.count(), 1);
-    QCOMPARE(m_window->pages()->current()->place().page, u"messages"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, u"messages"_s);
     QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, u"channel"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, u"channel"_s);
 }
 
 void tst_FrameCommands::locatorFindsCommands()
@@ -254,7 +253,7 @@ void tst_FrameCommands::locatorFindsChannels()
     QTest::mouseClick(
         locator()->list()->viewport(), Qt::LeftButton, {},
         locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
-    QCOMPARE(m_window->pages()->current()->place(), (NavigationTarget{u"messages"_s, id, {}}));
+    QCOMPARE(m_window->pages()->current()->location(), (NavigationTarget{u"messages"_s, id, {}}));
 }
 
 void tst_FrameCommands::locatorGoesBackOnEscape()
@@ -283,16 +282,16 @@ void tst_FrameCommands::locatorShowsWhereOneWas()
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
     // And back by key.
     QTest::keyClick(m_window.get(), Qt::Key_Left, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, u"start"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, u"start"_s);
     QTest::keyClick(m_window.get(), Qt::Key_Right, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s);
 }
 
 void tst_FrameCommands::locatorOpensAMessage()
 {
     const ChannelId id = addChannel(u"Numbers"_s);
     m_window->navigateTo({u"messages"_s, id, {}});
-    QCOMPARE(m_window->pages()->current()->place().subject, id);
+    QCOMPARE(m_window->pages()->current()->location().subject, id);
     locator()->open();
     locator()->setText(u"#7"_s);
     QCOMPARE(found(), QStringList{u"Message 7"_s});
@@ -343,7 +342,7 @@ void tst_FrameCommands::keysAreChangedAndKept()
     QVERIFY(!QSettings().contains(u"keys/view.dashboard"_s));
 }
 
-void tst_FrameCommands::conflictsAreTold()
+void tst_FrameCommands::reportsConflicts()
 {
     selectCommand("help.about");
     auto *edit = find<QKeySequenceEdit>("keysKey");

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where one works in the window, and what follows it: the channel that commands act on, the row
-// that is marked in the workspace, and where the keyboard goes.
+// Tests keyboard focus, and how the current channel and workspace selection follow it.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -40,7 +39,7 @@ private Q_SLOTS:
     void commandsFollowTheTabInFront();
     void commandsReachNoChannelOutOfSight();
     void workspaceMarksThePageInFront();
-    void keysGoFromTheTypeToItsFields();
+    void focusMovesFromTypeToFields();
     void aPageIsEnteredAtItsFirstField();
     void aChannelIsRenamedByItsKey_data();
     void aChannelIsRenamedByItsKey();
@@ -137,7 +136,7 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt()
     QPointer<QWidget> field = QApplication::focusWidget();
     clickRow(u"Second"_s);
     QCOMPARE(marked(), u"Second"_s);
-    QCOMPARE(m_window->pages()->current()->place().subject, m_first); // one click opens nothing
+    QCOMPARE(m_window->pages()->current()->location().subject, m_first); // one click opens nothing
     field->setFocus(Qt::MouseFocusReason);
     QCOMPARE(marked(), u"First"_s);
     QVERIFY(waitForIdle());
@@ -229,7 +228,7 @@ void tst_FrameFocus::workspaceMarksThePageInFront()
     QCOMPARE(marked(), u"0 rows"_s);
 }
 
-void tst_FrameFocus::keysGoFromTheTypeToItsFields()
+void tst_FrameFocus::focusMovesFromTypeToFields()
 {
     const auto press = [](Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); };
     const auto focused = [] {
@@ -245,7 +244,7 @@ void tst_FrameFocus::keysGoFromTheTypeToItsFields()
         QVERIFY(type);
         type->setFocus();
         QTest::keyClicks(type, u"File"_s);
-        // The form is made anew behind the edit.
+        // The form is rebuilt after the edit.
         QVERIFY(waitForIdle());
         QVERIFY(page()->findChild<QWidget *>(u"field.properties/host"_s));
         QCOMPARE(QApplication::focusWidget(), type);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the window looks: scales, languages, themes, and that no text is cut or untranslated. Where
-// MILLRACE_SCREENSHOTS names a folder the screens are kept there for a person to look at.
+// Tests scaling, languages and themes, and checks for clipped or untranslated text.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/pseudo_translator.h"
@@ -52,7 +51,7 @@ private Q_SLOTS:
     void cleanup();
     void anotherScaleAsksForANewWindow();
     void columnsFollowTheScale();
-    void tabsAreThereAfterARestart();
+    void restoresTabsAfterRestart();
     void scaleIsTheFonts();
     void locatorIsReachedAtEveryScale_data();
     void locatorIsReachedAtEveryScale();
@@ -155,7 +154,7 @@ void tst_FrameLook::anotherScaleAsksForANewWindow()
     QCOMPARE(asked.size(), 1);
     m_window.reset();
     open();
-    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s); // where one was
+    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s); // where one was
     QVERIFY(m_window->registry()->find(u"view.scale.150"_s)->isChecked());
 }
 
@@ -198,7 +197,7 @@ void tst_FrameLook::columnsFollowTheScale()
     QVERIFY(std::abs(log()->sectionSize(0) - time) <= 2);
 }
 
-void tst_FrameLook::tabsAreThereAfterARestart()
+void tst_FrameLook::restoresTabsAfterRestart()
 {
     open();
     const auto tabs = [this] { return m_window->findChild<QTabBar *>(u"pageTabs"_s); };
@@ -216,7 +215,7 @@ void tst_FrameLook::tabsAreThereAfterARestart()
     shoot(u"restarted"_s);
     // The way back to the other page.
     QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(0).center());
-    QVERIFY(m_window->pages()->current()->place().page != QLatin1String("keys"));
+    QVERIFY(m_window->pages()->current()->location().page != QLatin1String("keys"));
 }
 
 void tst_FrameLook::scaleIsTheFonts()
@@ -242,7 +241,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale_data()
     }
 }
 
-// On one and the same screen: at twice the size the toolbar has no room for the locator.
+// At double scale on the same screen, the locator does not fit in the toolbar.
 void tst_FrameLook::locatorIsReachedAtEveryScale()
 {
     QFETCH(QString, theme);
@@ -288,7 +287,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(type(u"shortcuts"_s), u"> shortcuts"_s);
     QTest::keyClick(focused(), Qt::Key_Return);
-    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s);
     QCOMPARE(used->isVisible(), isInToolBar);
     // Whoever clicks elsewhere has done with it.
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
@@ -303,7 +302,7 @@ void tst_FrameLook::menusHoldTheirTexts_data()
     screens_data();
 }
 
-// Each entry has room for its text, its key and what stands beside them.
+// Each entry is wide enough for its text, shortcut and decorations.
 void tst_FrameLook::menusHoldTheirTexts()
 {
     QFETCH(QString, theme);
@@ -378,9 +377,9 @@ void tst_FrameLook::queuesMapsAndThreads()
     QCOMPARE(cell(queues, 0, 4), u"1"_s);
     QTest::mouseClick(queues->viewport(), Qt::LeftButton, {},
                       queues->visualRect(queues->model()->index(0, 2)).center());
-    const NavigationTarget place = m_window->pages()->current()->place();
-    QCOMPARE(place.subject, id);
-    QCOMPARE(place.subpath.value(1), u"status:Q connector:\"File\""_s);
+    const NavigationTarget location = m_window->pages()->current()->location();
+    QCOMPARE(location.subject, id);
+    QCOMPARE(location.subpath.value(1), u"status:Q connector:\"File\""_s);
 
     openPanel(u"maps"_s);
     QTableView *maps = table("mapsTable");
@@ -446,7 +445,7 @@ void tst_FrameLook::stateRowsStayWhereTheyAre()
     QCOMPARE(set(u"abcdefg"_s), u"abcdefg"_s);
     QCOMPARE(changed.count(), 0);
     QCOMPARE(set(u"gxdb"_s), u"gxdb"_s);
-    QCOMPARE(d.row(), 2); // moved, not made anew
+    QCOMPARE(d.row(), 2); // Moved, not recreated.
     QCOMPARE(set(u"d"_s), u"d"_s);
     QCOMPARE(d.row(), 0);
     removed.clear();
@@ -544,7 +543,7 @@ void tst_FrameLook::pseudoLocale()
     if (screen == QLatin1String("messages")) {
         m_window->navigateTo({screen, id, {}});
         QVERIFY(waitForIdle());
-        QVERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
+        QVERIFY(m_window->pages()->current()->location().subpath.contains(u"message"_s));
     } else if (m_window->registry()->find(u"view.panel."_s + screen)) {
         openPanel(screen);
     } else {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The open pages: places, tabs, back and forward, and that nothing unsaved is lost without a
-// question.
+// Tests page navigation, tabs, history and prompts for unsaved changes.
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -39,16 +38,16 @@ class NotePage : public Page
     Q_OBJECT
 
 public:
-    NotePage(const NavigationTarget &place, QUndoStack *stack, QWidget *parent)
-        : Page(parent), m_place(place), m_stack(stack)
+    NotePage(const NavigationTarget &location, QUndoStack *stack, QWidget *parent)
+        : Page(parent), m_place(location), m_stack(stack)
     {
         connect(stack, &QUndoStack::cleanChanged, this, &Page::titleChanged);
     }
 
-    NavigationTarget place() const override { return m_place; }
-    void goTo(const NavigationTarget &place) override
+    NavigationTarget location() const override { return m_place; }
+    void goTo(const NavigationTarget &location) override
     {
-        m_place = place;
+        m_place = location;
         Q_EMIT moved();
     }
     QString title() const override { return m_place.subject; }
@@ -94,8 +93,8 @@ class tst_FramePages : public QObject
 private Q_SLOTS:
     void init();
     void cleanup();
-    void placesAreFoundOrMade();
-    void aTabShowsWhatIsNotSaved();
+    void reusesOrCreatesPages();
+    void tabMarksUnsavedChanges();
     void closingAsks_data();
     void closingAsks();
     void failedSaveKeepsThePage();
@@ -106,9 +105,9 @@ private Q_SLOTS:
     void middleClickCloses();
     void theNextPageMayTakeTheFocus();
     void splitsAndJoins();
-    void windowsOfTheirOwn();
+    void detachedWindows();
     void aTabIsDraggedOut();
-    void sessionComesBack();
+    void restoresSession();
     void tabMenu();
 
 private:
@@ -148,14 +147,14 @@ void tst_FramePages::init()
                                      m_workspace->engine().configuration(), *documents, window);
     const PageType notes{
         u"note"_s,
-        [this](const NavigationTarget &place, const PageContext &, QWidget *parent) -> Page * {
-            if (place.subject == QLatin1String("gone"))
+        [this](const NavigationTarget &location, const PageContext &, QWidget *parent) -> Page * {
+            if (location.subject == QLatin1String("gone"))
                 return nullptr;
             std::unique_ptr<QUndoStack> &stack =
-                m_stacks[place.subject.section(QLatin1Char('/'), 0, 0)];
+                m_stacks[location.subject.section(QLatin1Char('/'), 0, 0)];
             if (!stack)
                 stack = std::make_unique<QUndoStack>();
-            return new NotePage(place, stack.get(), parent);
+            return new NotePage(location, stack.get(), parent);
         }};
     m_area = new PageArea({notes},
                           {m_workspace->engine().services(), *theme, *channels, *activity,
@@ -189,13 +188,13 @@ void tst_FramePages::answer(const QString &text) const
     QFAIL(qPrintable(u"no "_s + text));
 }
 
-void tst_FramePages::placesAreFoundOrMade()
+void tst_FramePages::reusesOrCreatesPages()
 {
     NotePage *first = open(u"a"_s);
     QVERIFY(first);
     QCOMPARE(open(u"b"_s)->title(), u"b"_s);
     QCOMPARE(open(u"a"_s, {u"line 7"_s}), first);
-    QCOMPARE(first->place().subpath, QStringList{u"line 7"_s});
+    QCOMPARE(first->location().subpath, QStringList{u"line 7"_s});
     QCOMPARE(m_area->current(), first);
     QCOMPARE(m_area->pages().size(), 2);
     QVERIFY(!m_area->open(note(u"gone"_s)));
@@ -207,7 +206,7 @@ void tst_FramePages::placesAreFoundOrMade()
     QCOMPARE(m_area->current(), first);
 }
 
-void tst_FramePages::aTabShowsWhatIsNotSaved()
+void tst_FramePages::tabMarksUnsavedChanges()
 {
     NotePage *page = open(u"a"_s);
     QTabBar *tabs = pane()->tabs();
@@ -287,11 +286,11 @@ void tst_FramePages::backAndForward()
     m_area->goBack();
     QCOMPARE(m_area->current()->title(), u"b"_s);
     m_area->goBack();
-    QCOMPARE(first->place().subpath.value(0), u"1"_s);
+    QCOMPARE(first->location().subpath.value(0), u"1"_s);
     QVERIFY(!history.canGoBack());
     m_area->goForward();
     m_area->goForward();
-    QCOMPARE(first->place().subpath.value(0), u"2"_s);
+    QCOMPARE(first->location().subpath.value(0), u"2"_s);
     // A closed page is opened again.
     m_area->goBack();
     m_area->close({m_area->current()});
@@ -372,7 +371,7 @@ void tst_FramePages::splitsAndJoins()
     QTest::mouseClick(panes->paneOf(first)->tabs(), Qt::LeftButton, {},
                       panes->paneOf(first)->tabs()->tabRect(0).center());
     QCOMPARE(m_area->current(), first);
-    // What is opened from here stands here; what is open already is shown where it is.
+    // New pages open in this window. Pages that are already open stay in theirs.
     NotePage *third = open(u"c"_s);
     QCOMPARE(panes->paneOf(third), panes->paneOf(first));
     QCOMPARE(open(u"b"_s), second);
@@ -387,7 +386,7 @@ void tst_FramePages::splitsAndJoins()
     QCOMPARE(m_area->current(), third);
 }
 
-void tst_FramePages::windowsOfTheirOwn()
+void tst_FramePages::detachedWindows()
 {
     PagePanes *panes = m_area->panes();
     NotePage *first = open(u"a"_s);
@@ -442,7 +441,7 @@ void tst_FramePages::aTabIsDraggedOut()
     QVERIFY(page->window()->geometry().contains(outside));
 }
 
-void tst_FramePages::sessionComesBack()
+void tst_FramePages::restoresSession()
 {
     open(u"a"_s, {u"line 7"_s});
     NotePage *second = open(u"b"_s);
@@ -463,7 +462,7 @@ void tst_FramePages::sessionComesBack()
         titles << page->title();
     QCOMPARE(titles.join(QString()), u"abcde"_s);
     QCOMPARE(m_area->current()->title(), u"b"_s);
-    QCOMPARE(m_area->find(note(u"a"_s))->place().subpath, QStringList{u"line 7"_s});
+    QCOMPARE(m_area->find(note(u"a"_s))->location().subpath, QStringList{u"line 7"_s});
     QVERIFY(m_area->panes()->isSplit());
     QVERIFY(m_area->panes()->isInWindow(m_area->find(note(u"e"_s))));
     QVERIFY(!m_area->history().canGoBack());

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window in German: chosen, remembered, and on each screen no text that stayed English and none
-// that is cut off. Where MILLRACE_SCREENSHOTS names a folder the screens are kept there for a
-// person to look at. spec/gui.md section 5.8.
+// Tests selecting German, and checks every screen for untranslated or clipped text.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -64,8 +62,8 @@ const QSet<QString> &englishTexts()
     return texts;
 }
 
-// Stands before the window's translator and answers nothing: what it is asked for and the file does
-// not have under that context stays English in every language.
+// Observes lookups ahead of the real translator, to find texts that are missing from the
+// translation file under the requested context.
 class LookupWitness : public QTranslator
 {
 public:
@@ -267,7 +265,7 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
                || page == QLatin1String("messages")) {
         m_window->navigateTo({u"messages"_s, id, {}});
         QVERIFY(waitForIdle());
-        QVERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
+        QVERIFY(m_window->pages()->current()->location().subpath.contains(u"message"_s));
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names of HL7 v2: which version a message means, and what its segments, fields and components
-// are called there.
+// Tests HL7 v2 version detection and the names of segments, fields and components.
 #include "tests/support/test_main.h"
 #include "ui/hl7/hl7_names.h"
 

@@ -59,18 +59,18 @@ private Q_SLOTS:
     void cleanup();
     void exampleWithOneClick();
     void templateByKeyboard();
-    void aTakenNameIsToldAtItsField();
-    void sendingToAnotherChannelStartsAnew();
-    void badFilesNameThePlace();
-    void droppedFilesAreTold();
+    void reportsDuplicateNameAtField();
+    void sendingToAnotherChannelResetsState();
+    void fileErrorsIncludeLocation();
+    void reportsDroppedFiles();
     void importOffersDeploy();
-    void importingWhatIsThereAsksFirst();
+    void confirmsImportOverExisting();
     void aChannelMadeThisMomentCanBeOpened();
-    void copiesLeaveWhatIsSharedAlone();
+    void copiesLeaveSharedPartsUnchanged();
     void deployingSavesFirst();
-    void whatCantBeSavedIsNotDeployed();
+    void failedSavePreventsDeploy();
     void lifecycleFromTheToolBar();
-    void removeSaysWhatIsLost();
+    void removeWarnsAboutDataLoss();
     void sendsTheFilesBytes();
     void sendsTextWithCarriageReturns();
     void editedContentKeepsItsLineEnds_data();
@@ -84,10 +84,10 @@ private Q_SLOTS:
     void layoutIsRemembered();
     void everythingHasAName();
     void lastTabLeavesAPage();
-    void quittingAsksForWhatIsUnsaved();
+    void quitPromptsForUnsavedChanges();
     void failedSaveDoesNotQuitLater();
     void discardedEditsOutliveAFailedOpening();
-    void stepsBehindAnotherPageGoWithTheWindow();
+    void hiddenStepsPageClosesWithWindow();
     void unsavedEditsAreOffered_data();
     void unsavedEditsAreOffered();
 
@@ -103,7 +103,7 @@ private:
     QAction *action(const QString &text) const;
     const ChannelSnapshot *channel(const QString &name);
     ChannelId deployed(const QString &name);
-    void type(const NavigationTarget &place, const char *field, const QString &text);
+    void type(const NavigationTarget &location, const char *field, const QString &text);
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<MainWindow> m_window;
@@ -187,9 +187,9 @@ ChannelId tst_MainWindow::deployed(const QString &name)
 }
 
 // Into a field of a channel's editor, which is left modified.
-void tst_MainWindow::type(const NavigationTarget &place, const char *field, const QString &text)
+void tst_MainWindow::type(const NavigationTarget &location, const char *field, const QString &text)
 {
-    m_window->navigateTo(place);
+    m_window->navigateTo(location);
     auto *line = m_window->pages()->current()->findChild<QLineEdit *>(QLatin1String(field));
     QVERIFY(line);
     line->setFocus();
@@ -232,7 +232,7 @@ void tst_MainWindow::exampleWithOneClick()
     QVERIFY(lab.raw && lab.transformed && lab.encoded && lab.sent);
     QVERIFY(lab.response && lab.response->message.contains("MSA|AA|MSG00001"));
 
-    // A second time it is shown as it is, not made anew.
+    // Opening it again reuses the existing one.
     QCOMPARE(example->id, exampleChannelId());
     action(u"Start page"_s)->trigger();
     click(find<QAbstractButton>("startExample"));
@@ -257,7 +257,7 @@ void tst_MainWindow::templateByKeyboard()
 }
 
 // The form closed, and what was typed was lost.
-void tst_MainWindow::aTakenNameIsToldAtItsField()
+void tst_MainWindow::reportsDuplicateNameAtField()
 {
     deployed(u"Ward"_s);
     m_window->navigateTo({u"start"_s, {}, {u"template"_s, u"3"_s}});
@@ -274,10 +274,10 @@ void tst_MainWindow::aTakenNameIsToldAtItsField()
     click(create);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Ward 2"_s));
-    QVERIFY(m_window->pages()->current()->place().page == u"channel"_s);
+    QVERIFY(m_window->pages()->current()->location().page == u"channel"_s);
 }
 
-void tst_MainWindow::badFilesNameThePlace()
+void tst_MainWindow::fileErrorsIncludeLocation()
 {
     const QString broken = m_workspace->file(
         u"broken.xml"_s, "<channel>\n  <id>1</id>\n  <name>x</nam>\n</channel>");
@@ -294,7 +294,7 @@ void tst_MainWindow::badFilesNameThePlace()
     QVERIFY(notice()->text().contains(u"all.xml"_s));
 }
 
-void tst_MainWindow::droppedFilesAreTold()
+void tst_MainWindow::reportsDroppedFiles()
 {
     QCOMPARE(fileKind("MSH|^~\\&|A"), FileKind::Message);
     QCOMPARE(fileKind("<ClinicalDocument/>"), FileKind::Message);
@@ -332,7 +332,7 @@ void tst_MainWindow::importOffersDeploy()
 }
 
 // An edited channel was lost to an older file of it, with only a green "Imported".
-void tst_MainWindow::importingWhatIsThereAsksFirst()
+void tst_MainWindow::confirmsImportOverExisting()
 {
     Engine &engine = m_workspace->engine();
     const QString file = m_workspace->file(u"adt.xml"_s, exampleChannel(freePort()));
@@ -372,8 +372,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QVERIFY(!isAsked());
     QCOMPARE(description(), QByteArray("Mine"));
 
-    // Another notice took the question's place: who closes that one is told what becomes of the
-    // import.
+    // Another notice replaced the question. Closing it reports the outcome of the import.
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
@@ -410,7 +409,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QCOMPARE(page->title(), u"ADT example"_s);
 }
 
-void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
+void tst_MainWindow::copiesLeaveSharedPartsUnchanged()
 {
     Engine &engine = m_workspace->engine();
     QVERIFY(await(engine.channels().importXml(exampleChannel(freePort()))).ok());
@@ -457,7 +456,7 @@ void tst_MainWindow::deployingSavesFirst()
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
 }
 
-void tst_MainWindow::whatCantBeSavedIsNotDeployed()
+void tst_MainWindow::failedSavePreventsDeploy()
 {
     deployed(u"Taken"_s);
     const ChannelId id = deployed(u"Mine"_s);
@@ -500,7 +499,7 @@ void tst_MainWindow::lifecycleFromTheToolBar()
     QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
 }
 
-void tst_MainWindow::removeSaysWhatIsLost()
+void tst_MainWindow::removeWarnsAboutDataLoss()
 {
     const ChannelId id = deployed(u"Doomed"_s);
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
@@ -551,7 +550,7 @@ void tst_MainWindow::sendsTheFilesBytes()
     QVERIFY(find<QPlainTextEdit>("sendText")->isReadOnly());
 }
 
-void tst_MainWindow::sendingToAnotherChannelStartsAnew()
+void tst_MainWindow::sendingToAnotherChannelResetsState()
 {
     deployed(u"First"_s);
     QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
@@ -640,15 +639,14 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
     QVERIFY(!dialog.content().contains('\n'));
 }
 
-// The engine tells of changes a few times a second: the window may be asked for a channel before it
-// was told of it.
+// Notifications are batched, so a channel may be opened before the UI has been notified of it.
 void tst_MainWindow::aChannelMadeThisMomentCanBeOpened()
 {
     QFuture<Result<ImportOutcome>> imported = m_workspace->engine().channels().importXml(
         fillTemplate(channelTemplates()[1], {u"Fresh"_s, freePort(), {}}));
-    imported.waitForFinished(); // without the loop: nothing can be told meanwhile
+    imported.waitForFinished(); // No event loop runs, so no notification can arrive.
     QVERIFY(imported.result().ok());
-    m_window->navigateTo(messagesPlace(imported.result()->channels.front()));
+    m_window->navigateTo(targetForMessages(imported.result()->channels.front()));
     QVERIFY(m_window->findChild<MessageBrowser *>());
     QVERIFY(!notice()->isVisible());
 }
@@ -661,7 +659,7 @@ void tst_MainWindow::resendsWithTheSourceMap()
     original.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\nPID|1\n";
     original.sourceMap.insert(u"originalFilename"_s, u"adt77.hl7"_s);
     QVERIFY(await(m_workspace->engine().messages().send(id, original)).ok());
-    m_window->navigateTo(messagePlace(id, 1));
+    m_window->navigateTo(targetForMessage(id, 1));
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
     QVERIFY(waitForIdle());
@@ -738,7 +736,7 @@ void tst_MainWindow::errorsLeadToTheirMessages()
     click(errors);
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
-    QCOMPARE(page->place().subject, id);
+    QCOMPARE(page->location().subject, id);
     QVERIFY2(page->browser()->filterText().startsWith(u"status:"_s),
              qPrintable(page->browser()->filterText()));
 
@@ -753,7 +751,7 @@ void tst_MainWindow::errorsLeadToTheirMessages()
     QTest::keyClick(menu, Qt::Key_Up);
     QTest::keyClick(menu, Qt::Key_Return);
     QVERIFY(waitForIdle());
-    QCOMPARE(m_window->pages()->current()->place().subject, other);
+    QCOMPARE(m_window->pages()->current()->location().subject, other);
 }
 
 void tst_MainWindow::logIsShown()
@@ -855,7 +853,7 @@ void tst_MainWindow::lastTabLeavesAPage()
     QVERIFY(qobject_cast<StartPage *>(pages->current()));
 }
 
-void tst_MainWindow::quittingAsksForWhatIsUnsaved()
+void tst_MainWindow::quitPromptsForUnsavedChanges()
 {
     const ChannelId id = deployed(u"Unsaved"_s);
     const int revision = channel(u"Unsaved"_s)->revision;
@@ -944,11 +942,11 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 }
 
 // Its commands go one by one, at a time when the tabs have gone.
-void tst_MainWindow::stepsBehindAnotherPageGoWithTheWindow()
+void tst_MainWindow::hiddenStepsPageClosesWithWindow()
 {
     m_window->navigateTo({u"steps"_s, deployed(u"Behind"_s), {}});
     const QPointer<Page> steps = m_window->pages()->current();
-    QCOMPARE(steps->place().page, u"steps"_s);
+    QCOMPARE(steps->location().page, u"steps"_s);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(m_window->pages()->current() != steps);
     m_window.reset();
@@ -985,7 +983,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     QVERIFY(!bar->isVisible());
     const Page *page = m_window->pages()->current();
     const bool isRecovered = answer == QLatin1String("Recover");
-    QCOMPARE(page->place().page == QLatin1String("channel"), isRecovered);
+    QCOMPARE(page->location().page == QLatin1String("channel"), isRecovered);
     QCOMPARE(m_window->pages()->modifiedPages().size(), isRecovered ? 1 : 0);
     if (isRecovered) {
         // Closed without saving they are not offered again.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one does with messages in the browser, by clicks and keys on a real engine: reprocess, edit
-// and resend, export, import, delete; saved searches; filters from menus.
+// Tests Message Browser actions on a real engine: reprocess, edit and resend, export, import,
+// delete, saved searches and filter menus.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
@@ -88,7 +88,7 @@ private Q_SLOTS:
     void jobsShowTheirProgressAndAreCancelled();
     void exportsAndImportsWholeMessages();
     void exportsOneContentByteForByte();
-    void deletesWhatIsSelected();
+    void deletesSelection();
     void deletesAllThatMatch();
     void resendsTheRawContent();
     void filtersByCells();
@@ -252,7 +252,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QCOMPARE(model()->rowCount(), 2);
 }
 
-// What an earlier run made of the same messages, or of one between them, is not new.
+// Messages created by an earlier run do not count as new.
 void tst_MessageActions::newOnesAreThoseOfThisRun()
 {
     send(1, 3);
@@ -454,7 +454,7 @@ void tst_MessageActions::exportsOneContentByteForByte()
     }
 }
 
-void tst_MessageActions::deletesWhatIsSelected()
+void tst_MessageActions::deletesSelection()
 {
     send(1, 4);
     open();

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Message Browser on a real engine: a channel runs, messages are sent through it, and they are
-// read with clicks and keys.
+// Tests the Message Browser with messages sent through a running channel.
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
@@ -47,11 +46,11 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void emptyChannelSaysSo();
+    void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
     void filters();
-    void whatASearchFindsIsMarked();
+    void highlightsSearchMatches();
     void wrongFilterExplainsItself();
     void filterFromOutside();
     void showsAMessageByItsNumber();
@@ -131,7 +130,7 @@ void tst_MessageBrowser::type(const QString &text)
     QTest::keyClick(line(), Qt::Key_Return);
 }
 
-void tst_MessageBrowser::emptyChannelSaysSo()
+void tst_MessageBrowser::showsEmptyChannelNotice()
 {
     open();
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
@@ -221,7 +220,7 @@ void tst_MessageBrowser::filters()
     QVERIFY(text->isVisible());
     QVERIFY2(text->text().contains(u"status:E"_s), qPrintable(text->text()));
     QCOMPARE(m_browser->shownMessage(),
-             MessageId(0)); // nothing stands in the panes that is not in the table
+             MessageId(0)); // The panes show only messages that are in the table.
     QTest::mouseClick(m_browser->findChild<QAbstractButton *>(u"emptyAction"_s), Qt::LeftButton);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 12);
@@ -235,7 +234,7 @@ void tst_MessageBrowser::filters()
     QCOMPARE(model()->rowCount(), 12);
 }
 
-void tst_MessageBrowser::whatASearchFindsIsMarked()
+void tst_MessageBrowser::highlightsSearchMatches()
 {
     send(1, 12);
     open();
@@ -363,7 +362,7 @@ void tst_MessageBrowser::lateAnswerIsNotShown()
     QVERIFY(!m_browser->panes()->message());
 }
 
-// The filter gives up what is on its way, and finds it again: it must be read anew.
+// Filtering cancels the pending load and finds the same message, which must then be reloaded.
 void tst_MessageBrowser::filterRunBeforeTheMessageArrived()
 {
     send(1, 2);
@@ -474,7 +473,7 @@ void tst_MessageBrowser::copiesInTheOtherForm()
                                                     sourceMetaDataId);
     QCOMPARE(clipboard().toUtf8(), source.encoded->data); // as the engine made it
 
-    // Under the mask neither tells who it is.
+    // With masking on, neither identifies the patient.
     m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, true);
     QVERIFY(waitForIdle());
     QVERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What panes show, as values: display texts, field places, colours, Sent properties, reasons for
-// what is not there.
+// Tests pane content without widgets: display text, field positions, colors, Sent properties and
+// reasons for missing content.
 #include "engine/authoring/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
@@ -64,8 +64,8 @@ private Q_SLOTS:
     void hitsInAText_data();
     void hitsInAText();
     void hitsAreLookedForWhereTheyAreWanted();
-    void hitsInWhatIsFolded();
-    void hitsBehindWhatIsShown();
+    void matchesInFoldedContent();
+    void matchesBeyondDisplayedContent();
     void levelsThatAreOpened();
     void xmlTextIsReadable();
     void sentProperties();
@@ -257,7 +257,7 @@ void tst_MessageContent::aFieldIsLookedForInItsSegment()
     QVERIFY(!map.find({u"OBX"_s, 3, 5, 1, 1, 1}));
     QVERIFY(!map.find({u"OBX"_s, 0, 5, 1, 1, 1}));
     QVERIFY(!map.find({u"NK1"_s, 1, 5, 1, 1, 1}));
-    // Segments by name and number in XML, and a field that stands by itself.
+    // XML segments by name and number, and a standalone field.
     const DisplayText xml = plain(
         "<HL7Message><OBX><OBX.5>70</OBX.5></OBX><OBX><OBX.5>172</OBX.5></OBX></HL7Message>",
         TextKind::Xml);
@@ -327,7 +327,7 @@ void tst_MessageContent::hitsInAText_data()
     using enum ContentCondition::Kind;
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<std::vector<ContentCondition>>("conditions");
-    QTest::addColumn<QStringList>("hits"); // as they stand in what is shown
+    QTest::addColumn<QStringList>("hits"); // Relative to the displayed text.
     const auto row = [](const char *name, const QByteArray &content,
                         const std::vector<ContentCondition> &conditions, const QStringList &hits) {
         QTest::newRow(name) << content << conditions << hits;
@@ -383,8 +383,8 @@ void tst_MessageContent::hitsAreLookedForWhereTheyAreWanted()
     QVERIFY(ContentSearch().hits(text, raw).empty());
 }
 
-// In an embedded document the sign that stands for it is the hit, once.
-void tst_MessageContent::hitsInWhatIsFolded()
+// Matches in an embedded document count as one match on its placeholder.
+void tst_MessageContent::matchesInFoldedContent()
 {
     const QByteArray base64 = QByteArray(60'000, 'x').toBase64();
     const DisplayText text = displayText(foldBase64("OBX|" + base64 + "|END\r"), TextKind::Hl7,
@@ -397,7 +397,7 @@ void tst_MessageContent::hitsInWhatIsFolded()
     QCOMPARE(text.text.mid(hits[1].start, hits[1].end - hits[1].start), u"END"_s);
 }
 
-void tst_MessageContent::hitsBehindWhatIsShown()
+void tst_MessageContent::matchesBeyondDisplayedContent()
 {
     const ContentSearch search({{u"^obx"_s, ContentCondition::Kind::Pattern}}, {});
     const auto end = adt.indexOf("OBX|2");

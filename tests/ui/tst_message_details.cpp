@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The details beside the panes: maps, errors and where they lead, the tree of a message, its
-// attachments.
+// Tests message details: maps, errors and their links, the message tree and attachments.
 #include "engine/base/literals.h"
 #include "engine/model/code_template.h"
 #include "tests/support/idle.h"
@@ -42,9 +41,9 @@ private Q_SLOTS:
     void longErrorIsNotLaidOutWhole();
     void mapsErrorsInfo();
     void mapValuesAreShownWhole();
-    void largeMapValueSaysThatItIsCut();
+    void marksTruncatedMapValue();
     void errorLinkIsClicked();
-    void errorOfTheChannelsOwnScriptLeadsThere();
+    void errorLinksToChannelScript();
     void treeFollowsAndLeads();
     void attachments();
     void embeddedBase64OfAnAttachmentIsFolded();
@@ -185,7 +184,7 @@ void tst_MessageDetails::mapValuesAreShownWhole()
     QVERIFY(!value->isVisible());
 }
 
-void tst_MessageDetails::largeMapValueSaysThatItIsCut()
+void tst_MessageDetails::marksTruncatedMapValue()
 {
     Message withMaps = message();
     const QString value = QString(2'000'000, QLatin1Char('x'));
@@ -238,7 +237,7 @@ void tst_MessageDetails::errorLinkIsClicked()
     QCOMPARE(opened.count(), 2);
 }
 
-void tst_MessageDetails::errorOfTheChannelsOwnScriptLeadsThere()
+void tst_MessageDetails::errorLinksToChannelScript()
 {
     Message failed = message();
     failed.connectorMessages[0].setError(
@@ -359,7 +358,7 @@ void tst_MessageDetails::attachments()
     choose(0);
     page->showContent(12040, u"a3"_s, Error{ErrorCode::NotFound, u"late"_s}); // the one before
     QCOMPARE(page->notice(), u"Reading…"_s);
-    m_panes->setMessage(withFiles); // read anew, as it is done after a job: the choice stays
+    m_panes->setMessage(withFiles); // Reloading, as after a job, keeps the selection.
     QCOMPARE(page->list()->currentItem()->text(2), u"a1"_s);
     page->showContent(12040, u"a1"_s, Error{ErrorCode::NotFound, u"gone"_s});
     QVERIFY(page->notice().contains(u"gone"_s));

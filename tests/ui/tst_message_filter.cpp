@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The filter line's grammar: what each word asks the store for, what is said about wrong ones, and
-// what may come next.
+// Tests the message filter's grammar, error messages and completion.
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/filter/filter_completion.h"
@@ -133,8 +132,8 @@ class tst_MessageFilter : public QObject
 private Q_SLOTS:
     void asks_data();
     void asks();
-    void saysWhatIsWrong_data();
-    void saysWhatIsWrong();
+    void reportsErrors_data();
+    void reportsErrors();
     void marksTheWrongWord();
     void times_data();
     void times();
@@ -243,7 +242,7 @@ void tst_MessageFilter::asks()
     QVERIFY(end <= line.size());
 }
 
-void tst_MessageFilter::saysWhatIsWrong_data()
+void tst_MessageFilter::reportsErrors_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("problem"); // a piece of it
@@ -284,7 +283,7 @@ void tst_MessageFilter::saysWhatIsWrong_data()
     row("foo=1", "columns are mrn, weight, urgent, admitted, accession_no, raw");
 }
 
-void tst_MessageFilter::saysWhatIsWrong()
+void tst_MessageFilter::reportsErrors()
 {
     QFETCH(QString, line);
     QFETCH(QString, problem);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Message Browser's panes: which stage each shows, why one is missing, what stands above a
-// content, and what is remembered.
+// Tests the Message Browser's panes: stage selection, missing stages, headers and saved state.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -44,7 +43,7 @@ private Q_SLOTS:
     void layouts();
     void titleMenu();
     void destinationFollows();
-    void missingStagesSayWhy();
+    void explainsMissingStages();
     void sentPanel();
     void responsePanel();
     void emptyContentKeepsNoOtherNotice();
@@ -185,7 +184,7 @@ void tst_MessagePanes::destinationFollows()
     QVERIFY(m_panes->strip()->button({1, ContentType::Sent}));
 }
 
-void tst_MessagePanes::missingStagesSayWhy()
+void tst_MessagePanes::explainsMissingStages()
 {
     ChannelConfig config = channel();
     config.storageMode = StorageMode::Raw;

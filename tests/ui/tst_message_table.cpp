@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The browser's table without an engine: paging by key, live rows, sparse summaries, the filter
-// line.
+// Tests the message table without an engine: keyset paging, live updates, sparse summaries and
+// filtering.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -30,8 +30,7 @@ using namespace millrace::ui;
 
 namespace {
 
-// A store in memory that answers as MessageStore::find does; answers wait until deliver() where
-// told so.
+// An in-memory store for message queries. It can hold results back until deliver() is called.
 class Rows
 {
 public:
@@ -165,20 +164,20 @@ class tst_MessageTable : public QObject
 
 private Q_SLOTS:
     void opensOnTheNewestAndPagesOlder();
-    void showsAMessageInWords();
+    void formatsMessageRow();
     void newMessagesComeOnTop();
     void lateAndChangedAndRemovedRows();
     void aBurstIsTakenInWhole();
-    void liveOffCountsWhatWaits();
+    void countsNewMessagesWhenNotLive();
     void liveKeepsNoMoreRowsThanTheViewCarries();
     void showDuringACountIsNotLost();
-    void searchInContentGoesInSlices();
+    void searchesContentInSlices();
     void searchCanBeStopped();
     void searchFollowsItsRows();
     void staleAnswersAreDropped();
-    void failureIsTold();
-    void summariesFarAwayAreDroppedAndComeBack();
-    void selectionAndPlaceSurviveNewRows();
+    void reportsFailure();
+    void evictsAndReloadsDistantSummaries();
+    void selectionAndPositionSurviveNewRows();
     void tableFollowsTheTheme();
     void columnsOfTheChannelChange();
     void completesWords();
@@ -210,7 +209,7 @@ void tst_MessageTable::opensOnTheNewestAndPagesOlder()
     QVERIFY(!model.canFetchMore({}));
 }
 
-void tst_MessageTable::showsAMessageInWords()
+void tst_MessageTable::formatsMessageRow()
 {
     Rows rows;
     rows.add(12040, MessageStatus::Error);
@@ -304,7 +303,7 @@ void tst_MessageTable::aBurstIsTakenInWhole()
     QVERIFY(model.canFetchMore({}));
 }
 
-void tst_MessageTable::liveOffCountsWhatWaits()
+void tst_MessageTable::countsNewMessagesWhenNotLive()
 {
     Rows rows;
     rows.add(1);
@@ -360,7 +359,7 @@ void tst_MessageTable::liveKeepsNoMoreRowsThanTheViewCarries()
     for (int row = 0; row < model.rowCount(); ++row)
         QCOMPARE(model.idAt(row), MessageId(newest - row));
 
-    // Somebody reads far below: nothing goes, and the new ones wait.
+    // While the user is scrolled far down, no rows are evicted and new ones are held back.
     while (model.rowCount() < 3000)
         receive(1000, 600);
     const int rowsThen = model.rowCount();
@@ -400,7 +399,7 @@ void tst_MessageTable::showDuringACountIsNotLost()
     settle();
     QCOMPARE(model.rowCount(), 3);
     QCOMPARE(model.waitingCount(), 0);
-    QCOMPARE(changed.count(), 1); // the count of that moment is not told any more
+    QCOMPARE(changed.count(), 1); // The outdated count is no longer reported.
     rows.add(4);
     model.refresh(); // it is still not live
     settle();
@@ -408,7 +407,7 @@ void tst_MessageTable::showDuringACountIsNotLost()
     QCOMPARE(model.waitingCount(), 1);
 }
 
-void tst_MessageTable::searchInContentGoesInSlices()
+void tst_MessageTable::searchesContentInSlices()
 {
     Rows rows;
     for (int id = 1; id <= 9000; ++id)
@@ -532,7 +531,7 @@ void tst_MessageTable::staleAnswersAreDropped()
     QCOMPARE(model.rowCount(), 0);
 }
 
-void tst_MessageTable::failureIsTold()
+void tst_MessageTable::reportsFailure()
 {
     Rows rows;
     rows.failure = u"disk is gone"_s;
@@ -545,7 +544,7 @@ void tst_MessageTable::failureIsTold()
     QVERIFY(!model.isLoading());
 }
 
-void tst_MessageTable::summariesFarAwayAreDroppedAndComeBack()
+void tst_MessageTable::evictsAndReloadsDistantSummaries()
 {
     Rows rows;
     for (int id = 1; id <= 12000; ++id)
@@ -594,7 +593,7 @@ void tst_MessageTable::tableFollowsTheTheme()
     QApplication::setPalette(before);
 }
 
-void tst_MessageTable::selectionAndPlaceSurviveNewRows()
+void tst_MessageTable::selectionAndPositionSurviveNewRows()
 {
     Rows rows;
     for (int id = 1; id <= 150; ++id)

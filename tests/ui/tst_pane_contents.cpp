@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the panes do with contents: the same field in all of them, differences, trees, bytes, hits,
-// large contents, copies.
+// Tests pane features: linked field selection, differences, tree and byte views, search matches,
+// large content and copying.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -32,16 +32,16 @@ private Q_SLOTS:
     void initTestCase() { begin(u"tst_pane_contents"_s); }
     void init() { openPanes(); }
     void sameFieldInEveryPane();
-    void fieldThatIsNotThere();
+    void missingField();
     void differencesFromPaneOne();
     void treeAndHex();
     void binaryIsShownAsBytes();
     void largeContentDoesNotFreeze();
-    void largeTextsAreReadAside();
+    void parsesLargeTextsInBackground();
     void hitsAreMarkedAndWalked();
-    void hitsFollowWhatIsShown();
-    void hitsInTheRestAreTold();
-    void largeTextComesInSlices();
+    void matchesFollowDisplayedContent();
+    void reportsMatchesInRemainder();
+    void loadsLargeTextInSlices();
     void longLineIsCopiedWhole();
     void copiesTrueLineEnds();
     void savesContent();
@@ -77,7 +77,7 @@ void tst_PaneContents::sameFieldInEveryPane()
     QVERIFY(m_panes->pane(1)->text()->hasMark());
 }
 
-void tst_PaneContents::fieldThatIsNotThere()
+void tst_PaneContents::missingField()
 {
     ContentText *answer = m_panes->pane(5)->text();
     QTest::keyClick(m_panes.get(), Qt::Key_5, Qt::ControlModifier);
@@ -178,7 +178,7 @@ void tst_PaneContents::largeContentDoesNotFreeze()
 }
 
 // Found by bench_window: reading what was sent, its fields and what differs held the window up.
-void tst_PaneContents::largeTextsAreReadAside()
+void tst_PaneContents::parsesLargeTextsInBackground()
 {
     const auto grown = [](QByteArray text) {
         while (text.size() < (200 << 10))
@@ -261,7 +261,7 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
 }
 
-void tst_PaneContents::hitsFollowWhatIsShown()
+void tst_PaneContents::matchesFollowDisplayedContent()
 {
     auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
     m_panes->setSearch(searchFor(u"testfamily"_s));
@@ -289,7 +289,7 @@ void tst_PaneContents::hitsFollowWhatIsShown()
     QTextCursor hit(text->document());
     hit.setPosition(text->hits().front().start);
     QVERIFY(text->viewport()->rect().contains(text->cursorRect(hit)));
-    QCOMPARE(text->textCursor().position(), 0); // the caret is the person's
+    QCOMPARE(text->textCursor().position(), 0); // Only the user moves the caret.
     // A hit is shown as text where bytes are seen.
     m_panes->pane(1)->setView(ContentPane::View::Hex);
     m_panes->focusPane(1);
@@ -298,7 +298,7 @@ void tst_PaneContents::hitsFollowWhatIsShown()
     QCOMPARE(text->textCursor().selectedText(), u"needle"_s);
 }
 
-void tst_PaneContents::hitsInTheRestAreTold()
+void tst_PaneContents::reportsMatchesInRemainder()
 {
     Message large = message();
     QByteArray &data = large.connectorMessages[0].raw->data;
@@ -325,7 +325,7 @@ void tst_PaneContents::hitsInTheRestAreTold()
     QCOMPARE(label->text(), u"2 hits"_s);
 }
 
-void tst_PaneContents::largeTextComesInSlices()
+void tst_PaneContents::loadsLargeTextInSlices()
 {
     ContentPane *pane = m_panes->pane(1);
     int initialDisplayBytes = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The mask over what tells who a patient is, in all that the panes show.
+// Tests masking of patient identifiers in all pane views.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -32,7 +32,7 @@ private Q_SLOTS:
     void maskHidesThePatient();
     void maskCoversTheSentPanel();
     void maskCoversTheReason();
-    void largeMessageIsMaskedAside();
+    void masksLargeMessageInBackground();
 };
 
 void tst_PatientMask::maskHidesThePatient()
@@ -58,7 +58,7 @@ void tst_PatientMask::maskHidesThePatient()
              QString(6, QChar(0x2022)));
     QVERIFY(!details->errors()->toPlainText().contains(u"000123"_s));
     ui::test::keepScreen(*m_panes, u"panes-masked"_s);
-    // Neither copies nor bytes tell.
+    // Neither copying nor the byte view reveals the patient.
     m_panes->pane(1)->text()->selectAll();
     m_panes->pane(1)->text()->copy();
     QVERIFY(!QApplication::clipboard()->text().contains(u"TESTFAMILY"_s));
@@ -118,7 +118,7 @@ void tst_PatientMask::maskCoversTheReason()
     QVERIFY(!m_panes->pane(1)->notice().contains(u"000123"_s));
 }
 
-void tst_PatientMask::largeMessageIsMaskedAside()
+void tst_PatientMask::masksLargeMessageInBackground()
 {
     Message large = message();
     QByteArray data = raw;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// PDFs among attachments: made here, looked at with real clicks and keys, and broken in many ways.
+// Tests the PDF attachment viewer with valid and corrupted documents.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -70,7 +70,7 @@ private Q_SLOTS:
     void initTestCase() { m_theme = std::make_unique<Theme>(*qApp); }
     void cleanupTestCase() { m_theme.reset(); }
 
-    void isToldByItsBytes()
+    void detectsPdfByContent()
     {
         const QByteArray bytes = pdf(1);
         const QByteArray base64 = bytes.toBase64();
@@ -114,7 +114,7 @@ private Q_SLOTS:
             QVERIFY2(file.error().message.contains(QLatin1String("damaged")),
                      qPrintable(file.error().message));
         }
-        // Whatever is broken in it, it is drawn or told; nothing falls over.
+        // A corrupted document must render or report an error, never crash.
         QRandomGenerator random(2026);
         for (int round = 0; round < 100; ++round) {
             QByteArray broken = whole;
@@ -134,7 +134,7 @@ private Q_SLOTS:
         }
     }
 
-    // The rest of one stood in its corner.
+    // Regression: part of one remained visible in the corner.
     void thePageNumberHasNoArrows()
     {
         QSpinBox box;
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QVERIFY(picture->pixmap().width() > width);
         auto *area = view.findChild<QScrollArea *>(u"pdfArea"_s);
         area->setFocus();
-        QTest::keyClick(area, Qt::Key_PageUp); // it stands at its top
+        QTest::keyClick(area, Qt::Key_PageUp); // Scrolled to its top.
         QVERIFY(waitForIdle());
         QCOMPARE(picture->accessibleName(), u"Page 2 of 3"_s);
 

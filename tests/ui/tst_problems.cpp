@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The list of problems follows edits and saved channels; its panel leads to the places. spec/gui.md
-// section 5.4.
+// Tests that the problem list follows edits and saves, and links to each problem's location.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
@@ -42,15 +41,15 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void savedChannelsAreChecked();
-    void anEditIsCheckedAsItStands();
+    void checksUnsavedEdits();
     void resultsOfAnOlderStateAreDropped();
     void anUnsavedEditIsForgottenWithItsDocument();
     void aNeighbourThatRunsIsNoticed();
-    void eachPartHasItsPlace_data();
-    void eachPartHasItsPlace();
-    void aClickLeadsThere();
+    void eachPartHasLocation_data();
+    void eachPartHasLocation();
+    void clickOpensLocation();
     void filterAndSeverities();
-    void whatIsSelectedStaysWhileOneTypes();
+    void keepsSelectionWhileTyping();
     void emptyStateOffersTheNextStep();
     void destinationsAreTriedOnRequest();
     void theWindowCounts();
@@ -175,7 +174,7 @@ void tst_Problems::savedChannelsAreChecked()
     QVERIFY(m_list->problemsOf(gone).empty());
 }
 
-void tst_Problems::anEditIsCheckedAsItStands()
+void tst_Problems::checksUnsavedEdits()
 {
     const ChannelId id = save(u"Edited"_s);
     QVERIFY(waitForIdle());
@@ -248,7 +247,7 @@ void tst_Problems::aNeighbourThatRunsIsNoticed()
     QCOMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
 }
 
-void tst_Problems::eachPartHasItsPlace_data()
+void tst_Problems::eachPartHasLocation_data()
 {
     QTest::addColumn<ProblemLocation>("place");
     QTest::addColumn<QString>("expected");
@@ -276,16 +275,16 @@ void tst_Problems::eachPartHasItsPlace_data()
                               << u"steps/id/3/response/0/1"_s;
 }
 
-void tst_Problems::eachPartHasItsPlace()
+void tst_Problems::eachPartHasLocation()
 {
     QFETCH(ProblemLocation, place);
     QFETCH(QString, expected);
-    const NavigationTarget led = ProblemList::placeOf(
+    const NavigationTarget led = ProblemList::targetFor(
         u"id"_s, {ProblemSeverity::Error, ProblemKind::Property, place, {}, {}});
     QCOMPARE(led.toString(), expected);
 }
 
-void tst_Problems::aClickLeadsThere()
+void tst_Problems::clickOpensLocation()
 {
     const ChannelId id = save(u"ADT in"_s, [](PropertyTree &document) {
         document.set("deployScript", "// first\n(");
@@ -354,7 +353,7 @@ void tst_Problems::filterAndSeverities()
     QCOMPARE(filter->text(), QString());
 }
 
-void tst_Problems::whatIsSelectedStaysWhileOneTypes()
+void tst_Problems::keepsSelectionWhileTyping()
 {
     const ChannelId id = save(u"ADT in"_s, [](PropertyTree &document) {
         document.set("deployScript", "(");

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The form drawn from property specs: a field of every kind is edited by clicks and keys, lands in
-// the document, and is undone. spec/gui.md sections 5.4 and 5.9.
+// Tests editing and undo for every kind of field in a generated property form.
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
-#include "tests/support/pigeon_sender.h"
 #include "tests/support/idle.h"
+#include "tests/support/pigeon_sender.h"
 #include "tests/support/test_main.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/connector_text.h"
@@ -254,7 +253,7 @@ private Q_SLOTS:
         QVERIFY(!editor<QCheckBox>("flag")->isChecked());
     }
 
-    void aForeignChoiceIsShownAndTold()
+    void showsAndReportsUnknownChoice()
     {
         QVERIFY(m_document
                     ->edit(u"x"_s,
@@ -371,7 +370,7 @@ private Q_SLOTS:
         QVERIFY(!editor<QLineEdit>("third")->isVisible());
     }
 
-    void rareSettingsAreFoldedAndSayWhatTheyAre()
+    void collapsesAndSummarizesRareSettings()
     {
         PropertySpec rare = spec("rare", PropertyKind::Number, "7");
         rare.rank = PropertyRank::Rare;
@@ -385,7 +384,7 @@ private Q_SLOTS:
         QVERIFY(editor<QLineEdit>("rare")->hasFocus());
     }
 
-    void whatIsWrongIsToldWhenTheFieldIsLeftAndClearedByAKey()
+    void errorAppearsOnFocusOutAndClearsOnTyping()
     {
         PropertySpec port = spec("port", PropertyKind::Port, "6660");
         port.use = PropertyUse::Template;
@@ -402,7 +401,7 @@ private Q_SLOTS:
         QVERIFY(problem("port").isEmpty());
     }
 
-    void undoClearsWhatWasTold()
+    void undoClearsError()
     {
         draw({spec("port", PropertyKind::Port, "6660"), spec("other", PropertyKind::Text)});
         typeOver(editor<QLineEdit>("port"), u"0"_s);
@@ -423,7 +422,7 @@ private Q_SLOTS:
         QCOMPARE(m_document->undoStack()->count(), 2);
     }
 
-    void variablesGoWhereTheCaretIs()
+    void insertsVariablesAtCaret()
     {
         PropertySpec text = spec("template", PropertyKind::MultiLine);
         text.use = PropertyUse::Template;
@@ -444,7 +443,7 @@ private Q_SLOTS:
         QVERIFY(!properties().find("literal"));
     }
 
-    void aVariableTakesThePlaceOfWhatIsSelected()
+    void variableReplacesSelection()
     {
         PropertySpec text = spec("outputPattern", PropertyKind::Text);
         text.use = PropertyUse::Template;
@@ -481,7 +480,7 @@ private Q_SLOTS:
                  u"path/remotePort\nHelp of path/remotePort.\n6660\n1–65535\nremotePort"_s);
     }
 
-    void columnsComeWithTheRoom()
+    void columnsAdaptToWidth()
     {
         m_form->show(
             {{u"A"_s, FormColumn::Left, {spec("a", PropertyKind::Text)}},

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The script editor as a person uses it: real keys, real drops. With MILLRACE_SCREENSHOTS=folder it
-// leaves pictures there.
+// Tests the script editor with keyboard input and drag and drop.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -102,7 +101,7 @@ private Q_SLOTS:
         m_theme.reset();
     }
 
-    void typingIsTold()
+    void signalsTyping()
     {
         QSignalSpy edits(m_editor, &ScriptEditor::textEdited);
         QSignalSpy moves(m_editor, &ScriptEditor::cursorMoved);
@@ -114,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(m_editor->text(), u"a();\nb"_s);
         QVERIFY(edits.count() >= 2);
         QVERIFY(waitForIdle());
-        QVERIFY(!moves.isEmpty()); // told when it is painted
+        QVERIFY(!moves.isEmpty()); // Reported during painting.
         QCOMPARE(moves.last(), (QVariantList{2, 2}));
         QCOMPARE(m_editor->line(), 2);
         QCOMPARE(m_editor->column(), 2);
@@ -130,7 +129,7 @@ private Q_SLOTS:
     }
 
     // Its own undo ends at the text that was set; from there on the key is the window's.
-    void undoGoesOnToTheWindow()
+    void undoPropagatesToWindow()
     {
         QAction undo(m_window.get());
         undo.setShortcut(QKeySequence::Undo);
@@ -256,7 +255,7 @@ private Q_SLOTS:
         QVERIFY(!strip->isVisible());
         QVERIFY(changes.count() >= 2);
     }
-    void ownersProblemsStandBeside()
+    void showsExternalProblems()
     {
         m_editor->setText(u"var a = ;\nb();"_s);
         m_editor->setProblems(
@@ -344,9 +343,9 @@ private Q_SLOTS:
         QVERIFY(!isOffering());
     }
 
-    // The area loses the focus while the editor is destroyed, and told what was no editor any more
-    // (seen by UBSan).
-    void goesWhileItHasTheFocus()
+    // The text area loses focus during destruction and must not call the partly destroyed editor.
+    // UBSan detects this.
+    void canBeDestroyedWhileFocused()
     {
         QVERIFY(m_area->hasFocus());
         type("log");
@@ -382,7 +381,7 @@ private Q_SLOTS:
         QVERIFY(!find<FindBar>("findBar")->isVisible());
         QVERIFY(m_area->hasFocus());
     }
-    void wrongExpressionIsSaid()
+    void reportsInvalidExpression()
     {
         press(Qt::Key_F, Qt::ControlModifier);
         QTest::mouseClick(find<QToolButton>("findRegex"), Qt::LeftButton);
@@ -479,7 +478,7 @@ private Q_SLOTS:
         QVERIFY(!isOffering());
     }
 
-    void menuHasWhatIsPossible()
+    void menuOffersAvailableActions()
     {
         m_editor->setText(u"a();"_s);
         const std::unique_ptr<QMenu> menu(m_area->makeContextMenu());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the script editor knows without a window: colours, searches, what completes.
+// Tests script highlighting, search and completion without widgets.
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/code/script_completion.h"
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(int(findAll(text, *expression).size()), count);
     }
 
-    void placesAreBytes()
+    void positionsAreInBytes()
     {
         const auto expression = searchExpression(u"b"_s, {});
         const auto found = findAll(u"é b ü b"_s, *expression);
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QCOMPARE(query.prefix, prefix);
     }
 
-    void namesOfThePlace()
+    void namesDependOnContext()
     {
         ScriptCompletion completion;
         completion.setContext(CodeContext::Deploy);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The scripts of a channel and of the workspace, as a person edits them. With
-// MILLRACE_SCREENSHOTS=folder it leaves pictures there.
+// Tests editing channel scripts and global scripts.
 #include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "tests/support/idle.h"
@@ -111,7 +110,7 @@ private Q_SLOTS:
                                    "$gc('counter', 0); globalMap.put(\"site\", 'HOSP'); $('mrn')");
                            })
                     .ok());
-        const QStringList variables = variablesOf(keyTexts(document->channel()));
+        const QStringList variables = findMapKeys(collectMapKeySources(document->channel()));
         for (const char *name : {"counter", "site", "mrn"})
             QVERIFY2(variables.contains(QLatin1String(name)), name);
         const CodeTemplate toIso{u"Dates / toIso"_s,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The pages of the configuration map and of the settings.
+// Tests the Configuration Map and Settings pages.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -47,12 +47,12 @@ private Q_SLOTS:
     void editsAreUndone();
     void aClickSavesTheMap();
     void aKeyTwiceIsNotSaved();
-    void filesGoInAndOut();
-    void whatOthersSaveIsShown();
+    void importsAndExportsFiles();
+    void showsExternalChanges();
     void settingsAreSaved();
     void settingsAreUndone();
     void newChannelsGetTheseColumns();
-    void aWrongScheduleIsToldUnderItsField();
+    void reportsInvalidScheduleAtField();
     void editsWhileSettingsAreSavedStay();
     void editsWhileTheMapIsSavedStay();
     void thePrunerRunsNow();
@@ -184,7 +184,7 @@ void tst_SettingsPages::aKeyTwiceIsNotSaved()
     QVERIFY(!page.findChild<MessageBar *>()->isVisible());
 }
 
-void tst_SettingsPages::filesGoInAndOut()
+void tst_SettingsPages::importsAndExportsFiles()
 {
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
@@ -203,7 +203,7 @@ void tst_SettingsPages::filesGoInAndOut()
     QVERIFY(!page.exportFile(u"/nowhere/at/all"_s).isEmpty());
 }
 
-void tst_SettingsPages::whatOthersSaveIsShown()
+void tst_SettingsPages::showsExternalChanges()
 {
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
@@ -246,7 +246,7 @@ void tst_SettingsPages::settingsAreSaved()
     QVERIFY(await(m_workspace->engine().messages().prunerSettings())->enabled);
 }
 
-// Issue 5: the reference's server setting.
+// Corresponds to a server setting in OIE.
 void tst_SettingsPages::newChannelsGetTheseColumns()
 {
     Engine &engine = m_workspace->engine();
@@ -283,11 +283,11 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     QCOMPARE(channel->metaDataColumns,
              engine.configuration().workspaceSettings().newChannelColumns);
 
-    // In a backup it stands where the reference has it.
+    // Backups store it in the same element as OIE.
     const auto backup = await(engine.configuration().exportWorkspace());
     QVERIFY(backup.ok() && backup->contains("<defaultMetaDataColumns>")
             && backup->contains("<name>MRN</name>"));
-    // None are right, too; a name twice is told.
+    // An empty list is valid. A duplicate name is reported.
     columns->table()->item(2, 0)->setText(u"type"_s);
     QVERIFY(page.findChild<ErrorLine *>(u"metaDataColumnsProblem"_s)->isVisible());
     page.save();
@@ -317,7 +317,7 @@ void tst_SettingsPages::settingsAreUndone()
     QVERIFY(!page.isModified());
 }
 
-void tst_SettingsPages::aWrongScheduleIsToldUnderItsField()
+void tst_SettingsPages::reportsInvalidScheduleAtField()
 {
     SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
     show(page);
@@ -382,7 +382,7 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 47);
 }
 
-// Undone and done otherwise the stack stands where it stood, but holds another map.
+// After an undo and a different edit, the stack index is the same but the map differs.
 void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 {
     ConfigurationPage page(m_workspace->engine().configuration());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Changes to rules and steps as functions on a channel's tree. spec/channels.md, "Steps and rules".
+// Tests the functions that edit rules and steps in a channel's property tree.
 
 #include "engine/authoring/documents.h"
 #include "engine/authoring/scripts.h"
@@ -301,7 +301,7 @@ private Q_SLOTS:
         QCOMPARE(operators(document), QByteArray("- AND"));
     }
 
-    void anotherKindKeepsWhatBothHave()
+    void changingTypeKeepsCommonProperties()
     {
         PropertyTree document = nested();
         PropertyTree *mapper = stepElement(document, transformer, {0});
@@ -324,7 +324,7 @@ private Q_SLOTS:
         QCOMPARE(operators(ruled), QByteArray("- OR"));
     }
 
-    void copiesAreXmlThatComesBack()
+    void copiesRoundTripAsXml()
     {
         PropertyTree document = nested();
         const QByteArray xml = copySteps(document, transformer, {{1}, {1, 0}, {0}});
@@ -341,7 +341,7 @@ private Q_SLOTS:
         }());
     }
 
-    void stepsAreFoundInWhatTheReferenceExports()
+    void findsStepsInOieExports()
     {
         const QByteArray rule = "<com.mirth.connect.plugins.javascriptrule.JavaScriptRule "
                                 "version=\"4.5.2\"><name>r</name>"
@@ -365,7 +365,7 @@ private Q_SLOTS:
                      .ok());
     }
 
-    void whatIsUnknownStays()
+    void preservesUnknownElements()
     {
         PropertyTree document = nested();
         PropertyTree foreign{"com.example.FooStep", {{"version", "9"}}, {}, {}};
@@ -400,7 +400,7 @@ private Q_SLOTS:
         QCOMPARE(again->connector(id)->responseTransformer->outboundTemplate, QByteArray("{}"));
     }
 
-    void kindsFitThePlace()
+    void typesDependOnContext()
     {
         const auto source = stepKinds(StepPart::Transformer, 0);
         const auto destination = stepKinds(StepPart::Transformer, 1);

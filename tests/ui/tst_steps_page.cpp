@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The editor of filters and transformers, by clicks and keys. Pictures of it go to the folder
-// MILLRACE_SCREENSHOTS, if one is set.
+// Tests the filter and transformer editor.
 
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
@@ -116,7 +115,7 @@ private:
     {
         QTest::keyClick(view(), key, modifiers);
     }
-    void open(const StepList &list) { m_page->goTo(StepsPage::placeOf(m_id, list)); }
+    void open(const StepList &list) { m_page->goTo(StepsPage::targetFor(m_id, list)); }
 
     // "a b[c d]": the titles as the list shows them.
     QString rows(const QModelIndex &parent = {}) const
@@ -179,8 +178,8 @@ private:
     QModelIndex field(std::initializer_list<int> path) const
     {
         QModelIndex at;
-        for (const int place : path)
-            at = find<QTreeView>("sampleTree")->model()->index(place, 0, at);
+        for (const int location : path)
+            at = find<QTreeView>("sampleTree")->model()->index(location, 0, at);
         return at;
     }
     void shoot(const char *name)
@@ -242,7 +241,7 @@ private Q_SLOTS:
     void showsWhereOneIs()
     {
         QCOMPARE(m_page->title(), u"ADT example · Transformer"_s);
-        QCOMPARE(m_page->place().toString(), u"steps/%1/0/transformer/0"_s.arg(m_id));
+        QCOMPARE(m_page->location().toString(), u"steps/%1/0/transformer/0"_s.arg(m_id));
         QVERIFY(find<QLabel>("stepsDataTypes")->text().contains(u"HL7"_s));
         auto *part = find<SegmentedSwitch>("stepsPart");
         QVERIFY(part->segment(1)->text().contains(QLatin1Char('3')));
@@ -250,19 +249,19 @@ private Q_SLOTS:
         QSignalSpy moved(m_page.get(), &Page::moved);
         select({2});
         QCOMPARE(moved.count(), 1);
-        QCOMPARE(m_page->place().subpath.last(), u"2"_s);
+        QCOMPARE(m_page->location().subpath.last(), u"2"_s);
 
         auto *connector = find<QComboBox>("stepsConnector");
         connector->setFocus();
         QTest::keyClick(connector, Qt::Key_Down);
-        QCOMPARE(m_page->place().subpath.first(), u"1"_s);
+        QCOMPARE(m_page->location().subpath.first(), u"1"_s);
         QVERIFY(!part->segment(2)->isHidden());
         QTest::mouseClick(part->segment(2), Qt::LeftButton);
         QCOMPARE(m_page->title(), u"ADT example · Response"_s);
         QCOMPARE(rows(), u"Map the response"_s);
     }
 
-    // In a window of 1440 the kind and the views had left room for half of it.
+    // Regression: at a window width of 1440, the type and view controls hid half of it.
     void theNameIsSeenWhole()
     {
         m_page->resize(1200, 760);
@@ -282,13 +281,13 @@ private Q_SLOTS:
 
     void leadsToAStepAndItsLine()
     {
-        m_page->goTo(StepsPage::placeOf(m_id, {1, StepPart::Transformer}, u"0"_s, 1));
+        m_page->goTo(StepsPage::targetFor(m_id, {1, StepPart::Transformer}, u"0"_s, 1));
         QCOMPARE(rows(), u"Set lab as receiver"_s);
-        m_page->goTo(StepsPage::placeOf(m_id, sourceTransformer, u"2"_s, 3));
+        m_page->goTo(StepsPage::targetFor(m_id, sourceTransformer, u"2"_s, 3));
         QCOMPARE(view()->currentIndex(), row({2}));
         QCOMPARE(script()->line(), 3);
-        m_page->goTo(StepsPage::placeOf(m_id, {77, StepPart::Transformer}, u"9-9"_s)); // gone
-        QCOMPARE(m_page->place().subpath.first(), u"0"_s);
+        m_page->goTo(StepsPage::targetFor(m_id, {77, StepPart::Transformer}, u"9-9"_s)); // gone
+        QCOMPARE(m_page->location().subpath.first(), u"0"_s);
         QSignalSpy places(m_page.get(), &Page::navigationRequested);
         QTest::mouseClick(find("stepsChannel"), Qt::LeftButton);
         QTest::mouseClick(find("stepsDataTypesLink"), Qt::LeftButton);
@@ -370,7 +369,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(!row({0}).data(ProblemRole).isValid());
 
-        // A new one is not called wrong before anybody could fill it, wherever it stands.
+        // A new one shows no error before the user can fill it in, regardless of its position.
         mapper->trigger();
         QCOMPARE(rows(), u"mrn Mapper"_s);
         QVERIFY(find<ErrorLine>("step.variable.problem")->isHidden());
@@ -392,8 +391,8 @@ private Q_SLOTS:
         QCOMPARE(rows(), QString());
     }
 
-    // Issue 5: a newcomer wrote ADT^A01 without quotes, and heard of it only when it ran.
-    void aTextWithoutQuotesIsTold()
+    // Unquoted text such as ADT^A01 must be reported while editing, not at run time.
+    void reportsUnquotedText()
     {
         setSteps(sourceFilter,
                  {step(StepKind::RuleBuilder, StepPart::Filter,
@@ -436,8 +435,8 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(problem->isVisible() && quotes->isVisible());
 
-        // What is no JavaScript at all is wrong at once, and quotes are offered where it looks like
-        // a text.
+        // Invalid JavaScript is reported immediately, with an offer to quote it if it looks like
+        // text.
         setSteps(sourceFilter,
                  {step(StepKind::RuleBuilder, StepPart::Filter,
                        {{"field", "msg"}, {"condition", "EQUALS"}})});
@@ -467,7 +466,7 @@ private Q_SLOTS:
         QVERIFY(problem->isVisible() && !quotes->isVisible());
     }
 
-    void aMapperWithoutQuotesIsTold()
+    void reportsUnquotedMapping()
     {
         setSteps(sourceTransformer,
                  {step(StepKind::Mapper, StepPart::Transformer,
@@ -512,7 +511,7 @@ private Q_SLOTS:
     }
 
     // A08 went over A01.
-    void enterGoesOnToTheNextValue()
+    void enterMovesToNextValue()
     {
         setSteps(sourceFilter,
                  {step(StepKind::RuleBuilder, StepPart::Filter,
@@ -555,7 +554,7 @@ private Q_SLOTS:
         shoot("filter");
     }
 
-    void copiesGoToOtherConnectors()
+    void copiesBetweenConnectors()
     {
         setUpLetters();
         select({1});
@@ -577,7 +576,7 @@ private Q_SLOTS:
         QVERIFY(find<MessageBar>("stepsNotice")->isVisible());
     }
 
-    void listsGoToFilesAndBack()
+    void exportsAndImportsLists()
     {
         setUpLetters();
         auto *pane = m_page->findChild<StepListPane *>();
@@ -720,7 +719,7 @@ private Q_SLOTS:
         QVERIFY(!row({2}).data(ProblemRole).isValid());
     }
 
-    void generatedScriptIsWhatRuns()
+    void generatedScriptMatchesExecuted()
     {
         setSteps(sourceTransformer,
                  {step(StepKind::Mapper, StepPart::Transformer,
@@ -744,7 +743,7 @@ private Q_SLOTS:
         QVERIFY(find<QLabel>("stepGeneratedNote")->text().contains(u"message segment"_s));
     }
 
-    void anotherKindGoesOnDoingTheSame()
+    void changingTypePreservesBehavior()
     {
         setSteps(sourceTransformer,
                  {step(StepKind::Mapper, StepPart::Transformer,
@@ -790,7 +789,7 @@ private Q_SLOTS:
         QVERIFY(!m_document->isSaving());
     }
 
-    void aTemplateThatCannotBeReadSaysSo()
+    void reportsUnreadableTemplate()
     {
         QVERIFY(m_document
                     ->edit(u"Set up"_s,
@@ -847,14 +846,14 @@ private Q_SLOTS:
             await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, m_id)).ok());
     }
 
-    void aDestinationThatGoesLeadsToTheSource()
+    void removingDestinationShowsSource()
     {
         open({3, StepPart::Filter});
         QCOMPARE(rows(), u"Only admissions and discharges"_s);
         QVERIFY(
             m_document->edit(u"Remove"_s, [](PropertyTree &tree) { removeDestination(tree, 3); })
                 .ok());
-        QCOMPARE(m_page->place().subpath.first(), u"0"_s);
+        QCOMPARE(m_page->location().subpath.first(), u"0"_s);
         QSignalSpy gone(m_page.get(), &Page::subjectRemoved);
         QVERIFY(await(m_workspace->engine().channels().removeChannel(m_id)).ok());
         QVERIFY(waitForIdle());

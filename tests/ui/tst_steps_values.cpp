@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the editor of filters and transformers says and makes of steps and samples, without widgets.
+// Tests how the filter and transformer editor describes steps and reads samples, without widgets.
 
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
@@ -47,7 +47,7 @@ class TestStepsValues : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void expressionsAsPeopleSayThem_data()
+    void describesExpressionsReadably_data()
     {
         QTest::addColumn<QString>("expression");
         QTest::addColumn<QString>("expected");
@@ -70,7 +70,7 @@ private Q_SLOTS:
         row("", "");
         row("a +\n  b", "a +");
     }
-    void expressionsAsPeopleSayThem()
+    void describesExpressionsReadably()
     {
         QFETCH(QString, expression);
         QFETCH(QString, expected);
@@ -168,7 +168,7 @@ private Q_SLOTS:
             QCOMPARE(problem->line, 2);
     }
 
-    // What is hidden is not asked for; what an Iterator holds is its own to mend.
+    // Hidden fields are not required, and an Iterator's children report their own problems.
     void problemsOfOthersDoNotCount()
     {
         PropertyTree rule = step(StepKind::RuleBuilder, StepPart::Filter,

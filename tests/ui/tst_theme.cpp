@@ -48,7 +48,7 @@ private Q_SLOTS:
     void menusHaveTheirFrame_data() { fieldsHaveTheirFrame_data(); }
     void menusHaveTheirFrame();
     void chipsAreReadable();
-    void paletteTellsItsTokens();
+    void derivesTokensFromPalette();
     void choiceIsRemembered();
     void everyIconDraws();
     void iconFollowsThePalette();
@@ -80,7 +80,7 @@ void tst_Theme::initTestCase()
     QCoreApplication::setApplicationName(u"tst_theme"_s);
 }
 
-// Each ink on each background it can come to stand on, in both themes.
+// Checks each text color against each of its backgrounds in both themes.
 void tst_Theme::textIsReadable_data()
 {
     QTest::addColumn<bool>("dark");
@@ -169,7 +169,7 @@ void tst_Theme::chipsAreReadable()
     }
 }
 
-void tst_Theme::paletteTellsItsTokens()
+void tst_Theme::derivesTokensFromPalette()
 {
     QCOMPARE(Tokens::of(Tokens::light().palette()).kind(), Tokens::Kind::Light);
     QCOMPARE(Tokens::of(Tokens::dark().palette()).kind(), Tokens::Kind::Dark);

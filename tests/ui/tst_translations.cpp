@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The files of translations/: whole, and true to the source in all that is not language. That no
-// text of the source is missing in them is checked by packaging/translations.sh --check, what the
-// window looks like in German by tst_german.
+// Checks that translation files are complete and structurally consistent with their source texts.
+// packaging/translations.sh --check finds missing texts, and tst_german checks the translated UI.
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
@@ -24,7 +23,7 @@ QString sourceFile(const QString &path)
     return QStringLiteral(MILLRACE_SOURCE_DIR "/") + path;
 }
 
-// All that the expression finds, in the order of the alphabet: languages order words differently.
+// Returns all matches, sorted because word order differs between languages.
 QStringList parts(const QString &text, const QString &expression)
 {
     QStringList found;
@@ -40,7 +39,7 @@ QChar closing(const QString &text)
     return text.isEmpty() || !signs.contains(text.back()) ? QChar() : text.back();
 }
 
-// What is the same in every language, and is not here; empty if all is well.
+// Describes a mismatch in the language-independent parts, or returns an empty string.
 QString difference(const QString &source, const QString &text, bool isSingular)
 {
     if (text.isEmpty())
@@ -98,7 +97,7 @@ class tst_Translations : public QObject
 private Q_SLOTS:
     void isWhole_data();
     void isWhole();
-    void settingsOfTheEngineAreThere();
+    void engineSettingsAreTranslated();
 };
 
 void tst_Translations::isWhole_data()
@@ -131,7 +130,7 @@ void tst_Translations::isWhole()
 }
 
 // lupdate finds only the texts that are marked with SpecText::tr().
-void tst_Translations::settingsOfTheEngineAreThere()
+void tst_Translations::engineSettingsAreTranslated()
 {
     QStringList missing = specTexts();
     QVERIFY(!missing.isEmpty());

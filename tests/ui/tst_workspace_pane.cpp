@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The workspace tree: groups, tags, the workspace's pages; by mouse, by key and by dragging.
+// Tests groups, tags and pages in the workspace tree, using the mouse, keyboard and drag and drop.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -40,11 +40,11 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void followsRowByRow();
-    void aNewGroupIsNamedWhereItStands();
-    void aNewNameStandsInPlaceOfTheOld();
-    void withoutTagsTheDialogSaysSo();
+    void namesNewGroupInline();
+    void renamesInline();
+    void dialogShowsNoTagsNotice();
     void closedWhileAGroupIsNamed();
-    void namesDoNotGoBackWhileTheyAreSaved();
+    void namesDoNotRevertDuringSave();
     void aNameTwiceIsRefused();
     void channelsAreDraggedToGroups();
     void menuMovesAndTags();
@@ -53,7 +53,7 @@ private Q_SLOTS:
     void aGroupIsDeletedWithoutItsChannels();
     void filterFindsNamesTagsAndGroups();
     void pagesAreOpened();
-    void aGroupStandsForItsChannels();
+    void groupActsOnItsChannels();
 
 private:
     ChannelId import(const QString &name);
@@ -103,7 +103,7 @@ ChannelId tst_WorkspacePane::import(const QString &name)
     [&] {
         QVERIFY(waitForIdle());
         QVERIFY(m_channels->find(id));
-    }(); // the engine has told of it
+    }(); // The engine has sent its notification.
     return id;
 }
 
@@ -159,7 +159,7 @@ void tst_WorkspacePane::followsRowByRow()
     QCOMPARE(reset.count(), 0);
 }
 
-void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
+void tst_WorkspacePane::namesNewGroupInline()
 {
     m_pane->newGroupAction()->trigger();
     QVERIFY(waitForIdle());
@@ -185,8 +185,8 @@ void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
     QCOMPARE(m_workspace->engine().configuration().channelGroups()[0].name, u"Wards"_s);
 }
 
-// The editor stands where the name does, and nothing of the old name is seen through it.
-void tst_WorkspacePane::aNewNameStandsInPlaceOfTheOld()
+// The editor covers the old name completely.
+void tst_WorkspacePane::renamesInline()
 {
     m_channels->saveGroups({{u"g"_s, u"Admissions and more"_s, {}, 1, {}}});
     QVERIFY(waitForIdle());
@@ -214,7 +214,7 @@ void tst_WorkspacePane::aNewNameStandsInPlaceOfTheOld()
     }
 }
 
-void tst_WorkspacePane::withoutTagsTheDialogSaysSo()
+void tst_WorkspacePane::dialogShowsNoTagsNotice()
 {
     TagsDialog dialog({});
     dialog.show();
@@ -246,7 +246,7 @@ void tst_WorkspacePane::closedWhileAGroupIsNamed()
 }
 
 // Saved one after the other: the answer to the first comes when the second was shown already.
-void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
+void tst_WorkspacePane::namesDoNotRevertDuringSave()
 {
     const auto groupNamed = [](const QString &name) {
         return ChannelGroup{u"g"_s, name, {}, 1, {}};
@@ -340,9 +340,9 @@ void tst_WorkspacePane::menuMovesAndTags()
 void tst_WorkspacePane::tagsChangedMeanwhileStay()
 {
     const ChannelId one = import(u"One"_s);
-    const auto tag = [](const char *id, const char *name, const TagColor &colour,
+    const auto tag = [](const char *id, const char *name, const TagColor &color,
                         std::set<ChannelId> channels = {}) {
-        return ChannelTag{QLatin1String(id), QLatin1String(name), colour, std::move(channels)};
+        return ChannelTag{QLatin1String(id), QLatin1String(name), color, std::move(channels)};
     };
     m_channels->saveTags({tag("t1", "Alpha", {1, 1, 1}), tag("t2", "Beta", {2, 2, 2}),
                           tag("t3", "Gamma", {3, 3, 3}), tag("t4", "Zeta", {4, 4, 4})});
@@ -378,7 +378,7 @@ void tst_WorkspacePane::tagsChangedMeanwhileStay()
     QCOMPARE(tags[3], tag("t2", "Ours", {8, 8, 8}, {one}));
 }
 
-// Issue 5: the reference's colours.
+// OIE's colors.
 void tst_WorkspacePane::tagsHaveNamesAndColours()
 {
     const ChannelId one = import(u"One"_s);
@@ -395,7 +395,7 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
     QCOMPARE(red->accessibleName(), u"Red"_s);
     QTest::mouseClick(red, Qt::LeftButton);
     QVERIFY(red->isChecked());
-    // A name twice is told, and not saved.
+    // A duplicate name is reported and not saved.
     auto *name = dialog->findChild<QLineEdit *>(u"tagName"_s);
     auto *save = dialog->findChild<QPushButton *>(u"tagsSave"_s);
     name->setFocus();
@@ -427,7 +427,7 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
     });
     QVERIFY(live != tags.end());
     QCOMPARE(live->name, u"Production"_s);
-    QCOMPARE(live->colour, (TagColor{190, 60, 50}));
+    QCOMPARE(live->color, (TagColor{190, 60, 50}));
     QCOMPARE(live->channels, std::set<ChannelId>{one});
     QVERIFY(std::any_of(tags.begin(), tags.end(),
                         [](const ChannelTag &tag) { return tag.name == QLatin1String("Lab"); }));
@@ -502,7 +502,7 @@ void tst_WorkspacePane::pagesAreOpened()
     QCOMPARE(asked.last().first().value<NavigationTarget>().page, u"settings"_s);
 }
 
-void tst_WorkspacePane::aGroupStandsForItsChannels()
+void tst_WorkspacePane::groupActsOnItsChannels()
 {
     const ChannelId one = import(u"One"_s);
     const ChannelId two = import(u"Two"_s);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A workspace of its own for one window test: a real engine on a temporary folder, and settings
-// that touch nobody's.
-
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -19,6 +16,8 @@ namespace millrace::ui::test {
 
 using testing::freePort;
 
+/// A real engine and isolated settings in a temporary folder. Asserts that the engine opens. UI
+/// thread only.
 class Workspace
 {
 public:
@@ -29,7 +28,7 @@ public:
         reopen();
     }
 
-    // Another process on the same folder has them too.
+    /// Stores QSettings under `folder`, where a child process can share them.
     static void useSettings(const QString &folder)
     {
         QCoreApplication::setOrganizationName(u"millrace-test"_s);
@@ -51,6 +50,7 @@ public:
     }
 
     Engine &engine() { return *m_engine; }
+    /// Writes a file in the temporary folder and returns its path.
     QString file(const QString &name, const QByteArray &content)
     {
         QFile file(m_dir.filePath(name));
@@ -73,7 +73,7 @@ inline RawMessage someMessage()
     return message;
 }
 
-// Waits for a future in the event loop, so that the engine's signals are handled meanwhile.
+/// Runs the event loop until `future` finishes. Returns its result, or Timeout after waitTimeout.
 template<typename T>
 Result<T> await(QFuture<Result<T>> future)
 {

@@ -183,7 +183,7 @@ void AttachmentSettings::rebuild()
         field->read(treeOf(handler));
         label->setBuddy(field);
         field->setToolTip(spec.help);
-        connect(field, &PropertyField::edited, this, [this, field] { take(*field); });
+        connect(field, &PropertyField::edited, this, [this, field] { commitEdit(*field); });
         connect(field, &PropertyField::left, &m_document, &ChannelDocument::endMerging);
         m_layout->addWidget(label);
         m_layout->addWidget(field);
@@ -212,7 +212,7 @@ void AttachmentSettings::chooseType(int row)
     Q_ASSERT(done.ok());
 }
 
-void AttachmentSettings::take(const PropertyField &field)
+void AttachmentSettings::commitEdit(const PropertyField &field)
 {
     AttachmentHandlerConfig handler = m_document.channel().attachmentHandler;
     PropertyTree tree = treeOf(handler);

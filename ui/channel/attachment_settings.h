@@ -29,7 +29,7 @@ private:
     void syncWithDocument();
     void rebuild();
     void chooseType(int row);
-    void take(const PropertyField &field);
+    void commitEdit(const PropertyField &field);
 
     ChannelDocument &m_document;
     const ChannelList &m_channels;

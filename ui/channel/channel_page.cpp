@@ -113,7 +113,7 @@ void ChannelPage::connectParts()
         if (std::exchange(m_deployAfterSave, false))
             deploy();
     });
-    connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
+    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
         m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
                     tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
                                                                   m_bar->dismiss();
@@ -181,7 +181,7 @@ QWidget *ChannelPage::makeSummary()
     m_summary = new SummaryView(*m_document, m_messageService, m_configurationService, m_channels);
     connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
     connect(
-        m_summary->storage(), &StorageView::spotRequested, this,
+        m_summary->storage(), &StorageView::subpathRequested, this,
         [this](const QStringList &subpath) { goTo({u"channel"_s, m_document->id(), subpath}); });
     return m_summary;
 }
@@ -256,7 +256,7 @@ void ChannelPage::enableDestinationCommands()
     const std::vector<DestinationCommand> commands = destinationCommands();
     const int rows = int(m_document->channel().destinations.size());
     for (qsizetype at = 0; at < m_destinationCommands.size(); ++at) {
-        // A table that was not shown yet begins with its first row.
+        // A table that has not been shown yet starts on its first row.
         const bool isPossible = m_destinations
             ? m_destinations->commands()[at]->isEnabled()
             : commands[size_t(at)].isPossible(rows > 0 ? 0 : -1, rows);
@@ -351,21 +351,21 @@ void ChannelPage::showProblems()
     for (const auto &[connector, count] : atConnectors)
         atTabs[connector == sourceMetaDataId ? sourceTab : destinationsTab] += count;
     for (const ChannelProblem &problem : m_problems.problemsOf(channel.id)) {
-        const ProblemLocation &at = problem.place;
+        const ProblemLocation &at = problem.location;
         const auto faulty = at.connector ? faultyFields.find(*at.connector) : faultyFields.end();
-        const bool isSaid = (at.part == ProblemPart::Storage
-                             && at.connector) // the summary counts it
+        // These problems are already counted by the summary.
+        const bool isAlreadyShown = (at.part == ProblemPart::Storage && at.connector)
             || (at.part == ProblemPart::Properties && faulty != faultyFields.end()
                 && (at.item.isEmpty() || faulty->second.contains(at.item)));
-        if (!problem.isError() || isSaid)
+        if (!problem.isError() || isAlreadyShown)
             continue;
         // Filter and transformer problems are shown at their connector.
-        const NavigationTarget place = ProblemList::placeOf(channel.id, problem);
-        const bool isHere = place.page == QLatin1String("channel");
-        ++atTabs[isHere                                 ? place.subpath.front()
+        const NavigationTarget location = ProblemList::targetFor(channel.id, problem);
+        const bool isHere = location.page == QLatin1String("channel");
+        ++atTabs[isHere                                 ? location.subpath.front()
                      : at.connector == sourceMetaDataId ? sourceTab
                                                         : destinationsTab];
-        if (at.connector && (!isHere || place.subpath.front() != summaryTab))
+        if (at.connector && (!isHere || location.subpath.front() != summaryTab))
             ++atConnectors[*at.connector];
     }
     m_strip->setProblems(atConnectors);
@@ -378,32 +378,32 @@ void ChannelPage::showProblems()
         m_destinations->setProblems(m_problemCounts);
         m_destinations->pane()->setProblems(m_problems.problemsOf(channel.id));
     }
-    m_header->setBlocked(blocked.isEmpty() ? m_problems.blockedBecause(channel.id) : blocked);
+    m_header->setBlocked(blocked.isEmpty() ? m_problems.blockingReason(channel.id) : blocked);
 }
 
-NavigationTarget ChannelPage::place() const
+NavigationTarget ChannelPage::location() const
 {
-    NavigationTarget place{
+    NavigationTarget location{
         u"channel"_s, m_document->id(), {m_tabNames.value(m_tabs->currentIndex())}};
-    const QString tab = place.subpath.front();
+    const QString tab = location.subpath.front();
     if (tab == destinationsTab && m_destinations->current() >= 0) {
-        place.subpath += QString::number(m_destinations->current());
+        location.subpath += QString::number(m_destinations->current());
         if (const QByteArray key = m_destinations->pane()->currentKey(); !key.isEmpty())
-            place.subpath += QString::fromUtf8(key);
+            location.subpath += QString::fromUtf8(key);
     } else if (tab == scriptsTab) {
-        place.subpath += m_scripts->subpath();
+        location.subpath += m_scripts->subpath();
     } else if (tab == sourceTab && !m_source->currentKey().isEmpty()) {
-        place.subpath += QString::fromUtf8(m_source->currentKey());
+        location.subpath += QString::fromUtf8(m_source->currentKey());
     }
-    return place;
+    return location;
 }
 
-void ChannelPage::goTo(const NavigationTarget &place)
+void ChannelPage::goTo(const NavigationTarget &location)
 {
-    const int tab = tabOf(place.subpath.value(0));
+    const int tab = tabOf(location.subpath.value(0));
     if (tab >= 0) {
         m_tabs->setCurrentIndex(tab);
-        goToItem(place);
+        goToItem(location);
     }
     focusPart();
 }
@@ -423,19 +423,19 @@ void ChannelPage::focusPart()
         target->setFocus(Qt::OtherFocusReason);
 }
 
-void ChannelPage::goToItem(const NavigationTarget &place)
+void ChannelPage::goToItem(const NavigationTarget &location)
 {
-    const QString name = place.subpath.front();
-    if (name == summaryTab && place.subpath.size() > 1) {
-        m_summary->goTo(place.subpath[1]);
-    } else if (name == scriptsTab && place.subpath.size() > 1) {
-        m_scripts->goTo(place.subpath.mid(1));
-    } else if (name == sourceTab && place.subpath.size() > 1) {
-        m_source->goTo(place.subpath[1].toUtf8());
-    } else if (name == destinationsTab && place.subpath.size() > 1) {
-        m_destinations->select(place.subpath[1].toInt());
-        if (place.subpath.size() > 2)
-            m_destinations->pane()->goTo(place.subpath[2].toUtf8());
+    const QString name = location.subpath.front();
+    if (name == summaryTab && location.subpath.size() > 1) {
+        m_summary->goTo(location.subpath[1]);
+    } else if (name == scriptsTab && location.subpath.size() > 1) {
+        m_scripts->goTo(location.subpath.mid(1));
+    } else if (name == sourceTab && location.subpath.size() > 1) {
+        m_source->goTo(location.subpath[1].toUtf8());
+    } else if (name == destinationsTab && location.subpath.size() > 1) {
+        m_destinations->select(location.subpath[1].toInt());
+        if (location.subpath.size() > 2)
+            m_destinations->pane()->goTo(location.subpath[2].toUtf8());
     }
 }
 

@@ -51,8 +51,8 @@ public:
     ~ChannelPage() override;
 
     /// Creates the page for a navigation target. Returns null if the channel cannot be opened.
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override;
@@ -81,7 +81,7 @@ private:
     void syncWithEngine();
     void showProblems();
     void deploy();
-    void goToItem(const NavigationTarget &place);
+    void goToItem(const NavigationTarget &location);
     void focusPart();
     void goToFlowTarget(const FlowTarget &subpath);
     void updateStrip();

@@ -19,8 +19,8 @@ namespace {
 class ChipButton : public QAbstractButton
 {
 public:
-    ChipButton(const QString &text, std::optional<QColor> colour, QWidget *parent)
-        : QAbstractButton(parent), m_colour(colour)
+    ChipButton(const QString &text, std::optional<QColor> color, QWidget *parent)
+        : QAbstractButton(parent), m_color(color)
     {
         setText(text);
         setFocusPolicy(Qt::StrongFocus);
@@ -30,7 +30,7 @@ public:
     QSize sizeHint() const override
     {
         return {std::min(fontMetrics().horizontalAdvance(text()), scaled(200, this))
-                    + scaled(m_colour ? 46 : 34, this),
+                    + scaled(m_color ? 46 : 34, this),
                 scaled(22, this)};
     }
 
@@ -44,14 +44,14 @@ protected:
         painter.setPen(tokens[Token::Line]);
         painter.setBrush(tokens[underMouse() ? Token::QuietSelection : Token::Faint]);
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-        if (m_colour) {
+        if (m_color) {
             const double dot = scaled(8, this);
             painter.setPen(tokens[Token::Control]);
-            painter.setBrush(*m_colour);
+            painter.setBrush(*m_color);
             painter.drawEllipse(QRectF(scaled(9, this), (height() - dot) / 2, dot, dot));
         }
         painter.setPen(tokens[Token::Text]);
-        const QRect textRect = rect().adjusted(scaled(m_colour ? 22 : 10, this), 0,
+        const QRect textRect = rect().adjusted(scaled(m_color ? 22 : 10, this), 0,
                                                -scaled(22, this), 0);
         painter.drawText(textRect, Qt::AlignLeft | Qt::AlignVCenter,
                          fontMetrics().elidedText(text(), Qt::ElideRight, textRect.width()));
@@ -64,7 +64,7 @@ protected:
     }
 
 private:
-    const std::optional<QColor> m_colour;
+    const std::optional<QColor> m_color;
 };
 
 } // namespace
@@ -91,7 +91,7 @@ void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &
         button->deleteLater(); // This may be running in the button's own signal.
     m_buttons.clear();
     for (const Chip &chip : chips) {
-        auto *button = new ChipButton(chip.text, chip.colour, this);
+        auto *button = new ChipButton(chip.text, chip.color, this);
         button->setObjectName(objectName() + QLatin1Char('.') + chip.id);
         button->setAccessibleName(tr("Remove %1").arg(chip.text));
         button->setToolTip(button->accessibleName());

@@ -26,7 +26,7 @@ public:
     {
         QString id;
         QString text;
-        std::optional<QColor> colour = {}; ///< Drawn as a dot before the text.
+        std::optional<QColor> color = {}; ///< Drawn as a dot before the text.
         bool operator==(const Chip &) const = default;
     };
     /// Whether the user may type a new item.

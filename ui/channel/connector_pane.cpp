@@ -277,11 +277,12 @@ void ConnectorPane::markFields()
 {
     std::map<QByteArray, QString> sentences;
     for (const ChannelProblem &problem : m_found) {
-        const ProblemLocation &place = problem.place;
-        if (!problem.isError() || place.connector != m_id || place.part != ProblemPart::Properties
-            || place.item.isEmpty() || problem.text.isEmpty())
+        const ProblemLocation &location = problem.location;
+        if (!problem.isError() || location.connector != m_id
+            || location.part != ProblemPart::Properties || location.item.isEmpty()
+            || problem.text.isEmpty())
             continue;
-        sentences.emplace(propertiesPrefix + place.item.toUtf8(),
+        sentences.emplace(propertiesPrefix + location.item.toUtf8(),
                           problem.text.at(0).toUpper() + problem.text.mid(1));
     }
     m_form->setExternalProblems(std::move(sentences));

@@ -65,7 +65,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(body, 1);
     layout->addWidget(buttons);
-    connect(m_list, &QListWidget::currentRowChanged, this, &DataTypesDialog::showSpot);
+    connect(m_list, &QListWidget::currentRowChanged, this, &DataTypesDialog::showTypeSlot);
     connect(&document, &ChannelDocument::changed, this, &DataTypesDialog::syncWithDocument);
     m_form->setAfterEdit([this](PropertyTree &transformer, const PropertySpec &spec) {
         const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
@@ -79,7 +79,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     m_list->setFocus();
 }
 
-QString DataTypesDialog::typeName(const Spot &subpath) const
+QString DataTypesDialog::typeName(const DataTypeSlot &subpath) const
 {
     const ConnectorConfig *connector = m_document.channel().connector(subpath.connector);
     if (!connector)
@@ -99,32 +99,34 @@ QString DataTypesDialog::typeName(const Spot &subpath) const
 
 void DataTypesDialog::fill()
 {
-    std::vector<Spot> spots{{sourceMetaDataId, Part::In}, {sourceMetaDataId, Part::Out}};
+    std::vector<DataTypeSlot> typeSlots{{sourceMetaDataId, Part::In},
+                                        {sourceMetaDataId, Part::Out}};
     for (const ConnectorConfig &destination : m_document.channel().destinations) {
-        spots.insert(spots.end(),
-                     {{destination.metaDataId, Part::In}, {destination.metaDataId, Part::Out}});
+        typeSlots.insert(typeSlots.end(),
+                         {{destination.metaDataId, Part::In}, {destination.metaDataId, Part::Out}});
         if (destination.responseTransformer)
-            spots.insert(spots.end(),
-                         {{destination.metaDataId, Part::ResponseIn},
-                          {destination.metaDataId, Part::ResponseOut}});
+            typeSlots.insert(typeSlots.end(),
+                             {{destination.metaDataId, Part::ResponseIn},
+                              {destination.metaDataId, Part::ResponseOut}});
     }
-    const bool isSame = spots == m_spots;
+    const bool isSame = typeSlots == m_typeSlots;
     if (!isSame) {
         const QSignalBlocker blocker(m_list);
         m_list->clear();
-        for (size_t at = 0; at < spots.size(); ++at)
+        for (size_t at = 0; at < typeSlots.size(); ++at)
             m_list->addItem(QString());
-        m_spots = spots;
+        m_typeSlots = typeSlots;
     }
     const QString parts[] = {tr("in"), tr("out"), tr("response in"), tr("response out")};
-    for (size_t at = 0; at < m_spots.size(); ++at) {
-        const ConnectorConfig *connector = m_document.channel().connector(m_spots[at].connector);
-        const QString name = connectorLabel(m_spots[at].connector,
+    for (size_t at = 0; at < m_typeSlots.size(); ++at) {
+        const ConnectorConfig *connector = m_document.channel().connector(
+            m_typeSlots[at].connector);
+        const QString name = connectorLabel(m_typeSlots[at].connector,
                                             connector->isSource() ? QString() : connector->name);
         m_list->item(int(at))->setText(u"%1 · %2: %3"_s.arg(
-            name, parts[int(m_spots[at].part)], typeLabel(m_types, typeName(m_spots[at]))));
+            name, parts[int(m_typeSlots[at].part)], typeLabel(m_types, typeName(m_typeSlots[at]))));
     }
-    if (!isSame && !m_spots.empty())
+    if (!isSame && !m_typeSlots.empty())
         m_list->setCurrentRow(0);
 }
 
@@ -138,7 +140,7 @@ void DataTypesDialog::syncWithDocument()
         this,
         [this] {
             m_isShowing = false;
-            showSpot();
+            showTypeSlot();
         },
         Qt::QueuedConnection);
 }
@@ -146,7 +148,7 @@ void DataTypesDialog::syncWithDocument()
 // Batch and acknowledgment properties apply only to inbound messages, and validation only to
 // responses.
 std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type,
-                                                    const Spot &subpath) const
+                                                    const DataTypeSlot &subpath) const
 {
     const bool isIncoming = subpath.connector == sourceMetaDataId && subpath.part == Part::In;
     std::vector<PropertySpec> specs;
@@ -161,12 +163,12 @@ std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &t
     return specs;
 }
 
-void DataTypesDialog::showSpot()
+void DataTypesDialog::showTypeSlot()
 {
     const int row = m_list->currentRow();
-    if (row < 0 || size_t(row) >= m_spots.size())
+    if (row < 0 || size_t(row) >= m_typeSlots.size())
         return;
-    m_shown = m_spots[size_t(row)];
+    m_shown = m_typeSlots[size_t(row)];
     m_shownType = typeName(m_shown);
     const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
     const bool isResponse = m_shown.part == Part::ResponseIn || m_shown.part == Part::ResponseOut;

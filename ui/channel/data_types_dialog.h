@@ -30,25 +30,26 @@ public:
 
 private:
     enum class Part { In, Out, ResponseIn, ResponseOut };
-    struct Spot
+    struct DataTypeSlot
     {
         MetaDataId connector = sourceMetaDataId;
         Part part = Part::In;
-        bool operator==(const Spot &) const = default;
+        bool operator==(const DataTypeSlot &) const = default;
     };
 
     void fill();
     void syncWithDocument();
-    void showSpot();
-    QString typeName(const Spot &subpath) const;
-    std::vector<PropertySpec> relevant(const DataTypeDescription &type, const Spot &subpath) const;
+    void showTypeSlot();
+    QString typeName(const DataTypeSlot &subpath) const;
+    std::vector<PropertySpec> relevant(const DataTypeDescription &type,
+                                       const DataTypeSlot &subpath) const;
 
     ChannelDocument &m_document;
     std::vector<DataTypeDescription> m_types;
     QListWidget *m_list;
     PropertyForm *m_form;
-    std::vector<Spot> m_spots; ///< One per row.
-    Spot m_shown;
+    std::vector<DataTypeSlot> m_typeSlots; ///< One per row.
+    DataTypeSlot m_shown;
     QString m_shownType;
     bool m_isShowing = false;
 };

@@ -17,7 +17,7 @@ DestinationTableModel::DestinationTableModel(ChannelDocument &document, const Ch
 {
     syncWithDocument();
     connect(&document, &ChannelDocument::changed, this, &DestinationTableModel::syncWithDocument);
-    connect(&channels, &ChannelList::listChanged, this, [this] { // channels' names
+    connect(&channels, &ChannelList::listChanged, this, [this] { // Channel names may have changed.
         if (!m_ids.empty())
             Q_EMIT dataChanged(index(0, Endpoint), index(rowCount() - 1, Endpoint));
     });
@@ -66,7 +66,7 @@ void DestinationTableModel::syncWithDocument()
         m_ids.insert(m_ids.begin() + at, ids[row]);
         endInsertRows();
     }
-    // The same rows now, perhaps in another order.
+    // The set of rows now matches, but their order may differ.
     for (size_t row = 0; row < ids.size(); ++row) {
         if (m_ids[row] == ids[row])
             continue;

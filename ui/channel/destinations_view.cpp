@@ -24,8 +24,8 @@
 namespace millrace::ui {
 
 namespace {
-constexpr int fewestTableRows = 4;
-constexpr int mostTableRows = 8;
+constexpr int minTableRows = 4;
+constexpr int maxTableRows = 8;
 } // namespace
 
 DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList &channels,
@@ -87,7 +87,7 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     if (m_model->rowCount() > 0)
         m_table->setCurrentIndex(m_model->index(0, DestinationTableModel::Name));
     update();
-    const int rows = std::clamp(m_model->rowCount(), fewestTableRows, mostTableRows);
+    const int rows = std::clamp(m_model->rowCount(), minTableRows, maxTableRows);
     m_rows->setSizes({scaled(28, this) * (rows + 1), scaled(520, this)});
 }
 
@@ -118,8 +118,8 @@ void DestinationsView::makeCommands()
             action->setIcon(icon(command.iconName));
         action->setObjectName(command.name);
         action->setShortcut(command.key);
-        action->setShortcutContext(
-            Qt::WidgetShortcut); // in the form, Delete and Alt+↓ mean something else
+        // Delete and Alt+Down have other meanings in the form.
+        action->setShortcutContext(Qt::WidgetShortcut);
         action->setToolTip(withKey(command.text, command.key.toString(QKeySequence::NativeText)));
         connect(action, &QAction::triggered, this, runs[m_commands.size()]);
         m_table->addAction(action);

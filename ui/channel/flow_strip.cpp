@@ -21,7 +21,7 @@ namespace {
 
 constexpr double nodeHeight = 44;
 constexpr double iconSide = 16;
-constexpr double mostTitle = 132;
+constexpr double maxTitleWidth = 132;
 constexpr double frameTop = 4; // Space for the frame's label.
 constexpr double framePadding = 8;
 constexpr double dotSide = 12;
@@ -106,7 +106,8 @@ private:
 
 } // namespace
 
-FlowNode::FlowNode(FlowTarget subpath, QWidget *parent) : QAbstractButton(parent), m_spot(subpath)
+FlowNode::FlowNode(FlowTarget subpath, QWidget *parent)
+    : QAbstractButton(parent), m_flowTarget(subpath)
 {
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
@@ -168,8 +169,8 @@ QSize FlowNode::sizeHint() const
 {
     const QFontMetrics small(secondaryFont(font()));
     const int text =
-        std::max(std::min(fontMetrics().horizontalAdvance(m_title), scaled(mostTitle, this)),
-                 std::min(small.horizontalAdvance(m_detail), scaled(mostTitle, this)))
+        std::max(std::min(fontMetrics().horizontalAdvance(m_title), scaled(maxTitleWidth, this)),
+                 std::min(small.horizontalAdvance(m_detail), scaled(maxTitleWidth, this)))
         + 2;
     return {text + scaled(iconSide + 5 + 2 * 12, this), scaled(nodeHeight + dotSide, this)};
 }

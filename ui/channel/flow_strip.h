@@ -32,7 +32,7 @@ class FlowNode : public QAbstractButton
 public:
     FlowNode(FlowTarget subpath, QWidget *parent);
 
-    const FlowTarget &subpath() const { return m_spot; }
+    const FlowTarget &subpath() const { return m_flowTarget; }
     void setTexts(const QString &iconName, const QString &title, const QString &detail);
     void setCurrent(bool isCurrent);
     /// An inactive node is drawn dashed.
@@ -48,7 +48,7 @@ protected:
 private:
     void describe();
 
-    FlowTarget m_spot;
+    FlowTarget m_flowTarget;
     QString m_iconName;
     QString m_title;
     QString m_detail;

@@ -10,8 +10,8 @@ namespace millrace::ui {
 namespace {
 
 constexpr int sampleCount = 20;
-constexpr double rowBytes = 90; // of a message's or connector's row with its index entries
-constexpr double typicalMessage = 1500; // where there is no message to measure
+constexpr double rowBytes = 90; // The overhead of a row and its index entries.
+constexpr double typicalMessage = 1500; // Used if there is no message to measure.
 constexpr qint64 millisPerDay = 24 * 60 * 60 * 1000;
 
 double bytesOf(const std::optional<Content> &content)
@@ -60,8 +60,8 @@ std::array<double, storageRowCount> messageBytes(const Message &message)
     for (const ConnectorMessage &connector : message.connectorMessages) {
         const bool isSource = connector.isSource();
         if (isSource) {
-            add(StorageRow::Raw,
-                bytesOf(connector.raw)); // a destination's raw is the source's encoded, kept once
+            // A destination's Raw content is the source's Encoded content and is stored only once.
+            add(StorageRow::Raw, bytesOf(connector.raw));
             add(StorageRow::ProcessedRaw, bytesOf(connector.processedRaw));
             add(StorageRow::SourceMap, bytesOf(connector.sourceMap));
         }
@@ -134,13 +134,13 @@ void StorageMeter::load()
         this, m_messageService.loadMessage(m_id, next),
         [this](const Result<Message> &message) {
             if (message) // it may be gone by now
-                take(*message);
+                addSample(*message);
             load();
         },
         [this] { m_isMeasuring = false; });
 }
 
-void StorageMeter::take(const Message &message)
+void StorageMeter::addSample(const Message &message)
 {
     const auto bytes = messageBytes(message);
     for (size_t row = 0; row < bytes.size(); ++row)

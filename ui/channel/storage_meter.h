@@ -29,7 +29,7 @@ Q_SIGNALS:
 
 private:
     void load();
-    void take(const Message &message);
+    void addSample(const Message &message);
     void finish();
 
     MessageService &m_messageService;

@@ -41,7 +41,7 @@ int modeIndex(StorageMode mode)
                - allStorageModes.begin());
 }
 
-// Ticks and dashes, the chosen mode's column tinted between two lines, a conflict marked.
+// Paints check marks and dashes, highlights the selected mode's column and marks conflicts.
 class StorageDelegate : public QStyledItemDelegate
 {
 public:
@@ -105,7 +105,7 @@ public:
     }
 };
 
-// The chosen mode's title is part of its column.
+// Extends the highlight of the selected mode's column into the header.
 class StorageHeader : public QHeaderView
 {
 public:
@@ -313,14 +313,14 @@ void StorageView::showConflicts()
     const QString mode = StorageTableModel::modeTitle(channel.storageMode);
     QStringList who;
     QStringList subpath;
-    QString spotName;
+    QString linkText;
     const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0)
                               .data(StorageTableModel::ConflictRole)
                               .toBool();
     if (isSource) {
         who += tr("The source queue is on.");
         subpath = QStringList{u"source"_s, u"sourceConnectorProperties/respondAfterProcessing"_s};
-        spotName = tr("Go to the source queue");
+        linkText = tr("Go to the source queue");
     }
     for (const ConnectorConfig &destination : channel.destinations) {
         const DestinationSettings settings = DestinationSettings::from(destination.properties);
@@ -333,7 +333,7 @@ void StorageView::showConflicts()
         if (subpath.isEmpty()) {
             subpath = QStringList{u"destinations"_s, QString::number(destination.metaDataId),
                                   u"destinationConnectorProperties/queueEnabled"_s};
-            spotName = tr("Go to the queue of D%1").arg(destination.metaDataId);
+            linkText = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
     }
     // Find the sufficient mode that stores the least. The modes are ordered from most to least.
@@ -352,7 +352,7 @@ void StorageView::showConflicts()
                     ? tr("%1 does not support a source queue.").arg(mode)
                     : tr("%1 does not support a destination queue.").arg(mode),
                 who.join(QLatin1Char(' ')),
-                {{spotName, [this, subpath] { Q_EMIT spotRequested(subpath); }},
+                {{linkText, [this, subpath] { Q_EMIT subpathRequested(subpath); }},
                  {tr("Use %1").arg(StorageTableModel::modeTitle(enough)),
                   [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
 }

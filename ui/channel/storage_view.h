@@ -38,7 +38,7 @@ public:
 
 Q_SIGNALS:
     void sentenceChanged();
-    void spotRequested(const QStringList &subpath); ///< Asks ChannelPage to navigate there.
+    void subpathRequested(const QStringList &subpath); ///< Asks ChannelPage to navigate there.
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

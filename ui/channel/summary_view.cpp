@@ -124,7 +124,7 @@ std::vector<FormGroup> pruningGroups()
                                        "enabled for the Data Pruner.")}}}};
 }
 
-// Scrolls up and down only, so it is as wide as its fields need, also when they change.
+// Scrolls only vertically, so its minimum width tracks that of its fields.
 class ColumnScrollArea : public QScrollArea
 {
 public:
@@ -397,8 +397,8 @@ void SummaryView::goTo(const QString &item)
 void SummaryView::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(
-        rect(), Tokens::of(palette())[Token::Line]); // shows as the line between the two halves
+    // The background shows through as the divider between the two halves.
+    painter.fillRect(rect(), Tokens::of(palette())[Token::Line]);
 }
 
 } // namespace millrace::ui

@@ -47,11 +47,11 @@ void CallTip::open(const ScriptFunction &function, int argument, const QPoint &a
         size = QSize(scaled(560, this), heightForWidth(scaled(560, this)));
     QRect rect(QPoint(at.x(), at.y() - size.height() - 1), size);
     if (const QScreen *screen = QGuiApplication::screenAt(at)) {
-        const QRect room = screen->availableGeometry();
-        if (rect.top() < room.top())
+        const QRect available = screen->availableGeometry();
+        if (rect.top() < available.top())
             rect.moveTop(at.y() + lineHeight);
-        rect.moveLeft(std::clamp(rect.left(), room.left(),
-                                 std::max(room.left(), room.right() - size.width())));
+        rect.moveLeft(std::clamp(rect.left(), available.left(),
+                                 std::max(available.left(), available.right() - size.width())));
     }
     setGeometry(rect);
     show();

@@ -8,7 +8,7 @@
 namespace millrace::ui {
 
 /// A tooltip with a function's signature and description, showing the current argument in bold. It
-/// never takes focus and has no error states. GUI thread only.
+/// never takes focus and has no error states. UI thread only.
 class CallTip : public QLabel
 {
     Q_OBJECT

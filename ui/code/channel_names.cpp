@@ -61,14 +61,14 @@ qsizetype MapKeySources::bytes() const
                            [](qsizetype sum, const QByteArray &text) { return sum + text.size(); });
 }
 
-MapKeySources keyTexts(const ChannelConfig &channel)
+MapKeySources collectMapKeySources(const ChannelConfig &channel)
 {
     MapKeySources found;
     collectTexts(channel.document, found);
     return found;
 }
 
-QStringList variablesOf(const MapKeySources &texts)
+QStringList findMapKeys(const MapKeySources &texts)
 {
     QSet<QString> keys;
     for (const QByteArray &key : texts.keys)

@@ -25,11 +25,11 @@ struct MapKeySources
     qsizetype bytes() const;
     bool operator==(const MapKeySources &) const = default;
 };
-/// Collects the input for variablesOf().
-MapKeySources keyTexts(const ChannelConfig &channel);
+/// Collects the input for findMapKeys().
+MapKeySources collectMapKeySources(const ChannelConfig &channel);
 /// Returns the sorted keys used in Mapper steps, `${key}` and calls such as
 /// `channelMap.put('key')`.
-QStringList variablesOf(const MapKeySources &texts);
+QStringList findMapKeys(const MapKeySources &texts);
 /// Returns the functions of the templates that apply to `context`; CodeContext::None selects all.
 std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates,
                                         CodeContext context);

@@ -177,8 +177,8 @@ void CodeArea::replaceText(const QString &text)
     while (start > 0 && (isInCharacter(now, start) || isInCharacter(then, start)))
         --start;
     qsizetype same = 0;
-    const qsizetype most = std::min(now.size(), then.size()) - start;
-    while (same < most && now[now.size() - 1 - same] == then[then.size() - 1 - same])
+    const qsizetype maxCount = std::min(now.size(), then.size()) - start;
+    while (same < maxCount && now[now.size() - 1 - same] == then[then.size() - 1 - same])
         ++same;
     while (same > 0 && isInCharacter(now, now.size() - same))
         --same;
@@ -573,9 +573,9 @@ void CodeArea::paintSymbols(QPainter &painter)
         int left = 0;
         for (int before = 0; before < margin; ++before)
             left += send(SCI_GETMARGINWIDTHN, before);
-        const QRect room(left, y, send(SCI_GETMARGINWIDTHN, margin), lineHeight);
+        const QRect available(left, y, send(SCI_GETMARGINWIDTHN, margin), lineHeight);
         QRect square(0, 0, side, side);
-        square.moveCenter(room.center());
+        square.moveCenter(available.center());
         paintIcon(&painter, square, name, tokens[ink]);
     };
     const int first = send(SCI_GETFIRSTVISIBLELINE);

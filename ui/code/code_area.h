@@ -14,7 +14,7 @@ namespace millrace::ui {
 /// commands. Completion, problems and search are handled by ScriptEditor.
 ///
 /// Positions are zero-based UTF-8 byte offsets and lines are zero-based. They are passed to
-/// Scintilla unchecked; no method reports errors. GUI thread only.
+/// Scintilla unchecked; no method reports errors. UI thread only.
 class CodeArea : public QsciScintilla
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ public:
         WarningMark,
         FoundMark,
         OccurrenceMark,
-        AutoBracketMark /* `)` of a completion, till it is passed */
+        AutoBracketMark ///< The `)` inserted by a completion, until the caret passes it.
     };
     /// Scintilla marker numbers for the left margin.
     enum Symbol { ErrorSymbol = 1, WarningSymbol };

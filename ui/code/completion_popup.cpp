@@ -20,7 +20,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int mostRows = 9;
+constexpr int maxShownRows = 9;
 
 QString letterOf(CompletionItem::Kind kind)
 {
@@ -167,13 +167,13 @@ void CompletionPopup::open(std::vector<CompletionItem> items, const QPoint &at, 
     m_model->setItems(std::move(items));
     m_list->setCurrentIndex(m_model->index(0));
     showDetail();
-    place(at, lineHeight);
+    showNear(at, lineHeight);
     show();
 }
 
-void CompletionPopup::place(const QPoint &at, int lineHeight)
+void CompletionPopup::showNear(const QPoint &at, int lineHeight)
 {
-    const int rows = std::min(mostRows, m_model->rowCount());
+    const int rows = std::min(maxShownRows, m_model->rowCount());
     int width = 0;
     for (int row = 0; row < std::min(m_model->rowCount(), 100); ++row)
         width = std::max(width, m_list->sizeHintForIndex(m_model->index(row)).width());
@@ -188,11 +188,11 @@ void CompletionPopup::place(const QPoint &at, int lineHeight)
     const int height = rows * m_list->sizeHintForRow(0) + detailHeight + 2;
     QRect rect(at.x() - scaled(28, this), at.y() + lineHeight, width, height);
     if (const QScreen *screen = QGuiApplication::screenAt(at)) {
-        const QRect room = screen->availableGeometry();
-        if (rect.bottom() > room.bottom() && at.y() - height >= room.top())
+        const QRect available = screen->availableGeometry();
+        if (rect.bottom() > available.bottom() && at.y() - height >= available.top())
             rect.moveBottom(at.y() - 1);
-        rect.moveLeft(
-            std::clamp(rect.left(), room.left(), std::max(room.left(), room.right() - width)));
+        rect.moveLeft(std::clamp(rect.left(), available.left(),
+                                 std::max(available.left(), available.right() - width)));
     }
     setGeometry(rect);
 }
@@ -210,8 +210,8 @@ bool CompletionPopup::moveBy(const QKeyEvent &event)
     switch (event.key()) {
     case Qt::Key_Down: row = row == last ? 0 : row + 1; break;
     case Qt::Key_Up: row = row <= 0 ? last : row - 1; break;
-    case Qt::Key_PageDown: row = std::min(last, row + mostRows); break;
-    case Qt::Key_PageUp: row = std::max(0, row - mostRows); break;
+    case Qt::Key_PageDown: row = std::min(last, row + maxShownRows); break;
+    case Qt::Key_PageUp: row = std::max(0, row - maxShownRows); break;
     default: return false;
     }
     if (event.modifiers() & ~Qt::KeypadModifier)

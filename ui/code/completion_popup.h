@@ -29,7 +29,7 @@ private:
 };
 
 /// The completion list of ScriptEditor, with a description of the current item. It never takes
-/// focus, so the editor forwards keys to it. It has no error states. GUI thread only.
+/// focus, so the editor forwards keys to it. It has no error states. UI thread only.
 class CompletionPopup : public QFrame
 {
     Q_OBJECT
@@ -55,7 +55,7 @@ protected:
 
 private:
     void showDetail();
-    void place(const QPoint &at, int lineHeight);
+    void showNear(const QPoint &at, int lineHeight);
 
     CompletionModel *m_model;
     QListView *m_list;

@@ -18,7 +18,7 @@ class CodeArea;
 /// the next match, with Shift the previous one, wrapping around; Esc closes the bar.
 ///
 /// An invalid regular expression marks the search field and shows the error instead of the match
-/// count. GUI thread only.
+/// count. UI thread only.
 class FindBar : public QFrame
 {
     Q_OBJECT

@@ -67,11 +67,11 @@ void ProblemStrip::paintEvent(QPaintEvent *)
               isError ? u"error"_s : u"warning"_s, ink);
     x += side + scaled(8, this);
     const auto draw = [&](const QString &text, const QColor &color) {
-        const int room = width() - scaled(12, this) - x;
+        const int available = width() - scaled(12, this) - x;
         painter.setPen(color);
-        painter.drawText(QRect(x, 0, room, height()),
+        painter.drawText(QRect(x, 0, available, height()),
                          Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
-                         fontMetrics().elidedText(text, Qt::ElideRight, room));
+                         fontMetrics().elidedText(text, Qt::ElideRight, available));
         x += fontMetrics().horizontalAdvance(text) + scaled(8, this);
     };
     draw(m_count, ink);

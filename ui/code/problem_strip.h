@@ -18,7 +18,7 @@ struct CodeProblem
 
 /// A strip below an editor that shows the number of problems and the first one. It is hidden while
 /// there are none. The owner connects clicked() to go to the problem. It only displays what it is
-/// given and cannot fail. GUI thread only.
+/// given and cannot fail. UI thread only.
 class ProblemStrip : public QAbstractButton
 {
     Q_OBJECT

@@ -14,7 +14,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr size_t mostItems = 200;
+constexpr size_t maxCompletionItems = 200;
 
 using Kind = CompletionItem::Kind;
 
@@ -259,7 +259,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
     }
     std::stable_sort(scored.begin(), scored.end(),
                      [](const auto &a, const auto &b) { return a.first > b.first; });
-    scored.resize(std::min(scored.size(), mostItems));
+    scored.resize(std::min(scored.size(), maxCompletionItems));
     std::vector<CompletionItem> items;
     std::transform(std::make_move_iterator(scored.begin()), std::make_move_iterator(scored.end()),
                    std::back_inserter(items), [](auto &&entry) { return std::move(entry.second); });

@@ -54,8 +54,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name);
 CompletionQuery completionQuery(const QString &line);
 
 /// Computes completions from the script API, map keys, code templates, Java classes and the
-/// script's own words. It cannot fail; a query without matches gives an empty list. GUI thread
-/// only.
+/// script's own words. It cannot fail; a query without matches gives an empty list. UI thread only.
 class ScriptCompletion
 {
 public:

@@ -19,7 +19,7 @@ class FindBar;
 /// and replace.
 ///
 /// Syntax is checked on a worker thread while the user types. Problems are marked in the text and
-/// summarized in a strip below it; they never block editing. Lines and columns are one-based. GUI
+/// summarized in a strip below it; they never block editing. Lines and columns are one-based. UI
 /// thread only.
 class ScriptEditor : public QWidget
 {

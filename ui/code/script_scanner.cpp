@@ -338,7 +338,7 @@ private:
         }
     }
 
-    // `{` or `${`: code inside other text.
+    // Scans an embedded expression that starts with `{` or `${`.
     void hole(qsizetype length)
     {
         take(length, mode() == Mode::Template ? Style::String : Style::Tag);

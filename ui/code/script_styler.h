@@ -10,7 +10,7 @@ class QsciScintilla;
 namespace millrace::ui {
 
 /// Applies the styles and fold levels from scanScriptLine() to a Scintilla editor, which must
-/// outlive it. Any text is accepted without errors. GUI thread only.
+/// outlive it. Any text is accepted without errors. UI thread only.
 class ScriptStyler
 {
 public:

@@ -164,37 +164,40 @@ void ChannelCommands::trigger(Command command)
 
 void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &ids)
 {
-    const std::map<Command, ChannelAction> verbs{{Command::Deploy, ChannelAction::Deploy},
-                                                 {Command::Undeploy, ChannelAction::Undeploy},
-                                                 {Command::Start, ChannelAction::Start},
-                                                 {Command::Stop, ChannelAction::Stop},
-                                                 {Command::Pause, ChannelAction::Pause}};
-    const auto verb = verbs.find(command);
-    if (ids.size() == 1 || verb == verbs.end()) {
+    const std::map<Command, ChannelAction> actionsByCommand{
+        {Command::Deploy, ChannelAction::Deploy},
+        {Command::Undeploy, ChannelAction::Undeploy},
+        {Command::Start, ChannelAction::Start},
+        {Command::Stop, ChannelAction::Stop},
+        {Command::Pause, ChannelAction::Pause}};
+    const auto channelAction = actionsByCommand.find(command);
+    if (ids.size() == 1 || channelAction == actionsByCommand.end()) {
         for (const ChannelId &id : ids)
             run(command, id);
         return;
     }
-    const auto runVerb = [this, verb = verb->second](const std::vector<ChannelId> &fit) {
-        whenReady(
-            this, m_deploymentService.applyToSet(verb, fit),
-            [this, verb, count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
-                QStringList reasons;
-                for (const ChannelFailure &failure : failures)
-                    reasons << failure.error.message;
-                if (!reasons.isEmpty())
-                    Q_EMIT failed(failures.size() == 1 ? tr("The action failed for 1 channel.")
-                                                       : tr("The action failed for %n channels.",
-                                                            nullptr, int(failures.size())),
-                                  reasons.join(QLatin1Char('\n')));
-                else if (verb == ChannelAction::Deploy)
-                    Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
-            });
-    };
+    const auto runAction =
+        [this, channelAction = channelAction->second](const std::vector<ChannelId> &fit) {
+            whenReady(this, m_deploymentService.applyToSet(channelAction, fit),
+                      [this, channelAction,
+                       count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
+                          QStringList reasons;
+                          for (const ChannelFailure &failure : failures)
+                              reasons << failure.error.message;
+                          if (!reasons.isEmpty())
+                              Q_EMIT failed(failures.size() == 1
+                                                ? tr("The action failed for 1 channel.")
+                                                : tr("The action failed for %n channels.", nullptr,
+                                                     int(failures.size())),
+                                            reasons.join(QLatin1Char('\n')));
+                          else if (channelAction == ChannelAction::Deploy)
+                              Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
+                      });
+        };
     if (command == Command::Deploy)
-        whenSaved(ids, runVerb);
+        whenSaved(ids, runAction);
     else
-        runVerb(ids);
+        runAction(ids);
 }
 
 // Saves the channels in order. One that fails to save is reported and skipped.
@@ -236,15 +239,16 @@ void ChannelCommands::deploy(const ChannelId &id)
     whenSaved({id}, [this](const std::vector<ChannelId> &saved) {
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
-            const bool isTold = snapshot && reportQueuedMessages(*snapshot);
-            whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, channel),
-                      [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
-                          if (!done)
-                              Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
-                                            done.error().message);
-                          else if (!isTold)
-                              Q_EMIT deployed(tr("%1 is deployed.").arg(name));
-                      });
+            const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
+            whenReady(
+                this, m_deploymentService.apply(ChannelAction::Deploy, channel),
+                [this, wasReported, name = m_channels.name(channel)](const Result<void> &done) {
+                    if (!done)
+                        Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
+                                      done.error().message);
+                    else if (!wasReported)
+                        Q_EMIT deployed(tr("%1 is deployed.").arg(name));
+                });
         }
     });
 }

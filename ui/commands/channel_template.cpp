@@ -27,9 +27,9 @@ QByteArray readResource(const QString &path)
     return opened ? file.readAll() : QByteArray();
 }
 
-void fill(QByteArray &xml, const char *place, const QString &value)
+void fill(QByteArray &xml, const char *placeholder, const QString &value)
 {
-    xml.replace(QByteArray("{{") + place + "}}", value.toHtmlEscaped().toUtf8());
+    xml.replace(QByteArray("{{") + placeholder + "}}", value.toHtmlEscaped().toUtf8());
 }
 
 } // namespace

@@ -19,12 +19,12 @@ NavigationTarget NavigationTarget::fromString(const QString &text)
     QStringList segments = text.split(QLatin1Char('/'));
     for (QString &segment : segments)
         segment = QUrl::fromPercentEncoding(segment.toLatin1());
-    NavigationTarget place;
-    place.page = segments.takeFirst();
+    NavigationTarget location;
+    location.page = segments.takeFirst();
     if (!segments.isEmpty())
-        place.subject = segments.takeFirst();
-    place.subpath = segments;
-    return place;
+        location.subject = segments.takeFirst();
+    location.subpath = segments;
+    return location;
 }
 
 } // namespace millrace::ui

@@ -22,9 +22,9 @@ public:
     using QWidget::QWidget;
 
     /// Returns the current position, for the navigation history and the saved session.
-    virtual NavigationTarget place() const = 0;
+    virtual NavigationTarget location() const = 0;
     /// Navigates within the page. If the subpath no longer exists, goes to the nearest match.
-    virtual void goTo(const NavigationTarget &place) = 0;
+    virtual void goTo(const NavigationTarget &location) = 0;
     /// Returns the tab's title.
     virtual QString title() const = 0;
     /// Returns the name of the tab's icon; see icon().
@@ -48,7 +48,7 @@ Q_SIGNALS:
     /// Emitted when the position changes. Adds an entry to the navigation history.
     void moved();
     /// Asks the main window to navigate to a target on any page.
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
     /// Emitted when the page's subject has been deleted. The page is then closed.
     void subjectRemoved();
 };

@@ -19,7 +19,7 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     setObjectName(u"clearStatistics"_s);
     setWindowTitle(tr("Clear statistics"));
     auto *layout = new QVBoxLayout(this);
-    layout->setSizeConstraint(QLayout::SetFixedSize); // as high as the sentence needs
+    layout->setSizeConstraint(QLayout::SetFixedSize); // Fit the height to the text.
     layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
                                scaled(16, this));
     layout->setSpacing(scaled(8, this));

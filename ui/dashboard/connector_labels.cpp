@@ -11,7 +11,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Words
+struct ConnectorLabelsTr
 {
     Q_DECLARE_TR_FUNCTIONS(ConnectorWords)
 };
@@ -21,7 +21,7 @@ struct Words
 QString connectorName(const ConnectorSnapshot &connector)
 {
     return connector.metaDataId == sourceMetaDataId
-        ? Words::tr("Source")
+        ? ConnectorLabelsTr::tr("Source")
         : u"D%1 %2"_s.arg(connector.metaDataId).arg(connector.name);
 }
 
@@ -36,11 +36,11 @@ QString connectorIcon(const ConnectorSnapshot &connector)
 QString connectionStateText(const ConnectorSnapshot &connector)
 {
     if (!connector.enabled)
-        return Words::tr("Disabled");
+        return ConnectorLabelsTr::tr("Disabled");
     if (connector.state != ChannelState::Started)
         return channelStateLabel(connector.state);
     if (connector.connection == ConnectionState::Connected && connector.connectionCount > 0)
-        return Words::tr("%1 connected").arg(connector.connectionCount);
+        return ConnectorLabelsTr::tr("%1 connected").arg(connector.connectionCount);
     return connectionStateLabel(connector.connection);
 }
 

@@ -211,20 +211,20 @@ void DashboardPage::showMenu(const QPoint &position)
     menu.exec(m_view->viewport()->mapToGlobal(position));
 }
 
-NavigationTarget DashboardPage::place() const
+NavigationTarget DashboardPage::location() const
 {
     return {u"dashboard"_s, {}, {}};
 }
 
-void DashboardPage::goTo(const NavigationTarget &place)
+void DashboardPage::goTo(const NavigationTarget &location)
 {
-    if (!place.subpath.isEmpty()) {
-        m_commands.setSelection({place.subpath[0]});
-        selectChannel(place.subpath[0]);
-        expandChannel(place.subpath[0]);
+    if (!location.subpath.isEmpty()) {
+        m_commands.setSelection({location.subpath[0]});
+        selectChannel(location.subpath[0]);
+        expandChannel(location.subpath[0]);
     } else if (m_commands.selection().empty() && !m_channels.all().empty()) {
-        m_commands.setSelection(
-            {m_channels.all().front().id}); // so that the commands have something to act on
+        // Select a channel so that the commands have a target.
+        m_commands.setSelection({m_channels.all().front().id});
     } else if (m_commands.selection().size() == 1) {
         selectChannel(m_commands.selection().front());
     }

@@ -34,8 +34,8 @@ public:
                   QWidget *parent = nullptr);
     ~DashboardPage() override;
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
 

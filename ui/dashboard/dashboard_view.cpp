@@ -187,7 +187,8 @@ void DashboardView::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const QString channel = currentIndex().data(DashboardModel::ChannelIdRole).toString();
-    if (event->key() == Qt::Key_F2 && !channel.isEmpty()) { // a group is renamed in the workspace
+    // Groups are renamed in the workspace pane.
+    if (event->key() == Qt::Key_F2 && !channel.isEmpty()) {
         Q_EMIT renameRequested(channel);
         return;
     }

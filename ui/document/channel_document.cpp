@@ -146,7 +146,7 @@ void ChannelDocument::compareWithStored()
     }
     m_stored = stored->document;
     m_saved = m_stored; // No undo state matches the stored version now.
-    Q_EMIT changedElsewhere();
+    Q_EMIT changedExternally();
 }
 
 void ChannelDocument::reload()

@@ -53,7 +53,7 @@ public:
     /// to the latest request.
     void save();
     /// Checks whether the stored channel was changed by someone else. If so, reloads it, or emits
-    /// changedElsewhere() if there are unsaved edits.
+    /// changedExternally() if there are unsaved edits.
     void compareWithStored();
     /// Loads the stored channel, discarding unsaved edits.
     void reload();
@@ -70,7 +70,7 @@ Q_SIGNALS:
     void flushRequested();
     /// Emitted if the stored channel changed while there are unsaved edits. Saving overwrites that
     /// change.
-    void changedElsewhere();
+    void changedExternally();
 
 private:
     class EditCommand;

@@ -73,7 +73,7 @@ void setOperator(PropertyTree &rule, const QByteArray &name)
                          {"operator", {}, name, {}});
 }
 
-// The first rule has no operator, the others must.
+// Every rule except the first must have an operator.
 void normalizeOperator(PropertyTree &rule, bool isFirst)
 {
     const QByteArray name = rule.value("operator").trimmed();
@@ -333,16 +333,16 @@ StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, co
     if (path.empty() || !stepElement(document, list, path))
         return {};
     StepPath around(path.begin(), path.end() - 1);
-    StepPath neighbour = path;
-    neighbour.back() += direction;
-    if (const PropertyTree *step = stepElement(document, list, neighbour)) {
+    StepPath neighbor = path;
+    neighbor.back() += direction;
+    if (const PropertyTree *step = stepElement(document, list, neighbor)) {
         if (const PropertyTree *children = stepChildren(*step)) {
-            neighbour.push_back(direction < 0 ? int(children->children.size()) : 0);
-            return neighbour;
+            neighbor.push_back(direction < 0 ? int(children->children.size()) : 0);
+            return neighbor;
         }
         if (direction > 0)
-            ++neighbour.back();
-        return neighbour;
+            ++neighbor.back();
+        return neighbor;
     }
     if (around.empty())
         return {};

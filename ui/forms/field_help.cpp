@@ -17,7 +17,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double columnWidth = 232;
-constexpr double leastList = 96;
+constexpr double minListHeight = 96;
 
 // Its rows can be dragged into text fields.
 class VariableList : public QListWidget
@@ -111,8 +111,8 @@ FieldHelp::FieldHelp(QWidget *parent)
     m_variables->setAccessibleName(tr("Variables for templates"));
     m_variables->setToolTip(
         tr("Drag a variable into a field, or double-click to insert it at the cursor"));
-    m_variables->setFocusPolicy(
-        Qt::TabFocus); // a click leaves the field its selection, which the variable replaces
+    // A click must not clear the field's selection, which the variable replaces.
+    m_variables->setFocusPolicy(Qt::TabFocus);
     m_variables->setFrameShape(QFrame::NoFrame);
     m_variables->setFont(code);
     m_variables->setDragEnabled(true);
@@ -121,7 +121,7 @@ FieldHelp::FieldHelp(QWidget *parent)
     m_variables->setTextElideMode(Qt::ElideMiddle);
     m_variables->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_variables->viewport()->setAutoFillBackground(false);
-    m_variables->setMinimumHeight(scaled(leastList, this));
+    m_variables->setMinimumHeight(scaled(minListHeight, this));
     layout->addWidget(m_variables, 1);
     connect(m_variables, &QListWidget::itemActivated, this,
             [this](QListWidgetItem *item) { Q_EMIT variableChosen(item->text()); });

@@ -61,8 +61,8 @@ std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs)
         return group.column == FormColumn::Left;
     });
     if (isLeftEmpty && !groups.empty())
-        groups.back().column =
-            FormColumn::Left; // the connector's own settings come behind the shared ones
+        // Connector-specific settings follow the shared ones.
+        groups.back().column = FormColumn::Left;
     return groups;
 }
 

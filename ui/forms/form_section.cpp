@@ -21,7 +21,7 @@ namespace millrace::ui {
 namespace {
 constexpr double controlHeight = 28;
 constexpr double labelGap = 16;
-constexpr double mostLabel = 176;
+constexpr double maxLabelWidth = 176;
 } // namespace
 
 FormRow::FormRow(PropertyField *field, QWidget *parent)
@@ -52,7 +52,7 @@ int FormRow::labelHint() const
     if (m_field->hasOwnLabel())
         return 0;
     return std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
-                    scaled(mostLabel, this));
+                    scaled(maxLabelWidth, this));
 }
 
 void FormRow::setLabelWidth(int width)

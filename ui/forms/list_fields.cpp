@@ -18,8 +18,8 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int fewestRows = 2;
-constexpr int mostRows = 8;
+constexpr int minVisibleRows = 2;
+constexpr int maxShownRows = 8;
 
 using Rows = RowsField::Rows;
 
@@ -33,7 +33,8 @@ PropertyTree textElement(const QByteArray &name, const QString &text)
     return {name, {}, text.toUtf8(), {}};
 }
 
-// <entry><string>name</string><list><string>value</string> …</list></entry>; a row a value.
+// Reads <entry><string>name</string><list><string>value</string> …</list></entry>, one row per
+// value.
 Rows nameValues(const PropertyTree &list)
 {
     Rows rows;
@@ -176,7 +177,7 @@ void RowsField::read(const PropertyTree &properties)
     const PropertyTree *list = properties.find(spec().key);
     const Rows wanted = list ? readRows(spec().kind, *list) : Rows();
     if (wanted == rows())
-        return; // an empty row that is being filled stays
+        return; // Keep an empty row that the user is filling in.
     m_isReading = true;
     m_table->setRowCount(int(wanted.size()));
     for (int row = 0; row < m_table->rowCount(); ++row) {
@@ -255,7 +256,7 @@ bool RowsField::eventFilter(QObject *watched, QEvent *event)
 
 void RowsField::fitHeight()
 {
-    const int rows = std::clamp(m_table->rowCount(), fewestRows, mostRows);
+    const int rows = std::clamp(m_table->rowCount(), minVisibleRows, maxShownRows);
     const int header = m_table->horizontalHeader()->isVisibleTo(m_table)
         ? m_table->horizontalHeader()->sizeHint().height()
         : 0;

@@ -30,7 +30,9 @@ public:
     QTableWidget *table() const { return m_table; }
 
 Q_SIGNALS:
-    void edited(); ///< The user changed columns().
+    /// Emitted when the user changes columns(), even if the result is invalid. Validate it with
+    /// metaDataColumnProblem().
+    void edited();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -13,7 +13,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int mostPorts = 65535;
+constexpr int maxPortNumber = 65535;
 
 // Marks a validator message of the engine for translation.
 [[maybe_unused]] constexpr const char *sentences[] = {
@@ -43,13 +43,13 @@ QString orVariable(const PropertySpec &spec)
 
 std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &value)
 {
-    const int least = spec.defaultValue == "0" ? 0 : 1; // where 0 is the default, it means any
+    const int minValue = spec.defaultValue == "0" ? 0 : 1; // A default of 0 means any port.
     bool isNumber = false;
     const int port = value.trimmed().toInt(&isNumber);
-    if (isNumber && port >= least && port <= mostPorts)
+    if (isNumber && port >= minValue && port <= maxPortNumber)
         return std::nullopt;
     const QString allowed = PropertyCheckTr::tr("Use %1–%2%3.")
-                                .arg(QString::number(least), QString::number(mostPorts),
+                                .arg(QString::number(minValue), QString::number(maxPortNumber),
                                      orVariable(spec));
     if (value.trimmed().isEmpty())
         return PropertyCheckTr::tr("A port is required. %1").arg(allowed);
@@ -185,7 +185,7 @@ QString acceptedText(const PropertySpec &spec)
     QStringList accepted;
     switch (spec.kind) {
     case PropertyKind::Port:
-        accepted += u"%1–%2"_s.arg(spec.defaultValue == "0" ? 0 : 1).arg(mostPorts);
+        accepted += u"%1–%2"_s.arg(spec.defaultValue == "0" ? 0 : 1).arg(maxPortNumber);
         break;
     case PropertyKind::Number:
     case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;

@@ -19,7 +19,7 @@ namespace {
 
 constexpr double twoColumnsFrom = 760;
 constexpr double edge = 16;
-constexpr double leastLabel = 104; // so that a form of short labels does not stick to the edge
+constexpr double minLabelWidth = 104; // Keeps short labels away from the edge.
 
 QScrollArea *scrollAreaOf(QWidget *widget)
 {
@@ -76,7 +76,7 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
 
 void PropertyForm::addRows(FormSection &section, const FormGroup &group)
 {
-    std::vector<QByteArray> shown; // by a field that shows two settings
+    std::vector<QByteArray> shown; // Settings already covered by a combined field.
     for (const PropertySpec &spec : group.specs) {
         if (std::find(shown.begin(), shown.end(), spec.key) != shown.end())
             continue;
@@ -86,7 +86,7 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
         auto *row = new FormRow(field, &section);
         section.addRow(row);
         m_rows.push_back(row);
-        connect(field, &PropertyField::edited, this, [this, row] { take(*row); });
+        connect(field, &PropertyField::edited, this, [this, row] { commitEdit(*row); });
         connect(field, &PropertyField::entered, this, [this, field] {
             m_current = field;
             Q_EMIT fieldEntered(field->spec());
@@ -100,11 +100,11 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
 
 const PropertyTree *PropertyForm::properties() const
 {
-    // The locator gives a tree to change; here it is only read.
+    // m_locate takes a mutable tree, but the result is only read here.
     return m_locate ? m_locate(const_cast<PropertyTree &>(m_document.tree())) : nullptr;
 }
 
-void PropertyForm::take(FormRow &row)
+void PropertyForm::commitEdit(FormRow &row)
 {
     const PropertyField &field = *row.field();
     m_edited = &row;
@@ -254,7 +254,7 @@ void PropertyForm::chain()
 
 int PropertyForm::labelWidth(FormColumn column) const
 {
-    int width = scaled(leastLabel, this);
+    int width = scaled(minLabelWidth, this);
     for (const FormSection *section : m_sections) {
         if (m_hasTwoColumns && section->column() != column)
             continue;

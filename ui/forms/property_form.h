@@ -67,7 +67,7 @@ protected:
 
 private:
     void addRows(FormSection &section, const FormGroup &group);
-    void take(FormRow &row); ///< Applies the user's edit to the document.
+    void commitEdit(FormRow &row); ///< Applies the user's edit to the document.
     void check(FormRow &row); ///< Updates the row's error message.
     void refresh(); ///< Reloads the fields from the document.
     void arrange();

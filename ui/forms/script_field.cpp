@@ -24,7 +24,7 @@ ScriptField::ScriptField(PropertySpec fieldSpec, QWidget *parent)
     m_script->setLabel(specText(spec().label));
     adopt(m_script);
     if (QWidget *area = m_script->focusProxy())
-        area->installEventFilter(this); // it is what gets the focus
+        area->installEventFilter(this); // The code area receives the focus.
     m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::textEdited, this, &PropertyField::edited);
     connect(m_script, &ScriptEditor::typingPaused, this, &PropertyField::left);

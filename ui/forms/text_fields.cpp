@@ -23,8 +23,8 @@ namespace {
 
 constexpr double numberWidth = 96;
 constexpr double textWidth = 264;
-constexpr int fewestLines = 3;
-constexpr int mostLines = 14;
+constexpr int minVisibleLines = 3;
+constexpr int maxVisibleLines = 14;
 
 bool isNumeric(PropertyKind kind)
 {
@@ -49,7 +49,7 @@ public:
 protected:
     bool event(QEvent *event) override
     {
-        if (event->type() == QEvent::Paint) { // of the frame around the viewport
+        if (event->type() == QEvent::Paint) { // Paint the frame around the viewport.
             QPainter painter(this);
             const Tokens &tokens = Tokens::of(palette());
             painter.fillRect(rect(), tokens[Token::Base]);
@@ -201,7 +201,7 @@ bool MultiLineField::insertVariable(const QString &text)
 
 void MultiLineField::fitHeight()
 {
-    const int lines = std::clamp(m_text->blockCount(), fewestLines, mostLines);
+    const int lines = std::clamp(m_text->blockCount(), minVisibleLines, maxVisibleLines);
     m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * lines + scaled(16, this));
 }
 

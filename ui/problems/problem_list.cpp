@@ -31,14 +31,14 @@ QString stepsPart(ProblemPart part)
     }
 }
 
-QString summaryItem(const ProblemLocation &place)
+QString summaryItem(const ProblemLocation &location)
 {
-    switch (place.part) {
+    switch (location.part) {
     case ProblemPart::Storage: return u"storage"_s;
     case ProblemPart::DataTypes: return u"dataTypes"_s;
     case ProblemPart::Attachments: return u"attachments"_s;
     case ProblemPart::Dependencies: return u"dependencies"_s;
-    default: return place.item;
+    default: return location.item;
     }
 }
 
@@ -57,8 +57,9 @@ ProblemList::ProblemList(ChannelService &channelService, ConfigurationService &c
     connect(&channelService, &ChannelService::channelListChanged, this,
             &ProblemList::channelListChanged);
     connect(&channelService, &ChannelService::channelsChanged, this, &ProblemList::channelsChanged);
+    // Code templates and the configuration map affect every channel.
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
-            &ProblemList::checkAll); // code templates, the configuration map
+            &ProblemList::checkAll);
     connect(&documents, &ChannelDocuments::opened, this, &ProblemList::watch);
     for (const auto &document : documents.all())
         watch(document.get());
@@ -113,32 +114,33 @@ QString ProblemList::countText(const Count &count)
                               : tr("%1, %2").arg(errors, warnings);
 }
 
-NavigationTarget ProblemList::placeOf(const ChannelId &id, const ChannelProblem &problem)
+NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProblem &problem)
 {
-    const ProblemLocation &place = problem.place;
+    const ProblemLocation &location = problem.location;
     const QString page = u"channel"_s;
-    switch (place.part) {
+    switch (location.part) {
     case ProblemPart::Summary:
     case ProblemPart::Storage:
     case ProblemPart::DataTypes:
     case ProblemPart::Attachments:
-    case ProblemPart::Dependencies: return {page, id, {u"summary"_s, summaryItem(place)}};
+    case ProblemPart::Dependencies: return {page, id, {u"summary"_s, summaryItem(location)}};
     case ProblemPart::Properties:
-        if (place.connector == sourceMetaDataId)
-            return {page, id, {u"source"_s, place.item}};
-        return {page,
-                id,
-                {u"destinations"_s, QString::number(place.connector.value_or(0)), place.item}};
+        if (location.connector == sourceMetaDataId)
+            return {page, id, {u"source"_s, location.item}};
+        return {
+            page,
+            id,
+            {u"destinations"_s, QString::number(location.connector.value_or(0)), location.item}};
     case ProblemPart::Scripts:
-        return {page, id, {u"scripts"_s, place.item, QString::number(place.line)}};
+        return {page, id, {u"scripts"_s, location.item, QString::number(location.line)}};
     case ProblemPart::Filter:
     case ProblemPart::Transformer:
     case ProblemPart::ResponseTransformer: break;
     }
     return {u"steps"_s,
             id,
-            {QString::number(place.connector.value_or(0)), stepsPart(place.part), place.item,
-             QString::number(place.line)}};
+            {QString::number(location.connector.value_or(0)), stepsPart(location.part),
+             location.item, QString::number(location.line)}};
 }
 
 void ProblemList::watch(ChannelDocument *document)
@@ -288,7 +290,7 @@ std::optional<ChannelConfig> ProblemList::config(const ChannelId &id) const
     return saved ? std::optional(std::move(*saved)) : std::nullopt;
 }
 
-QString ProblemList::blockedBecause(const ChannelId &id) const
+QString ProblemList::blockingReason(const ChannelId &id) const
 {
     const ChannelProblem *error = firstError(problemsOf(id));
     return error ? tr("The channel can be saved, but not deployed. %1").arg(error->sentence())

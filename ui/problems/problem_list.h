@@ -48,7 +48,7 @@ public:
     bool isCurrent(const ChannelId &id) const;
     Count countOf(const ChannelId &id) const;
     /// Returns a sentence that explains why the channel cannot be deployed, or an empty string.
-    QString blockedBecause(const ChannelId &id) const;
+    QString blockingReason(const ChannelId &id) const;
     /// Returns the totals of all channels.
     Count count() const { return m_count; }
     /// Returns the channels that have problems, sorted by name.
@@ -64,7 +64,7 @@ public:
     /// Returns text such as "2 errors, 1 warning".
     static QString countText(const Count &count);
     /// Returns the editor location at which the problem can be fixed.
-    static NavigationTarget placeOf(const ChannelId &id, const ChannelProblem &problem);
+    static NavigationTarget targetFor(const ChannelId &id, const ChannelProblem &problem);
 
 Q_SIGNALS:
     /// Emitted when problemsOf() or isCurrent() changes for the channel.
@@ -104,7 +104,7 @@ private:
     ChannelDocuments &m_documents;
     std::map<ChannelId, Entry> m_entries;
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.
-    std::set<ChannelId> m_edited; // wait for m_editTimer
+    std::set<ChannelId> m_edited; ///< Waiting for m_editTimer.
     QTimer m_editTimer{this};
     bool m_isChecking = false;
     int m_destinationChecks = 0;

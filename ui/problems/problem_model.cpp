@@ -63,24 +63,24 @@ void ProblemModel::replace(int row, std::vector<ChannelProblem> now)
     if (shown == now)
         return;
     const QModelIndex group = index(row, 0);
-    const auto alike = int(std::mismatch(shown.begin(), shown.end(), now.begin(), now.end()).first
-                           - shown.begin());
-    const auto most = int(std::min(shown.size(), now.size())) - alike;
+    const auto commonPrefix = int(
+        std::mismatch(shown.begin(), shown.end(), now.begin(), now.end()).first - shown.begin());
+    const auto maxCount = int(std::min(shown.size(), now.size())) - commonPrefix;
     int tail = 0;
-    while (tail < most
+    while (tail < maxCount
            && shown[shown.size() - 1 - size_t(tail)] == now[now.size() - 1 - size_t(tail)])
         ++tail;
-    if (const int last = int(shown.size()) - tail; last > alike) {
-        beginRemoveRows(group, alike, last - 1);
-        shown.erase(shown.begin() + alike, shown.begin() + last);
+    if (const int last = int(shown.size()) - tail; last > commonPrefix) {
+        beginRemoveRows(group, commonPrefix, last - 1);
+        shown.erase(shown.begin() + commonPrefix, shown.begin() + last);
         endRemoveRows();
     }
-    if (const int last = int(now.size()) - tail; last > alike) {
-        beginInsertRows(group, alike, last - 1);
-        shown.insert(shown.begin() + alike, now.begin() + alike, now.begin() + last);
+    if (const int last = int(now.size()) - tail; last > commonPrefix) {
+        beginInsertRows(group, commonPrefix, last - 1);
+        shown.insert(shown.begin() + commonPrefix, now.begin() + commonPrefix, now.begin() + last);
         endInsertRows();
     }
-    Q_EMIT dataChanged(group, group.siblingAtColumn(ColumnCount - 1)); // its counts
+    Q_EMIT dataChanged(group, group.siblingAtColumn(ColumnCount - 1)); // Update the group's counts.
 }
 
 int ProblemModel::rowOf(const ChannelId &id) const
@@ -110,14 +110,14 @@ ChannelId ProblemModel::channelAt(const QModelIndex &index) const
     return m_groups[size_t(isChannel(index) ? index.row() : rowOfKey(index.internalId()))].id;
 }
 
-NavigationTarget ProblemModel::placeAt(const QModelIndex &index) const
+NavigationTarget ProblemModel::targetAt(const QModelIndex &index) const
 {
     if (!index.isValid())
         return {};
     if (isChannel(index))
         return {u"channel"_s, channelAt(index), {}};
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
-    return ProblemList::placeOf(group.id, group.problems[size_t(index.row())]);
+    return ProblemList::targetFor(group.id, group.problems[size_t(index.row())]);
 }
 
 QModelIndex ProblemModel::index(int row, int column, const QModelIndex &parent) const

@@ -25,7 +25,7 @@ public:
     /// Returns the channel of a channel row or problem row.
     ChannelId channelAt(const QModelIndex &index) const;
     /// Returns the location of a problem, or the channel's editor for a channel row.
-    NavigationTarget placeAt(const QModelIndex &index) const;
+    NavigationTarget targetAt(const QModelIndex &index) const;
     bool isChannel(const QModelIndex &index) const
     {
         return index.isValid() && index.internalId() == 0;

@@ -203,9 +203,9 @@ void ProblemsPanel::makeView()
 
 void ProblemsPanel::activate(const QModelIndex &index)
 {
-    if (const NavigationTarget place = m_model->placeAt(m_proxy->mapToSource(index));
-        !place.isNull())
-        Q_EMIT navigationRequested(place);
+    if (const NavigationTarget location = m_model->targetAt(m_proxy->mapToSource(index));
+        !location.isNull())
+        Q_EMIT navigationRequested(location);
 }
 
 bool ProblemsPanel::eventFilter(QObject *watched, QEvent *event)

@@ -35,7 +35,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted when the user clicks a row or presses Enter, with the location to open.
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

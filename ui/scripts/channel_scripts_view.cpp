@@ -116,12 +116,12 @@ void ChannelScriptsView::updateCompletions()
     for (size_t i = 0; i < parts.size() && templates != m_templates; ++i)
         m_scripts->editor(int(i))->setFunctions(functionsOf(templates, parts[i].context));
     m_templates = templates;
-    MapKeySources texts = keyTexts(m_document.channel());
+    MapKeySources texts = collectMapKeySources(m_document.channel());
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
     runInlineOrAsync(
-        this, texts.bytes(), [texts] { return variablesOf(texts); },
+        this, texts.bytes(), [texts] { return findMapKeys(texts); },
         [this, round = ++m_variablesRound](const QStringList &variables) {
             for (size_t i = 0; i < parts.size() && round == m_variablesRound; ++i)
                 m_scripts->editor(int(i))->setVariables(variables);

@@ -252,7 +252,7 @@ void CodeLibraries::saveFinished()
     if (m_libraries == m_sent) // Edits made during the save remain unsaved.
         m_undoStack.setClean();
     else
-        m_undoStack.resetClean(); // no older step is the saved one
+        m_undoStack.resetClean(); // No undo state matches the saved state.
     Q_EMIT saved();
 }
 

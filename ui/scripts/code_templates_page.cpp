@@ -271,22 +271,22 @@ void CodeTemplatesPage::followWorkspace()
                     {{tr("Reload"), [this] { m_libraries.reload(); }}});
 }
 
-NavigationTarget CodeTemplatesPage::place() const
+NavigationTarget CodeTemplatesPage::location() const
 {
-    NavigationTarget place{u"codeTemplates"_s, {}, {}};
+    NavigationTarget location{u"codeTemplates"_s, {}, {}};
     if (const QString id = currentId(); !id.isEmpty())
-        place.subpath = {id};
-    return place;
+        location.subpath = {id};
+    return location;
 }
 
-void CodeTemplatesPage::goTo(const NavigationTarget &place)
+void CodeTemplatesPage::goTo(const NavigationTarget &location)
 {
-    if (place.subpath.isEmpty() || !m_model->indexOf(place.subpath.front()).isValid())
+    if (location.subpath.isEmpty() || !m_model->indexOf(location.subpath.front()).isValid())
         return;
-    choose(place.subpath.front());
-    if (place.subpath.size() > 1)
-        m_templateForm->editor()->goTo(place.subpath[1].toInt(),
-                                       std::max(1, place.subpath.value(2).toInt()));
+    choose(location.subpath.front());
+    if (location.subpath.size() > 1)
+        m_templateForm->editor()->goTo(location.subpath[1].toInt(),
+                                       std::max(1, location.subpath.value(2).toInt()));
 }
 
 QString CodeTemplatesPage::statusText() const
@@ -318,7 +318,7 @@ void CodeTemplatesPage::duplicateCurrent()
 
 void CodeTemplatesPage::removeCurrent()
 {
-    m_libraries.remove(currentId()); // undo brings it back
+    m_libraries.remove(currentId()); // No confirmation, because this can be undone.
 }
 
 void CodeTemplatesPage::whenSaved(const QString &question, const QString &link,

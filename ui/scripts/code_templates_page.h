@@ -34,8 +34,8 @@ public:
                       const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override { return tr("Code templates"); }
     QString iconName() const override { return u"braces"_s; }
     QString statusText() const override;

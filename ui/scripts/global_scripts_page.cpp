@@ -84,9 +84,9 @@ QStringList GlobalScriptsPage::subpath() const
     return m_scripts->subpath();
 }
 
-void GlobalScriptsPage::goTo(const NavigationTarget &place)
+void GlobalScriptsPage::goTo(const NavigationTarget &location)
 {
-    m_scripts->goTo(place.subpath);
+    m_scripts->goTo(location.subpath);
 }
 
 ChannelScripts GlobalScriptsPage::texts() const

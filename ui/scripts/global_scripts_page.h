@@ -25,8 +25,8 @@ public:
     explicit GlobalScriptsPage(ConfigurationService &configurationService,
                                QWidget *parent = nullptr);
 
-    NavigationTarget place() const override { return {u"globalScripts"_s, {}, subpath()}; }
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override { return {u"globalScripts"_s, {}, subpath()}; }
+    void goTo(const NavigationTarget &location) override;
     QString title() const override { return tr("Global scripts"); }
     QString iconName() const override { return u"globe"_s; }
     QString statusText() const override;

@@ -38,7 +38,7 @@ public:
                const QModelIndex &index) const override
     {
         const Tokens &tokens = Tokens::of(option.palette);
-        const bool isThere = index.data(ScriptSetModel::HasScriptRole).toBool();
+        const bool isPresent = index.data(ScriptSetModel::HasScriptRole).toBool();
         const bool isWrong = !index.data(ScriptSetModel::ProblemRole).toString().isEmpty();
         const bool isFocused = option.state & QStyle::State_HasFocus;
         painter->save();
@@ -47,7 +47,7 @@ public:
         const int side = scaled(16, option.widget);
         const int left = option.rect.left() + scaled(12, option.widget);
         const QRect icon(left, option.rect.center().y() - side / 2, side, side);
-        paintIcon(painter, icon, u"script"_s, tokens[isThere ? Token::Accent : Token::Text2]);
+        paintIcon(painter, icon, u"script"_s, tokens[isPresent ? Token::Accent : Token::Text2]);
         int right = option.rect.right() - scaled(12, option.widget);
         if (isWrong) {
             paintIcon(painter, QRect(right - side, icon.top(), side, side), u"error"_s,
@@ -56,7 +56,7 @@ public:
         }
         const int textLeft = icon.right() + scaled(8, option.widget);
         const QFont small = secondaryFont(option.font);
-        const QFont name = isThere ? semibold(option.font) : option.font;
+        const QFont name = isPresent ? semibold(option.font) : option.font;
         const int nameHeight = QFontMetrics(name).height();
         const int top = option.rect.top()
             + (option.rect.height() - nameHeight - QFontMetrics(small).height()) / 2;

@@ -47,7 +47,7 @@ private:
     struct Row
     {
         ScriptPart part;
-        int lines = 0; // 0: no script
+        int lines = 0; ///< Zero if there is no script.
         QString problem;
     };
     void changed(int row);

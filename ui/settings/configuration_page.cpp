@@ -182,7 +182,7 @@ QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text
     return action;
 }
 
-NavigationTarget ConfigurationPage::place() const
+NavigationTarget ConfigurationPage::location() const
 {
     return {u"configurationMap"_s, {}, {}};
 }

@@ -28,8 +28,8 @@ public:
                                QWidget *parent = nullptr);
     ~ConfigurationPage() override;
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;

@@ -114,7 +114,7 @@ SettingsPage::~SettingsPage()
     m_undo->disconnect(this); // ~QUndoStack emits signals.
 }
 
-NavigationTarget SettingsPage::place() const
+NavigationTarget SettingsPage::location() const
 {
     return {u"settings"_s, {}, {}};
 }
@@ -166,12 +166,12 @@ QCheckBox *SettingsPage::addCheck(QVBoxLayout *layout, const QString &name, cons
 }
 
 QSpinBox *SettingsPage::addSpin(QFormLayout *form, const QString &name, const QString &label,
-                                int least, int most, const QString &suffix)
+                                int minValue, int maxValue, const QString &suffix)
 {
     auto *spin = new QSpinBox(this);
     spin->setObjectName(name);
     spin->setAccessibleName(label);
-    spin->setRange(least, most);
+    spin->setRange(minValue, maxValue);
     spin->setSuffix(suffix);
     spin->setFixedWidth(scaled(150, this));
     connect(spin, &QSpinBox::valueChanged, this, &SettingsPage::edited);

@@ -35,8 +35,8 @@ public:
                  QWidget *parent = nullptr);
     ~SettingsPage() override;
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;
@@ -60,8 +60,8 @@ private:
     void makeBackupSection(QVBoxLayout *layout);
     QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
                         const QString &help = {});
-    QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int least,
-                      int most, const QString &suffix);
+    QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int minValue,
+                      int maxValue, const QString &suffix);
     QLineEdit *addLine(QFormLayout *form, const QString &name, const QString &label);
     void addSection(QVBoxLayout *layout, const QString &title, const QString &help);
 

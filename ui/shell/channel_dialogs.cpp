@@ -40,7 +40,7 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
                 m_sendDialog->setContent(content, tr("the stored message"), sourceMap);
             });
     connect(&commands, &ChannelCommands::messagesRequested, this,
-            [this](const QString &id) { Q_EMIT navigationRequested(messagesPlace(id)); });
+            [this](const QString &id) { Q_EMIT navigationRequested(targetForMessages(id)); });
     connect(&commands, &ChannelCommands::exportRequested, this, &ChannelDialogs::chooseExport);
     connect(&commands, &ChannelCommands::removeRequested, this, &ChannelDialogs::askRemove);
     connect(&commands, &ChannelCommands::removeMessagesRequested, this,
@@ -89,7 +89,7 @@ void ChannelDialogs::showMade(const ChannelId &id)
     m_notice->show(
         MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
         where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
-        {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(messagesPlace(id)); }},
+        {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(targetForMessages(id)); }},
          {tr("Send a message"), [this, id] { openSendDialog(id); }}});
 }
 
@@ -142,14 +142,14 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
         return unsavedNames;
     };
     const QStringList unsaved = unsavedNow();
-    constexpr qsizetype mostNames = 5;
+    constexpr qsizetype maxListedNames = 5;
     const QString lead = ids.size() == 1
         ? tr("%1 already exists in this workspace.").arg(names.front())
         : tr("%n channels already exist in this workspace.", nullptr, int(ids.size()));
     QStringList lines;
     if (ids.size() > 1)
-        lines << names.mid(0, mostNames).join(tr(", "))
-                + (names.size() > mostNames ? tr(", …") : QString());
+        lines << names.mid(0, maxListedNames).join(tr(", "))
+                + (names.size() > maxListedNames ? tr(", …") : QString());
     if (!unsaved.isEmpty())
         lines << tr("Replacing discards unsaved edits of %1.").arg(unsaved.join(tr(", ")));
     const auto goOn = [this, ids, unsaved, unsavedNow](Importer::Known choice) {
@@ -228,7 +228,7 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
         m_sendDialog = new SendDialog(m_messageService, m_channels, m_window);
         connect(m_sendDialog, &SendDialog::messageRequested, this,
                 [this](const QString &id, qlonglong messageId) {
-                    Q_EMIT navigationRequested(messagePlace(id, messageId));
+                    Q_EMIT navigationRequested(targetForMessage(id, messageId));
                     m_window->activateWindow();
                 });
     }

@@ -44,7 +44,7 @@ public:
     void showFailure(const QString &lead, const QString &reason);
 
 Q_SIGNALS:
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
     void confirmReplace(const std::vector<ChannelId> &ids);

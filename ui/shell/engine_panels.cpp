@@ -92,7 +92,7 @@ void QueuesPanel::show(const std::vector<QueueState> &queues)
             {u"%1/%2"_s.arg(queue.channelId).arg(queue.metaDataId),
              {channel->name, connectorLabel(queue.metaDataId, connector), grouped(queue.count),
               age(queue.received, now), queue.oldest > 0 ? grouped(queue.oldest) : QString()},
-             messagesPlace(queue.channelId, status, queue.metaDataId, connector)});
+             targetForMessages(queue.channelId, status, queue.metaDataId, connector)});
     }
     setRows(std::move(rows));
 }

@@ -70,10 +70,10 @@ void renumber(PropertyTree &element, const NewChannels &channels, const QByteArr
         }
     }
     for (const auto &[id, channel] : channels) {
-        const bool isUnmistakable = !QUuid::fromString(QUtf8StringView(id)).isNull();
-        if (element.text.trimmed() == id && (isUnmistakable || namesAChannel(element, parent)))
+        const bool isUuid = !QUuid::fromString(QUtf8StringView(id)).isNull();
+        if (element.text.trimmed() == id && (isUuid || namesAChannel(element, parent)))
             element.text = channel.id;
-        else if (isUnmistakable && within == Within::Channel)
+        else if (isUuid && within == Within::Channel)
             element.text.replace(id, channel.id);
     }
     for (PropertyTree &child : element.children)

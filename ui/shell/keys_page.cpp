@@ -185,14 +185,14 @@ QWidget *KeysPage::makeForm()
     return form;
 }
 
-NavigationTarget KeysPage::place() const
+NavigationTarget KeysPage::location() const
 {
     return {u"keys"_s, {}, {}};
 }
 
-void KeysPage::goTo(const NavigationTarget &place)
+void KeysPage::goTo(const NavigationTarget &location)
 {
-    if (const QModelIndex index = m_model->indexOf(place.subpath.value(0)); index.isValid()) {
+    if (const QModelIndex index = m_model->indexOf(location.subpath.value(0)); index.isValid()) {
         m_filter->clear();
         m_view->setCurrentIndex(m_proxy->mapFromSource(index));
     }

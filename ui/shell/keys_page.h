@@ -31,8 +31,8 @@ class KeysPage : public Page
 public:
     explicit KeysPage(CommandRegistry &registry, QWidget *parent = nullptr);
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
 

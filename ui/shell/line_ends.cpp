@@ -54,12 +54,12 @@ QString LineEnds::common() const
 QString LineEnds::join(const QStringList &lines) const
 {
     // The common prefix and suffix were not edited.
-    const qsizetype most = std::min(lines.size(), m_lines.size());
+    const qsizetype maxCount = std::min(lines.size(), m_lines.size());
     qsizetype before = 0;
-    while (before < most && lines[before] == m_lines[before])
+    while (before < maxCount && lines[before] == m_lines[before])
         ++before;
     qsizetype behind = 0;
-    while (behind < most - before
+    while (behind < maxCount - before
            && lines[lines.size() - 1 - behind] == m_lines[m_lines.size() - 1 - behind])
         ++behind;
     const qsizetype moved = m_lines.size() - lines.size();

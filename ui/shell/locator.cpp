@@ -305,12 +305,12 @@ void Locator::choose(const QModelIndex &index)
     const LocatorItem *found = m_model->item(index);
     if (!found)
         return;
-    const LocatorItem item = *found; // leaving empties the list
+    const LocatorItem item = *found; // Copy it, because closing the popup clears the list.
     leave();
     if (item.action)
         item.action->trigger();
     else
-        Q_EMIT navigationRequested(item.place);
+        Q_EMIT navigationRequested(item.location);
 }
 
 void Locator::focusInEvent(QFocusEvent *event)

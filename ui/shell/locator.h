@@ -53,7 +53,7 @@ public:
     QSize sizeHint() const override;
 
 Q_SIGNALS:
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 protected:
     void focusInEvent(QFocusEvent *event) override;

@@ -12,7 +12,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int wasThere = 20; // The score bonus for visited targets.
+constexpr int recentBonus = 20; // The score bonus for visited targets.
 
 QString stepKind(const QByteArray &className)
 {
@@ -39,9 +39,10 @@ LocatorIndex::LocatorIndex(ChannelService &channelService, const ChannelList &ch
 void LocatorIndex::noteTitle()
 {
     if (const Page *page = m_pages.current()) {
-        NavigationTarget place = page->place();
-        place.subpath.clear();
-        m_titles[place.toString()] = {page->title(), tr("Recent"), page->iconName(), {}, place};
+        NavigationTarget location = page->location();
+        location.subpath.clear();
+        m_titles[location.toString()] = {
+            page->title(), tr("Recent"), page->iconName(), {}, location};
     }
 }
 
@@ -71,16 +72,16 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         item.positions = wider->positions;
         item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
         found.emplace_back(wider->score + (match ? 40 : 0)
-                               + (item.detail == tr("Recent") ? wasThere : 0),
+                               + (item.detail == tr("Recent") ? recentBonus : 0),
                            std::move(item));
     }
     std::stable_sort(found.begin(), found.end(),
                      [](const auto &left, const auto &right) { return left.first > right.first; });
     Items best;
     for (auto &[score, item] : found) {
-        const bool isTwice = !item.place.isNull()
+        const bool isTwice = !item.location.isNull()
             && std::any_of(best.begin(), best.end(), [&item = item](const LocatorItem &other) {
-                   return other.place == item.place;
+                   return other.location == item.location;
                });
         if (best.size() < limit && !isTwice)
             best.push_back(std::move(item));
@@ -92,13 +93,14 @@ LocatorIndex::Items LocatorIndex::recent() const
 {
     Items items;
     const Page *current = m_pages.current();
-    for (NavigationTarget place : m_pages.history().recent()) {
-        place.subpath.clear();
-        const auto title = m_titles.find(place.toString());
+    for (NavigationTarget location : m_pages.history().recent()) {
+        location.subpath.clear();
+        const auto title = m_titles.find(location.toString());
         const bool isKnown = std::any_of(
             items.begin(), items.end(),
-            [&place](const LocatorItem &item) { return item.place == place; });
-        if (title != m_titles.end() && !isKnown && !(current && current->place().isSamePage(place)))
+            [&location](const LocatorItem &item) { return item.location == location; });
+        if (title != m_titles.end() && !isKnown
+            && !(current && current->location().isSamePage(location)))
             items.push_back(title->second);
     }
     return items;
@@ -121,7 +123,7 @@ LocatorIndex::Items LocatorIndex::commands() const
 LocatorIndex::Items LocatorIndex::channels()
 {
     Items items;
-    const QString page = m_pages.knows(u"channel"_s) ? u"channel"_s : u"messages"_s;
+    const QString page = m_pages.hasPageType(u"channel"_s) ? u"channel"_s : u"messages"_s;
     for (const ChannelSnapshot &channel : m_channels.all()) {
         items.push_back({channel.name, tr("Channel"), u"channel"_s, {}, {page, channel.id, {}}});
         items.push_back({tr("%1 · Messages").arg(channel.name),
@@ -144,8 +146,8 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
     const Result<ChannelConfig> config = m_channelService.channelConfig(channel.id);
     if (!config)
         return items;
-    const bool hasEditor = m_pages.knows(u"channel"_s);
-    const bool hasSteps = m_pages.knows(u"steps"_s);
+    const bool hasEditor = m_pages.hasPageType(u"channel"_s);
+    const bool hasSteps = m_pages.hasPageType(u"steps"_s);
     const auto addSteps = [&](const std::vector<ScriptElement> &elements, const QString &metaDataId,
                               const char *part, const QString &where) {
         for (const ScriptElement &element : elements) {

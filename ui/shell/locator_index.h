@@ -26,7 +26,7 @@ struct LocatorItem
     QString detail; ///< The item's kind or location.
     QString iconName;
     QPointer<QAction> action; ///< The command to trigger, if any.
-    NavigationTarget place; ///< The target if there is no command.
+    NavigationTarget location; ///< The target if there is no command.
     QList<int> positions = {}; ///< The indexes of the matched characters in `text`.
 };
 

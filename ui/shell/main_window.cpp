@@ -57,8 +57,8 @@ const QString foldedKey = u"window/bottomFolded"_s;
 const QString paneKey = u"window/bottomPane"_s;
 
 const QString channelPage = u"channel"_s;
-const NavigationTarget startPlace{u"start"_s, {}, {}};
-const NavigationTarget dashboardPlace{u"dashboard"_s, {}, {}};
+const NavigationTarget startPageTarget{u"start"_s, {}, {}};
+const NavigationTarget dashboardTarget{u"dashboard"_s, {}, {}};
 
 } // namespace
 
@@ -85,7 +85,8 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     makeMenus();
     m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
     connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
-        navigateTo(messagesPlace(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
+        navigateTo(
+            targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
     });
     m_dialogs = new ChannelDialogs(services.channels, services.messages, m_channels, m_commands,
                                    m_maker, m_documents, m_notice, this);
@@ -109,12 +110,12 @@ MainWindow::~MainWindow()
     delete centralWidget();
 }
 
-void MainWindow::navigateTo(const NavigationTarget &place)
+void MainWindow::navigateTo(const NavigationTarget &location)
 {
-    if (m_pages->open(place))
+    if (m_pages->open(location))
         return;
     m_channels.reload(); // The notification for a new channel may still be pending.
-    if (!m_pages->open(place))
+    if (!m_pages->open(location))
         m_dialogs->showFailure(tr("The page can't be opened."),
                                tr("The item is no longer in this workspace."));
 }
@@ -129,7 +130,7 @@ void MainWindow::makeCentralWidget()
     m_newChannelMenu = new QMenu(tr("New channel from a &template"), this);
     for (size_t at = 0; at < channelTemplates().size(); ++at) {
         m_newChannelMenu->addAction(channelTemplates()[at].title, this, [this, at] {
-            navigateTo({startPlace.page, {}, {u"template"_s, QString::number(at)}});
+            navigateTo({startPageTarget.page, {}, {u"template"_s, QString::number(at)}});
         });
     }
     m_columns = new QSplitter(Qt::Horizontal, this);
@@ -167,7 +168,7 @@ void MainWindow::makeCommands()
     m_registry->add(
         u"file.newChannel"_s,
         {tr("&New channel…"), u"plus"_s, u"Ctrl+N"_s, tr("New channel from a template")},
-        [this] { navigateTo({startPlace.page, {}, {u"template"_s}}); });
+        [this] { navigateTo({startPageTarget.page, {}, {u"template"_s}}); });
     QAction *import = m_registry->add(u"file.import"_s,
                                       {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
                                        tr("Import channel files from OIE or Mirth Connect")},
@@ -182,7 +183,7 @@ void MainWindow::makeCommands()
     m_registry->add(u"view.dashboard"_s,
                     {tr("&Dashboard"), u"columns"_s, u"Ctrl+Alt+D"_s,
                      tr("All channels with state and counters")},
-                    [this] { navigateTo(dashboardPlace); });
+                    [this] { navigateTo(dashboardTarget); });
     QAction *workspace = m_registry->add(
         u"view.workspace"_s,
         {tr("&Workspace"), u"panel-left"_s, u"Ctrl+Alt+W"_s, tr("Show or hide the workspace")},
@@ -197,7 +198,7 @@ void MainWindow::makeCommands()
                     {tr("Pre&vious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
-                    [this] { navigateTo(startPlace); });
+                    [this] { navigateTo(startPageTarget); });
     m_registry->add(u"help.about"_s, {tr("&About Millrace"), {}, {}, tr("Version and license")},
                     [this] { showAbout(); });
     m_registry->add(
@@ -326,7 +327,7 @@ void MainWindow::makePanels()
     addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
              tr("Engine threads"));
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {
-        navigateTo(messagePlace(id, message));
+        navigateTo(targetForMessage(id, message));
     });
 }
 
@@ -413,8 +414,8 @@ void MainWindow::connectParts()
             m_bottomHeight = m_bottom->height();
     });
     connect(m_workspace, &WorkspacePane::channelOpened, this, [this](const QString &id) {
-        navigateTo(m_pages->knows(channelPage) ? NavigationTarget{channelPage, id, {}}
-                                               : messagesPlace(id));
+        navigateTo(m_pages->hasPageType(channelPage) ? NavigationTarget{channelPage, id, {}}
+                                                     : targetForMessages(id));
     });
     connect(m_workspace, &WorkspacePane::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs,
@@ -438,7 +439,7 @@ void MainWindow::connectParts()
 
 void MainWindow::showFirstPage()
 {
-    navigateTo(m_channels.all().empty() ? startPlace : dashboardPlace);
+    navigateTo(m_channels.all().empty() ? startPageTarget : dashboardTarget);
 }
 
 void MainWindow::currentPageChanged()
@@ -446,10 +447,10 @@ void MainWindow::currentPageChanged()
     pageEntered();
     // Commands must not act on a channel that is no longer visible. The dashboard has its own
     // selection.
-    if (const Page *page = m_pages->current(); page && !m_channels.find(page->place().subject)) {
-        if (!page->place().isSamePage(dashboardPlace))
+    if (const Page *page = m_pages->current(); page && !m_channels.find(page->location().subject)) {
+        if (!page->location().isSamePage(dashboardTarget))
             m_commands.setSelection({});
-        m_workspace->selectTarget(page->place());
+        m_workspace->selectTarget(page->location());
     }
     refreshPageCommands();
     currentTextChanged();
@@ -459,10 +460,10 @@ void MainWindow::currentPageChanged()
 void MainWindow::pageEntered()
 {
     const Page *page = m_pages->current();
-    if (!page || !m_channels.find(page->place().subject))
+    if (!page || !m_channels.find(page->location().subject))
         return;
-    m_commands.setSelection({page->place().subject});
-    m_workspace->selectChannel(page->place().subject);
+    m_commands.setSelection({page->location().subject});
+    m_workspace->selectChannel(page->location().subject);
 }
 
 void MainWindow::refreshPageCommands()
@@ -482,7 +483,7 @@ void MainWindow::currentTextChanged()
 void MainWindow::offerRecovery()
 {
     const auto recoveries = m_documents.recoveries();
-    if (recoveries.empty() || !m_pages->knows(channelPage)) {
+    if (recoveries.empty() || !m_pages->hasPageType(channelPage)) {
         m_recovery->dismiss();
         return;
     }

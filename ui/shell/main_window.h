@@ -45,7 +45,7 @@ public:
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
-    void navigateTo(const NavigationTarget &place);
+    void navigateTo(const NavigationTarget &location);
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }

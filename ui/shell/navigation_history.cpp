@@ -3,15 +3,15 @@
 
 namespace millrace::ui {
 
-void NavigationHistory::visit(const NavigationTarget &place)
+void NavigationHistory::visit(const NavigationTarget &location)
 {
-    if (place.isNull() || (m_at >= 0 && m_places[m_at] == place))
+    if (location.isNull() || (m_at >= 0 && m_targets[m_at] == location))
         return;
-    m_places.resize(m_at + 1);
-    m_places << place;
-    if (m_places.size() > limit)
-        m_places.removeFirst();
-    m_at = m_places.size() - 1;
+    m_targets.resize(m_at + 1);
+    m_targets << location;
+    if (m_targets.size() > limit)
+        m_targets.removeFirst();
+    m_at = m_targets.size() - 1;
     Q_EMIT changed();
 }
 
@@ -21,7 +21,7 @@ NavigationTarget NavigationHistory::back()
         return {};
     --m_at;
     Q_EMIT changed();
-    return m_places[m_at];
+    return m_targets[m_at];
 }
 
 NavigationTarget NavigationHistory::forward()
@@ -30,30 +30,30 @@ NavigationTarget NavigationHistory::forward()
         return {};
     ++m_at;
     Q_EMIT changed();
-    return m_places[m_at];
+    return m_targets[m_at];
 }
 
 QList<NavigationTarget> NavigationHistory::recent() const
 {
     QList<NavigationTarget> recent;
-    for (auto place = m_places.crbegin(); place != m_places.crend(); ++place) {
-        if (!recent.contains(*place))
-            recent << *place;
+    for (auto location = m_targets.crbegin(); location != m_targets.crend(); ++location) {
+        if (!recent.contains(*location))
+            recent << *location;
     }
     return recent;
 }
 
 void NavigationHistory::forget(const NavigationTarget &page)
 {
-    for (qsizetype at = m_places.size() - 1; at >= 0; --at) {
-        const bool repeats = at > 0 && m_places[at] == m_places[at - 1];
-        if (!m_places[at].isSamePage(page) && !repeats)
+    for (qsizetype at = m_targets.size() - 1; at >= 0; --at) {
+        const bool repeats = at > 0 && m_targets[at] == m_targets[at - 1];
+        if (!m_targets[at].isSamePage(page) && !repeats)
             continue;
-        m_places.removeAt(at);
+        m_targets.removeAt(at);
         if (at <= m_at)
             --m_at;
     }
-    if (m_at < 0 && !m_places.isEmpty())
+    if (m_at < 0 && !m_targets.isEmpty())
         m_at = 0;
     Q_EMIT changed();
 }

@@ -20,13 +20,13 @@ public:
     using QObject::QObject;
 
     /// Records a visit and clears the forward history. Ignores a null target and the current one.
-    void visit(const NavigationTarget &place);
+    void visit(const NavigationTarget &location);
     /// Moves one entry back and returns it, or returns a null target if there is none.
     NavigationTarget back();
     /// Moves one entry forward and returns it, or returns a null target if there is none.
     NavigationTarget forward();
     bool canGoBack() const { return m_at > 0; }
-    bool canGoForward() const { return m_at + 1 < m_places.size(); }
+    bool canGoForward() const { return m_at + 1 < m_targets.size(); }
     /// Returns the distinct targets, latest first.
     QList<NavigationTarget> recent() const;
     /// Removes all entries on the same page as `page`.
@@ -36,7 +36,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    QList<NavigationTarget> m_places;
+    QList<NavigationTarget> m_targets;
     qsizetype m_at = -1;
 };
 

@@ -50,7 +50,7 @@ PageArea::~PageArea()
     delete m_panes; // Pages use this object during destruction.
 }
 
-bool PageArea::knows(const QString &page) const
+bool PageArea::hasPageType(const QString &page) const
 {
     return std::any_of(m_types.begin(), m_types.end(),
                        [&page](const PageType &type) { return type.name == page; });
@@ -66,21 +66,21 @@ Page *PageArea::current() const
     return m_panes->current();
 }
 
-Page *PageArea::find(const NavigationTarget &place) const
+Page *PageArea::find(const NavigationTarget &location) const
 {
     const QList<Page *> open = pages();
-    const auto found = std::find_if(open.begin(), open.end(), [&place](const Page *page) {
-        return page->place().isSamePage(place);
+    const auto found = std::find_if(open.begin(), open.end(), [&location](const Page *page) {
+        return page->location().isSamePage(location);
     });
     return found == open.end() ? nullptr : *found;
 }
 
-Page *PageArea::make(const NavigationTarget &place, PagePane *pane)
+Page *PageArea::make(const NavigationTarget &location, PagePane *pane)
 {
     const auto type = std::find_if(
         m_types.begin(), m_types.end(),
-        [&place](const PageType &candidate) { return candidate.name == place.page; });
-    Page *page = type == m_types.end() ? nullptr : type->make(place, m_context, this);
+        [&location](const PageType &candidate) { return candidate.name == location.page; });
+    Page *page = type == m_types.end() ? nullptr : type->make(location, m_context, this);
     if (page) {
         watch(page);
         m_panes->add(page, pane);
@@ -88,21 +88,21 @@ Page *PageArea::make(const NavigationTarget &place, PagePane *pane)
     return page;
 }
 
-Page *PageArea::open(const NavigationTarget &place)
+Page *PageArea::open(const NavigationTarget &location)
 {
-    Page *page = find(place);
+    Page *page = find(location);
     if (!page)
-        page = make(place, nullptr);
+        page = make(location, nullptr);
     if (!page)
         return nullptr;
     // Keep the page's previous position out of the history.
-    const bool travels = std::exchange(m_isNavigating, true);
+    const bool wasNavigating = std::exchange(m_isNavigating, true);
     m_panes->bringToFront(page);
-    page->goTo(place);
-    m_isNavigating = travels;
+    page->goTo(location);
+    m_isNavigating = wasNavigating;
     takeFocus(page);
     if (!m_isNavigating)
-        m_history.visit(page->place());
+        m_history.visit(page->location());
     return page;
 }
 
@@ -121,10 +121,10 @@ void PageArea::watch(Page *page)
     connect(page, &Page::navigationRequested, this, &PageArea::navigationRequested);
     connect(page, &Page::moved, this, [this, page] {
         if (page == current() && !m_isNavigating)
-            m_history.visit(page->place());
+            m_history.visit(page->location());
     });
     connect(page, &Page::subjectRemoved, this, [this, page] {
-        m_history.forget(page->place());
+        m_history.forget(page->location());
         closeNow(page);
     });
     connect(page, &Page::statusTextChanged, this, [this, page] {
@@ -159,7 +159,7 @@ void PageArea::currentPageChanged()
         m_panes->paneOf(page)->question()->dismiss();
     m_undoGroup->setActiveStack(page ? page->undoStack() : nullptr);
     if (page && !m_isNavigating)
-        m_history.visit(page->place());
+        m_history.visit(page->location());
     Q_EMIT currentChanged();
 }
 
@@ -178,7 +178,7 @@ bool PageArea::hasOwnEdits(const Page *page, const QList<Page *> &among) const
 {
     if (!page->isModified())
         return false;
-    // Two pages on one document: as long as one of them is open, nothing is lost.
+    // Pages can share a document. No edits are lost while one of them remains open.
     return std::none_of(among.begin(), among.end(), [page](const Page *other) {
         return other != page && page->undoStack() && other->undoStack() == page->undoStack();
     });
@@ -300,10 +300,10 @@ void PageArea::showMenu(Page *page, const QPoint &position)
         menu.addAction(tr("Move &back to the main window"), this,
                        [this, page] { m_panes->moveBack(page); });
     } else {
-        QAction *aside = menu.addAction(m_panes->isSplit() ? tr("Move to the other &side")
-                                                           : tr("&Split to the right"),
-                                        this, [this, page] { m_panes->moveToOtherSide(page); });
-        aside->setEnabled(m_panes->canMoveToOtherSide(page));
+        QAction *moveAction = menu.addAction(
+            m_panes->isSplit() ? tr("Move to the other &side") : tr("&Split to the right"), this,
+            [this, page] { m_panes->moveToOtherSide(page); });
+        moveAction->setEnabled(m_panes->canMoveToOtherSide(page));
         menu.addAction(tr("Move to a new &window"), this,
                        [this, page] { m_panes->moveToWindow(page); });
     }
@@ -326,7 +326,7 @@ QByteArray PageArea::session() const
 {
     QJsonArray panes;
     for (const PagePanes::State &state : m_panes->state()) {
-        QJsonObject pane{{u"places"_s, QJsonArray::fromStringList(state.places)},
+        QJsonObject pane{{u"places"_s, QJsonArray::fromStringList(state.locations)},
                          {u"current"_s, state.current}};
         if (state.where == PagePanes::State::Where::Window)
             pane.insert(u"window"_s, QString::fromLatin1(state.geometry.toBase64()));
@@ -338,7 +338,7 @@ QByteArray PageArea::session() const
 bool PageArea::restoreSession(const QByteArray &session)
 {
     m_isNavigating = true;
-    Page *front = nullptr; // of the first side
+    Page *front = nullptr; // The current page of the first pane.
     for (const QJsonValue &value : QJsonDocument::fromJson(session).array()) {
         PagePanes::State state;
         const QJsonValue window = value[u"window"_s];
@@ -347,17 +347,18 @@ bool PageArea::restoreSession(const QByteArray &session)
         state.geometry = QByteArray::fromBase64(window.toString().toLatin1());
         PagePane *pane = nullptr;
         Page *current = nullptr;
-        const QJsonArray places = value[u"places"_s].toArray();
-        for (qsizetype at = 0; at < places.size(); ++at) {
-            const NavigationTarget place = NavigationTarget::fromString(places[at].toString());
-            if (place.isNull() || find(place))
+        const QJsonArray locations = value[u"places"_s].toArray();
+        for (qsizetype at = 0; at < locations.size(); ++at) {
+            const NavigationTarget location = NavigationTarget::fromString(
+                locations[at].toString());
+            if (location.isNull() || find(location))
                 continue;
             if (!pane)
                 pane = m_panes->makePane(state);
-            Page *page = make(place, pane);
+            Page *page = make(location, pane);
             if (!page)
                 continue; // Its subject has been deleted.
-            page->goTo(place);
+            page->goTo(location);
             if (!current || at == value[u"current"_s].toInt())
                 current = page;
         }
@@ -372,7 +373,7 @@ bool PageArea::restoreSession(const QByteArray &session)
         m_panes->bringToFront(front);
     m_isNavigating = false;
     if (front)
-        m_history.visit(front->place());
+        m_history.visit(front->location());
     return front;
 }
 

@@ -29,13 +29,13 @@ public:
 
     /// Navigates to the target, creating its page if needed. Returns null if the page type or
     /// subject does not exist.
-    Page *open(const NavigationTarget &place);
+    Page *open(const NavigationTarget &location);
     /// Returns the open page for the target, or null.
-    Page *find(const NavigationTarget &place) const;
+    Page *find(const NavigationTarget &location) const;
     /// Returns the current page, or null if none is open.
     Page *current() const;
     /// Returns whether `page` names a registered page type.
-    bool knows(const QString &page) const;
+    bool hasPageType(const QString &page) const;
     QList<Page *> pages() const;
     /// Returns the pages with unsaved edits, only one for each shared document.
     QList<Page *> modifiedPages() const;
@@ -70,13 +70,13 @@ Q_SIGNALS:
     /// Emitted when the last page has closed.
     void emptied();
     /// Forwards Page::navigationRequested().
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    Page *make(const NavigationTarget &place, PagePane *pane);
+    Page *make(const NavigationTarget &location, PagePane *pane);
     void watch(Page *page);
     void takeFocus(Page *page);
     void showMenu(Page *page, const QPoint &position);

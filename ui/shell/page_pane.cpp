@@ -32,7 +32,7 @@ class TabCross : public QAbstractButton
 public:
     explicit TabCross(QWidget *parent) : QAbstractButton(parent)
     {
-        setFocusPolicy(Qt::NoFocus); // Ctrl+W does it
+        setFocusPolicy(Qt::NoFocus); // Keyboard users have Ctrl+W.
         setAttribute(Qt::WA_Hover);
         resize(sizeHint());
     }
@@ -123,7 +123,7 @@ protected:
             QMouseEvent release(QEvent::MouseButtonRelease, event->position(),
                                 event->globalPosition(), Qt::LeftButton, {}, {});
             QTabBar::mouseReleaseEvent(&release);
-            m_dragged = currentIndex(); // it may have moved along the row before
+            m_dragged = currentIndex(); // The tab may have been reordered during the drag.
             m_isOut = true;
             setCursor(Qt::DragMoveCursor);
         }

@@ -317,8 +317,8 @@ std::vector<PagePanes::State> PagePanes::state() const
                     isWindow ? pane->window()->saveGeometry() : QByteArray()};
         for (const Page *page : pane->pages()) {
             if (page == pane->current())
-                state.current = int(state.places.size());
-            state.places << page->place().toString();
+                state.current = int(state.locations.size());
+            state.locations << page->location().toString();
         }
         all.push_back(std::move(state));
     }

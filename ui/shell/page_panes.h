@@ -55,7 +55,7 @@ public:
     {
         enum class Where { Side, Window };
         Where where = Where::Side;
-        QStringList places;
+        QStringList locations;
         int current = 0;
         QByteArray geometry; ///< Only for a detached window.
     };

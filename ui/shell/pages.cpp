@@ -52,39 +52,33 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
         page, &DashboardPage::messagesRequested, page,
         [page, &channelService = context.services.channels](
             const QString &channel, const std::vector<MessageStatus> &statuses, int connector) {
-            Q_EMIT page->navigationRequested(
-                messagesPlace(channelService, channel, statuses,
-                              connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
+            Q_EMIT page->navigationRequested(targetForMessages(
+                channelService, channel, statuses,
+                connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
         });
     return page;
 }
 
-Page *makeMessages(const NavigationTarget &place, const PageContext &context, QWidget *parent)
+Page *makeMessages(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
-    if (!context.channels.find(place.subject))
+    if (!context.channels.find(location.subject))
         return nullptr;
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
-                                  context.channels, place.subject, parent);
-    const auto knows = [](const char *name) {
-        return std::any_of(pageTypes().begin(), pageTypes().end(), [name](const PageType &type) {
-            return type.name == QLatin1String(name);
-        });
-    };
-    page->browser()->panes()->setEditorLinks(
-        {.storage = knows("channel"), .steps = knows("steps")});
+                                  context.channels, location.subject, parent);
+    page->browser()->panes()->setEditorLinks({.storage = true, .steps = true});
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
     return page;
 }
 
-Page *makeChannel(const NavigationTarget &place, const PageContext &context, QWidget *parent)
+Page *makeChannel(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
-    std::shared_ptr<ChannelDocument> document = context.documents.open(place.subject);
+    std::shared_ptr<ChannelDocument> document = context.documents.open(location.subject);
     return document ? new ChannelPage(std::move(document), context.services.deployment,
                                       context.services.messages, context.services.configuration,
                                       context.channels, context.commands, context.problems,
-                                      place.subpath.value(0), parent)
+                                      location.subpath.value(0), parent)
                     : nullptr;
 }
 
@@ -114,9 +108,9 @@ Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget
     return new SettingsPage(context.services.messages, context.services.configuration, parent);
 }
 
-Page *makeSteps(const NavigationTarget &place, const PageContext &context, QWidget *parent)
+Page *makeSteps(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
-    auto document = context.documents.open(place.subject);
+    auto document = context.documents.open(location.subject);
     return document ? new StepsPage(std::move(document), context.services.messages,
                                     context.services.configuration, context.channels,
                                     context.commands, context.problems, parent)

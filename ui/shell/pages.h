@@ -40,7 +40,7 @@ struct PageType
 {
     QString name; ///< Matches NavigationTarget::page.
     /// Creates the page. Returns null if the target's subject does not exist.
-    std::function<Page *(const NavigationTarget &place, const PageContext &context,
+    std::function<Page *(const NavigationTarget &location, const PageContext &context,
                          QWidget *parent)>
         make;
     /// If set, the page has no subject and gets a command "tools.<name>" with this title in the

@@ -31,7 +31,7 @@ SendDialog::SendDialog(MessageService &messageService, const ChannelList &channe
     : QDialog(parent), m_messageService(messageService), m_channels(channels),
       m_channel(new QComboBox(this)), m_editor(new QPlainTextEdit(this)),
       m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 requires"), this)),
-      m_what(new QLabel(this)),
+      m_description(new QLabel(this)),
       m_send(new QPushButton(icon(u"send"_s, Token::OnAccent), tr("Send"), this)),
       m_outcome(new MessageBar(this)), m_response(new QPlainTextEdit(this))
 {
@@ -48,8 +48,8 @@ SendDialog::SendDialog(MessageService &messageService, const ChannelList &channe
     m_editor->setTabChangesFocus(true);
     m_carriageReturns->setObjectName(u"sendCarriageReturns"_s);
     m_carriageReturns->setChecked(true);
-    m_what->setForegroundRole(QPalette::PlaceholderText);
-    m_what->setObjectName(u"sendWhat"_s);
+    m_description->setForegroundRole(QPalette::PlaceholderText);
+    m_description->setObjectName(u"sendWhat"_s);
     m_send->setObjectName(u"sendButton"_s);
     m_send->setAccessibleName(tr("Send"));
     m_send->setProperty("primary", true);
@@ -67,7 +67,7 @@ SendDialog::SendDialog(MessageService &messageService, const ChannelList &channe
     auto *options = new QHBoxLayout;
     options->addWidget(m_carriageReturns);
     options->addStretch();
-    options->addWidget(m_what);
+    options->addWidget(m_description);
     auto *buttons = new QHBoxLayout;
     auto *close = new QPushButton(tr("Close"), this);
     close->setObjectName(u"sendClose"_s);
@@ -237,7 +237,7 @@ void SendDialog::describe()
         what = tr("%1, UTF-8, %2").arg(byteCount(size), lineEndsText());
     if (!m_sourceMap.isEmpty())
         what += tr(", with its source map");
-    m_what->setText(what);
+    m_description->setText(what);
     m_carriageReturns->setEnabled(!m_fromFile);
     m_send->setEnabled(m_channel->currentIndex() >= 0 && size > 0);
 }

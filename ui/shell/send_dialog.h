@@ -56,7 +56,7 @@ private:
     QComboBox *m_channel;
     QPlainTextEdit *m_editor;
     QCheckBox *m_carriageReturns;
-    QLabel *m_what;
+    QLabel *m_description;
     QPushButton *m_send;
     MessageBar *m_outcome;
     QPlainTextEdit *m_response;

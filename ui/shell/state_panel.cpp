@@ -106,7 +106,7 @@ QVariant StateModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole:
         return int((m_numbers.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft)
                    | Qt::AlignVCenter);
-    case LinkRole: return index.column() == m_link && !row.place.isNull();
+    case LinkRole: return index.column() == m_link && !row.location.isNull();
     case TextColorTokenRole:
         return index.column() == m_link ? QVariant(int(Token::Accent)) : QVariant();
     default: return {};
@@ -191,8 +191,8 @@ const StateRow *StatePanel::current() const
 void StatePanel::open(const QModelIndex &index)
 {
     const StateRow &row = m_model->row(m_proxy->mapToSource(index));
-    if (!row.place.isNull())
-        Q_EMIT navigationRequested(row.place);
+    if (!row.location.isNull())
+        Q_EMIT navigationRequested(row.location);
 }
 
 void StatePanel::showEmptyState()

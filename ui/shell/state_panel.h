@@ -25,7 +25,7 @@ struct StateRow
 {
     QString key; ///< Identifies the row across refreshes. Must be unique.
     QStringList cells;
-    NavigationTarget place = {}; ///< The link target, or null.
+    NavigationTarget location = {}; ///< The link target, or null.
     QString whole = {}; ///< The full text for a detail view.
 
     bool operator==(const StateRow &) const = default;
@@ -90,7 +90,7 @@ public:
     StateModel *model() const { return m_model; }
 
 Q_SIGNALS:
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 protected:
     /// Fetches the state and calls setRows(), immediately or asynchronously.

@@ -70,12 +70,12 @@ void StatusLine::refresh()
         queued += channel.statistics.current.queued;
         errors += channel.statistics.current.error;
     }
-    const auto show = [this](QLabel *label, const QString &text, bool stands, Token ink) {
+    const auto show = [this](QLabel *label, const QString &text, bool isEmphasized, Token ink) {
         QPalette palette; // only this role is set: all others follow the application
-        palette.setColor(QPalette::WindowText, m_theme.tokens()[stands ? ink : Token::Text2]);
+        palette.setColor(QPalette::WindowText, m_theme.tokens()[isEmphasized ? ink : Token::Text2]);
         label->setPalette(palette);
-        label->setFont(stands ? semibold(secondaryFont(m_bar->font()))
-                              : secondaryFont(m_bar->font()));
+        label->setFont(isEmphasized ? semibold(secondaryFont(m_bar->font()))
+                                    : secondaryFont(m_bar->font()));
         label->setText(text);
     };
     const auto count = qint64(m_channels.all().size());

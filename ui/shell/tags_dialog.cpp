@@ -33,8 +33,8 @@ namespace {
 class Swatch : public QAbstractButton
 {
 public:
-    Swatch(const QString &name, const TagColor &colour, QWidget *parent)
-        : QAbstractButton(parent), m_colour(colour)
+    Swatch(const QString &name, const TagColor &color, QWidget *parent)
+        : QAbstractButton(parent), m_color(color)
     {
         setCheckable(true);
         setText(name);
@@ -43,7 +43,7 @@ public:
         setFocusPolicy(Qt::StrongFocus);
         setFixedSize(scaled(28, this), scaled(28, this));
     }
-    const TagColor &colour() const { return m_colour; }
+    const TagColor &color() const { return m_color; }
 
 protected:
     void paintEvent(QPaintEvent *) override
@@ -52,7 +52,7 @@ protected:
         painter.setRenderHint(QPainter::Antialiasing);
         const Tokens &tokens = Tokens::of(palette());
         const double inset = scaled(7, this);
-        paintTagDot(&painter, QRectF(rect()).adjusted(inset, inset, -inset, -inset), m_colour,
+        paintTagDot(&painter, QRectF(rect()).adjusted(inset, inset, -inset, -inset), m_color,
                     tokens);
         if (isChecked()) {
             const double ring = scaled(3, this);
@@ -65,7 +65,7 @@ protected:
     }
 
 private:
-    const TagColor m_colour;
+    const TagColor m_color;
 };
 
 const ChannelTag *findTag(const std::vector<ChannelTag> &tags, const QString &id)
@@ -75,7 +75,7 @@ const ChannelTag *findTag(const std::vector<ChannelTag> &tags, const QString &id
     return found == tags.end() ? nullptr : &*found;
 }
 
-QIcon dotIcon(const TagColor &colour, const QWidget *widget)
+QIcon dotIcon(const TagColor &color, const QWidget *widget)
 {
     const int side = scaled(16, widget);
     QPixmap pixmap(QSize(side, side) * widget->devicePixelRatioF());
@@ -84,7 +84,7 @@ QIcon dotIcon(const TagColor &colour, const QWidget *widget)
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const double inset = scaled(3, widget);
-    paintTagDot(&painter, QRectF(0, 0, side, side).adjusted(inset, inset, -inset, -inset), colour,
+    paintTagDot(&painter, QRectF(0, 0, side, side).adjusted(inset, inset, -inset, -inset), color,
                 Tokens::of(widget->palette()));
     QIcon icon(pixmap);
     icon.addPixmap(pixmap, QIcon::Selected); // Prevent the selection from tinting the color.
@@ -176,12 +176,12 @@ void TagsDialog::addSwatches(QWidget *row)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     for (const NamedTagColor &named : tagColors()) {
-        auto *swatch = new Swatch(named.name, named.colour, row);
+        auto *swatch = new Swatch(named.name, named.color, row);
         swatch->setObjectName(u"tagColour%1"_s.arg(m_swatches->buttons().size()));
         m_swatches->addButton(swatch);
         layout->addWidget(swatch);
         connect(swatch, &QAbstractButton::clicked, this,
-                [this, colour = named.colour] { setColour(colour); });
+                [this, color = named.color] { setTagColor(color); });
     }
     auto *other = new LinkButton(tr("Other…"), row);
     other->setObjectName(u"tagColourOther"_s);
@@ -205,8 +205,8 @@ void TagsDialog::follow(const std::vector<ChannelTag> &stored)
         tags.push_back(now ? *now : edited);
         if (before && edited.name != before->name)
             tags.back().name = edited.name;
-        if (before && edited.colour != before->colour)
-            tags.back().colour = edited.colour;
+        if (before && edited.color != before->color)
+            tags.back().color = edited.color;
     }
     for (const ChannelTag &now : stored) {
         if (!findTag(m_stored, now.id) && !findTag(tags, now.id))
@@ -254,7 +254,7 @@ void TagsDialog::refreshRow(int row)
     QListWidgetItem *item = m_list->item(row);
     item->setText(m_tags[size_t(row)].name);
     item->setSizeHint({0, scaled(26, this)});
-    item->setIcon(dotIcon(m_tags[size_t(row)].colour, this));
+    item->setIcon(dotIcon(m_tags[size_t(row)].color, this));
 }
 
 void TagsDialog::refresh()
@@ -274,8 +274,7 @@ void TagsDialog::refresh()
             problem = tr("A tag with this name already exists.");
         m_swatches->setExclusive(false); // A custom color matches no swatch.
         for (QAbstractButton *swatch : m_swatches->buttons())
-            swatch->setChecked(static_cast<Swatch *>(swatch)->colour()
-                               == m_tags[size_t(row)].colour);
+            swatch->setChecked(static_cast<Swatch *>(swatch)->color() == m_tags[size_t(row)].color);
         m_swatches->setExclusive(true);
     }
     m_problem->setText(problem);
@@ -292,10 +291,10 @@ void TagsDialog::rename(const QString &name)
     refresh();
 }
 
-void TagsDialog::setColour(const TagColor &colour)
+void TagsDialog::setTagColor(const TagColor &color)
 {
     const int row = m_list->currentRow();
-    m_tags[size_t(row)].colour = colour;
+    m_tags[size_t(row)].color = color;
     refreshRow(row);
     refresh();
 }
@@ -305,8 +304,8 @@ void TagsDialog::chooseOther()
     const ChannelTag &tag = m_tags[size_t(m_list->currentRow())];
     auto *dialog = new QColorDialog(tagColor(tag), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QColorDialog::colorSelected, this, [this](const QColor &colour) {
-        setColour({colour.red(), colour.green(), colour.blue(), colour.alpha()});
+    connect(dialog, &QColorDialog::colorSelected, this, [this](const QColor &color) {
+        setTagColor({color.red(), color.green(), color.blue(), color.alpha()});
     });
     dialog->open();
 }

@@ -31,7 +31,7 @@ public:
 
     const std::vector<ChannelTag> &tags() const { return m_tags; }
     /// Sets the color of the selected tag.
-    void setColour(const TagColor &colour);
+    void setTagColor(const TagColor &color);
     /// Reapplies the user's edits to `stored` after the workspace's tags changed. Tags deleted from
     /// the workspace disappear from the dialog.
     void follow(const std::vector<ChannelTag> &stored);

@@ -61,9 +61,9 @@ private:
     std::deque<TailRow> m_rows;
 };
 
-/// The base class of tool panes that show a growing, filterable log. It polls newRows() a few times
-/// a second and scrolls to the end until the user scrolls up. It has no error state. UI thread
-/// only.
+/// The base class of tool panes that show a growing, filterable log. It calls requestRows() a few
+/// times a second and scrolls to the end until the user scrolls up. It has no error state. UI
+/// thread only.
 class TailPanel : public QWidget
 {
     Q_OBJECT

@@ -28,7 +28,7 @@ void UnsavedEdits::saveAll()
         page->save();
 }
 
-void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> then)
+void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void()> then)
 {
     delete m_pendingAction;
     QStringList titles;
@@ -39,12 +39,12 @@ void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> th
         return;
     }
     m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titles.join(tr(", "))), {},
-                   {{tr("Save all and %1").arg(doing),
+                   {{tr("Save all and %1").arg(actionText),
                      [this, then] {
                          m_notice->dismiss();
                          saveAllThen(then);
                      }},
-                    {tr("Discard and %1").arg(doing),
+                    {tr("Discard and %1").arg(actionText),
                      [this, then] {
                          m_notice->dismiss();
                          m_discardOnClose = true;
@@ -69,7 +69,7 @@ void UnsavedEdits::saveAllThen(const std::function<void()> &then)
             connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction,
                     [this] { delete m_pendingAction; });
     }
-    const auto look = [this, saving, then] {
+    const auto checkSaved = [this, saving, then] {
         const QList<Page *> left = m_pages->modifiedPages();
         if (std::any_of(left.begin(), left.end(),
                         [&saving](Page *page) { return !saving.contains(page); })) {
@@ -79,8 +79,8 @@ void UnsavedEdits::saveAllThen(const std::function<void()> &then)
             then();
         }
     };
-    connect(m_pages, &PageArea::currentTextChanged, m_pendingAction, look);
-    look();
+    connect(m_pages, &PageArea::currentTextChanged, m_pendingAction, checkSaved);
+    checkSaved();
 }
 
 bool UnsavedEdits::isDecided() const

@@ -28,7 +28,7 @@ public:
     void saveAll();
     /// Calls `then` immediately if nothing is modified, and otherwise once the user has saved or
     /// chosen to discard. `doing` completes the link text "Save all and ...".
-    void whenAllIsSaved(const QString &doing, std::function<void()> then);
+    void whenAllIsSaved(const QString &actionText, std::function<void()> then);
     /// Returns whether nothing is modified or the user has just chosen to discard.
     bool isDecided() const;
     /// Discards the edits if the user chose that. Call this when the window closes.

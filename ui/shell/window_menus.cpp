@@ -28,7 +28,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     view->addSeparator();
     addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);
     addAll(view->addMenu(tr("S&cale")), u"view.scale."_s);
-    if (m_registry.find(u"view.language.system"_s)) // there is more than one
+    // The command exists only if several languages are available.
+    if (m_registry.find(u"view.language.system"_s))
         addAll(view->addMenu(tr("&Language")), u"view.language."_s);
     view->addAction(m_registry.find(u"view.reduceMotion"_s));
     QMenu *channel = addMenu(tr("&Channel"), {});

@@ -345,9 +345,9 @@ void WorkspacePane::selectChannel(const ChannelId &id)
     select(m_model->findChannel(id));
 }
 
-void WorkspacePane::selectTarget(const NavigationTarget &place)
+void WorkspacePane::selectTarget(const NavigationTarget &location)
 {
-    select(m_model->findPlace(place.page));
+    select(m_model->findPageItem(location.page));
 }
 
 // Clears the selection if the item is null or filtered out.

@@ -36,7 +36,7 @@ public:
     /// channel is unknown or filtered out.
     void selectChannel(const ChannelId &id);
     /// Selects the row of the target's page, or clears the selection if it has none.
-    void selectTarget(const NavigationTarget &place);
+    void selectTarget(const NavigationTarget &location);
     QTreeView *view() const;
     QAction *newGroupAction() const { return m_newGroup; }
     QAction *editTagsAction() const { return m_editTags; }
@@ -46,7 +46,7 @@ public:
 Q_SIGNALS:
     void channelOpened(const QString &channelId);
     void newChannelRequested();
-    void navigationRequested(const millrace::ui::NavigationTarget &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
     void groupExportRequested(const QString &groupId);
 
 protected:

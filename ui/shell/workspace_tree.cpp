@@ -74,12 +74,12 @@ public:
             box.moveRight(glyph.left() - scaled(6, option.font));
             paintTag(painter, box, u"≠"_s, option.font, tokens);
         }
-        const QRect room = option.rect.adjusted(TextDelegate::sizeHint(option, index).width(), 0,
-                                                -roomAtRight(index, option.font), 0);
+        const QRect available = option.rect.adjusted(TextDelegate::sizeHint(option, index).width(),
+                                                     0, -rightMargin(index, option.font), 0);
         paintTagChips(
-            painter, room,
-            tagsThatFit(index.data(WorkspaceModel::TagsRole).value<std::vector<ChannelTag>>(), room,
-                        option.font),
+            painter, available,
+            tagsThatFit(index.data(WorkspaceModel::TagsRole).value<std::vector<ChannelTag>>(),
+                        available, option.font),
             option.font, tokens);
     }
 
@@ -92,10 +92,10 @@ public:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
     {
         TextDelegate::initStyleOption(option, index);
-        const int room = option->rect.width() - scaled(22 + 16, option->font)
-            - roomAtRight(index, option->font);
-        if (room > 0)
-            option->text = option->fontMetrics.elidedText(option->text, Qt::ElideRight, room);
+        const int available = option->rect.width() - scaled(22 + 16, option->font)
+            - rightMargin(index, option->font);
+        if (available > 0)
+            option->text = option->fontMetrics.elidedText(option->text, Qt::ElideRight, available);
     }
 
     QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
@@ -119,7 +119,7 @@ public:
     }
 
 private:
-    static int roomAtRight(const QModelIndex &index, const QFont &font)
+    static int rightMargin(const QModelIndex &index, const QFont &font)
     {
         const int mark = index.data(WorkspaceModel::DifferentRole).toBool()
             ? tagSize(u"≠"_s, font).width() + scaled(6, font)
@@ -128,10 +128,10 @@ private:
     }
 
     // Returns the tags that fit with their names. The tooltip lists all of them.
-    static std::vector<ChannelTag> tagsThatFit(std::vector<ChannelTag> tags, const QRect &room,
+    static std::vector<ChannelTag> tagsThatFit(std::vector<ChannelTag> tags, const QRect &available,
                                                const QFont &font)
     {
-        while (!tags.empty() && tagChipsWidth(tags, font) > room.width())
+        while (!tags.empty() && tagChipsWidth(tags, font) > available.width())
             tags.pop_back();
         return tags;
     }
@@ -142,7 +142,7 @@ private:
 WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent)
     : QStandardItemModel(parent), m_channels(channels)
 {
-    addPlaces();
+    addPageItems();
     reconcile();
     connect(&channels, &ChannelList::listChanged, this, &WorkspaceModel::reconcile);
     connect(&channels, &ChannelList::groupsOrTagsChanged, this, &WorkspaceModel::reconcile);
@@ -154,7 +154,7 @@ WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent)
 }
 
 // Adds a row for each registered workspace page.
-void WorkspaceModel::addPlaces()
+void WorkspaceModel::addPageItems()
 {
     const struct
     {
@@ -205,7 +205,7 @@ QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
     return nullptr;
 }
 
-QStandardItem *WorkspaceModel::findPlace(const QString &page) const
+QStandardItem *WorkspaceModel::findPageItem(const QString &page) const
 {
     for (int row = 0; row < rowCount(); ++row) {
         if (workspaceRowKind(item(row)) == Kind::NavigationTarget

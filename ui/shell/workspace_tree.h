@@ -38,7 +38,7 @@ public:
     QStandardItem *findGroup(const QString &id) const;
     QStandardItem *findChannel(const ChannelId &id) const;
     /// Returns the row that opens the page type `page`.
-    QStandardItem *findPlace(const QString &page) const;
+    QStandardItem *findPageItem(const QString &page) const;
     int channelCount() const { return int(m_channels.all().size()); }
 
 Q_SIGNALS:
@@ -51,7 +51,7 @@ private:
     void removeStaleRows();
     void fill(QStandardItem *item, const ChannelGroup &group);
     void fill(QStandardItem *item, const ChannelSnapshot &channel) const;
-    void addPlaces();
+    void addPageItems();
 
     const ChannelList &m_channels;
     bool m_filling = false; ///< True during programmatic changes.

@@ -284,17 +284,17 @@ void StartPage::showEvent(QShowEvent *event)
     m_example->setFocus(Qt::OtherFocusReason);
 }
 
-NavigationTarget StartPage::place() const
+NavigationTarget StartPage::location() const
 {
     return {u"start"_s, {}, {}};
 }
 
-void StartPage::goTo(const NavigationTarget &place)
+void StartPage::goTo(const NavigationTarget &location)
 {
-    if (place.subpath.value(0) != QLatin1String("template"))
+    if (location.subpath.value(0) != QLatin1String("template"))
         return;
-    if (place.subpath.size() > 1)
-        askForName(std::clamp(place.subpath[1].toInt(), 0, int(channelTemplates().size()) - 1));
+    if (location.subpath.size() > 1)
+        askForName(std::clamp(location.subpath[1].toInt(), 0, int(channelTemplates().size()) - 1));
     else
         m_templateButtons.first()->setFocus(Qt::TabFocusReason);
 }

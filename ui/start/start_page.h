@@ -29,8 +29,8 @@ public:
     StartPage(const ChannelList &channels, const QString &workspaceFolder,
               QWidget *parent = nullptr);
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     /// Hides the form after the channel has been created.
     void closeForm();
     QString title() const override;

@@ -40,7 +40,7 @@
 
 namespace millrace::ui {
 
-// The colours of the messages' panes.
+// Highlights the sample with the colors of the message viewer.
 class SampleHighlighter : public QSyntaxHighlighter
 {
 public:
@@ -578,7 +578,7 @@ QByteArray SamplePane::contentFor(const Message &message, const StepList &list, 
     }
     if (side == TemplateSide::Outbound)
         return first({&own->encoded});
-    // A destination gets what the source encoded.
+    // A destination's input is the source's Encoded content.
     return own->isSource() || !source ? first({&own->processedRaw, &own->raw})
                                       : first({&own->raw, &source->encoded});
 }

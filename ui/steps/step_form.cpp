@@ -27,7 +27,7 @@ namespace {
 
 constexpr int scriptDelay = 250; // Milliseconds after the last keystroke.
 constexpr double labelWidth = 120;
-constexpr int mostEntryText = 40;
+constexpr int maxEntryTextLength = 40;
 
 // A step that is named after its target keeps following that target when it changes.
 void followName(const PropertyTree &before, PropertyTree &step)
@@ -37,12 +37,12 @@ void followName(const PropertyTree &before, PropertyTree &step)
         step.set("name", step.value(path));
 }
 
-bool isIn(const ProblemLocation &place, const StepList &list)
+bool isIn(const ProblemLocation &location, const StepList &list)
 {
     const ProblemPart part = list.part == StepPart::Filter ? ProblemPart::Filter
         : list.part == StepPart::Transformer               ? ProblemPart::Transformer
                                                            : ProblemPart::ResponseTransformer;
-    return place.connector == list.connector && place.part == part;
+    return location.connector == list.connector && location.part == part;
 }
 
 // Returns an entry's abbreviated text. `entry` is a list row from 1, or 0 for a single value.
@@ -57,7 +57,7 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
         ? QString()
         : QString::fromUtf8(right ? value->value("left") + " → " + right->text : value->text)
               .simplified();
-    return text.size() > mostEntryText ? text.left(mostEntryText) + u"…"_s : text;
+    return text.size() > maxEntryTextLength ? text.left(maxEntryTextLength) + u"…"_s : text;
 }
 
 CodeContext contextOf(const StepList &list)
@@ -187,16 +187,17 @@ void StepForm::addRow(const StepField &field)
     m_grid->addWidget(row.label, at, 0, Qt::AlignTop | Qt::AlignRight);
     m_grid->addWidget(row.input, at, 1);
     m_grid->addWidget(row.below, at + 1, 1);
-    const size_t place = m_rows.size();
+    const size_t location = m_rows.size();
     m_rows.push_back(row);
-    connect(row.input, &StepInput::edited, this, [this, place] { take(m_rows.at(place)); });
+    connect(row.input, &StepInput::edited, this,
+            [this, location] { commitEdit(m_rows.at(location)); });
     connect(row.quotes, &LinkButton::clicked, this,
-            [this, place] { putInQuotes(m_rows.at(place)); });
+            [this, location] { putInQuotes(m_rows.at(location)); });
     connect(row.input, &StepInput::entered, this, [this, input = row.input] { m_entered = input; });
-    connect(row.input, &StepInput::left, this, [this, place] {
+    connect(row.input, &StepInput::left, this, [this, location] {
         m_document.endMerging();
-        if (step() && place < m_rows.size()) // Otherwise the form is being rebuilt.
-            check(m_rows[place], *step());
+        if (step() && location < m_rows.size()) // Otherwise the form is being rebuilt.
+            check(m_rows[location], *step());
     });
 }
 
@@ -277,10 +278,10 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.kind == ProblemKind::Word && problem.place.field == field.path
-            && isIn(problem.place, m_list)
-            && stepPathOf(m_document.tree(), m_list, problem.place.item) == m_path)
-            entries.insert(problem.place.line);
+        if (problem.kind == ProblemKind::Word && problem.location.field == field.path
+            && isIn(problem.location, m_list)
+            && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path)
+            entries.insert(problem.location.line);
     }
     return entries;
 }
@@ -323,8 +324,9 @@ void StepForm::putInQuotes(Row &row)
 
 void StepForm::forgetProblems(const StepField &field)
 {
-    std::erase_if(m_problems,
-                  [&](const ChannelProblem &problem) { return problem.place.field == field.path; });
+    std::erase_if(m_problems, [&](const ChannelProblem &problem) {
+        return problem.location.field == field.path;
+    });
 }
 
 void StepForm::edit(const QString &text, const QByteArray &path,
@@ -346,7 +348,7 @@ void StepForm::edit(const QString &text, const QByteArray &path,
     m_isTaking = false;
 }
 
-void StepForm::take(Row &row)
+void StepForm::commitEdit(Row &row)
 {
     const StepInput *input = row.input;
     forgetProblems(input->field());
@@ -396,12 +398,12 @@ void StepForm::updateScriptContext()
     if (m_functionsFor != context)
         m_script->setFunctions(functionsOf(m_templates, context));
     m_functionsFor = context;
-    MapKeySources texts = keyTexts(m_document.channel());
+    MapKeySources texts = collectMapKeySources(m_document.channel());
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
     runInlineOrAsync(
-        this, texts.bytes(), [texts] { return variablesOf(texts); },
+        this, texts.bytes(), [texts] { return findMapKeys(texts); },
         [this, round = ++m_variablesRound](const QStringList &variables) {
             if (round == m_variablesRound)
                 m_script->setVariables(variables);

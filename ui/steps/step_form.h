@@ -76,7 +76,7 @@ private:
     void refresh();
     void build(StepKind kind);
     void addRow(const StepField &field);
-    void take(Row &row);
+    void commitEdit(Row &row);
     void check(Row &row, const PropertyTree &step);
     void showProblem(Row &row, const std::optional<StepProblem> &problem);
     void showWarning(Row &row, const PropertyTree &step);

@@ -30,7 +30,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double fieldWidth = 264; // of names and choices
+constexpr double fieldWidth = 264; // For name fields and combo boxes.
 constexpr int maxVisibleRows = 10;
 
 QHBoxLayout *rowOf(QWidget *widget)

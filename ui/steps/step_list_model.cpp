@@ -13,7 +13,7 @@ namespace millrace::ui {
 
 namespace {
 
-// "4.1" for 3-0.
+// Returns the one-based display number, such as "4.1" for the path {3, 0}.
 QString numberText(const StepPath &path)
 {
     QString text;

@@ -84,16 +84,16 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
 
 } // namespace
 
-NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &list,
-                                    const QString &sequenceNumber, int line)
+NavigationTarget StepsPage::targetFor(const ChannelId &channel, const StepList &list,
+                                      const QString &sequenceNumber, int line)
 {
-    NavigationTarget place{
+    NavigationTarget location{
         u"steps"_s, channel, {QString::number(list.connector), partText(list.part)}};
     if (!sequenceNumber.isEmpty())
-        place.subpath << sequenceNumber;
+        location.subpath << sequenceNumber;
     if (!sequenceNumber.isEmpty() && line > 0)
-        place.subpath << QString::number(line);
-    return place;
+        location.subpath << QString::number(line);
+    return location;
 }
 
 StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
@@ -229,12 +229,12 @@ void StepsPage::connectPanes()
     connect(m_document.get(), &ChannelDocument::flushRequested, this, &StepsPage::flush);
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, [this](bool isModified) {
         if (!isModified)
-            m_notice->dismiss(); // it was about unsaved edits
+            m_notice->dismiss(); // The notice about unsaved edits no longer applies.
         refreshHeader();
         Q_EMIT titleChanged();
     });
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
-    connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
+    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
         m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
                        tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
                                                                      m_notice->dismiss();
@@ -355,25 +355,25 @@ void StepsPage::documentChanged()
     Q_EMIT titleChanged();
 }
 
-NavigationTarget StepsPage::place() const
+NavigationTarget StepsPage::location() const
 {
-    return placeOf(m_document->id(), m_list, stepPathText(m_steps->current()));
+    return targetFor(m_document->id(), m_list, stepPathText(m_steps->current()));
 }
 
-void StepsPage::goTo(const NavigationTarget &place)
+void StepsPage::goTo(const NavigationTarget &location)
 {
-    const QString connector = place.subpath.value(0);
+    const QString connector = location.subpath.value(0);
     const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(),
-                        place.subpath.size() > 1 ? partOf(place.subpath[1]) : m_list.part};
+                        location.subpath.size() > 1 ? partOf(location.subpath[1]) : m_list.part};
     if (list != m_list)
         setList(list);
-    if (place.subpath.size() < 3)
+    if (location.subpath.size() < 3)
         return;
     m_isMoving = true;
-    m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, place.subpath[2]));
+    m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, location.subpath[2]));
     m_isMoving = false;
     m_steps->view()->setFocus();
-    if (const int line = place.subpath.value(3).toInt(); line > 0) {
+    if (const int line = location.subpath.value(3).toInt(); line > 0) {
         m_step->focusForm();
         m_step->form()->goToLine(line);
     }
@@ -405,7 +405,8 @@ void StepsPage::save()
 
 void StepsPage::saveAndDeploy()
 {
-    m_commands.run(ChannelCommands::Command::Deploy, m_document->id()); // which saves first
+    // Deploy saves the channel first.
+    m_commands.run(ChannelCommands::Command::Deploy, m_document->id());
 }
 
 void StepsPage::insertField(const FieldDrag &field)
@@ -419,7 +420,7 @@ void StepsPage::insertField(const FieldDrag &field)
 
 void StepsPage::showWhetherDeployable()
 {
-    const QString why = m_problems.blockedBecause(m_document->id());
+    const QString why = m_problems.blockingReason(m_document->id());
     m_deploy->setEnabled(why.isEmpty());
     m_deploy->setIcon(icon(u"deploy"_s, why.isEmpty() ? Token::OnAccent : Token::Disabled));
     m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);

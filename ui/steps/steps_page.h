@@ -47,11 +47,11 @@ public:
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is
     /// {metadata ID, "filter" | "transformer" | "response", sequence number, line}; only the first
     /// item is required.
-    static NavigationTarget placeOf(const ChannelId &channel, const StepList &list,
-                                    const QString &sequenceNumber = {}, int line = 0);
+    static NavigationTarget targetFor(const ChannelId &channel, const StepList &list,
+                                      const QString &sequenceNumber = {}, int line = 0);
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override { return m_statusText; }

@@ -3,7 +3,7 @@
 
 /// \file
 /// The application's fonts and font-relative lengths. Sizes are specified for a 13 px base font and
-/// grow with the user's font. A missing font falls back to another; nothing fails. GUI thread only.
+/// grow with the user's font. A missing font falls back to another; nothing fails. UI thread only.
 
 #include <QFont>
 

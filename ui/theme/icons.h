@@ -3,7 +3,7 @@
 
 /// \file
 /// Monochrome SVG icons from resources/icons, tinted at paint time so that they follow the theme.
-/// An unknown name asserts in debug builds and paints nothing otherwise. GUI thread only.
+/// An unknown name asserts in debug builds and paints nothing otherwise. UI thread only.
 
 #include "ui/theme/tokens.h"
 

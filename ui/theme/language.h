@@ -10,7 +10,7 @@ namespace millrace::ui {
 
 /// Installs the UI translation and default locale, and stores the user's choice in the QSettings
 /// key "language". Falls back to English if there is no translation. Create it before any widgets.
-/// GUI thread only.
+/// UI thread only.
 class Language : public QObject
 {
     Q_OBJECT

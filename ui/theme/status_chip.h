@@ -4,7 +4,7 @@
 /// \file
 /// Labels and painters for message statuses, channel states and tags. A status chip encodes a
 /// status by letter, shape and color; it is filled if the status is final and outlined otherwise.
-/// None of the functions can fail. GUI thread only.
+/// None of the functions can fail. UI thread only.
 
 #include "engine/model/channel_state.h"
 #include "engine/model/message_status.h"

@@ -35,7 +35,7 @@ int menuColumnShortfall(const QStyleOptionMenuItem &item, int rowHeight, const Q
 {
     constexpr int measuredColumn = 12; // QFusionStyle::sizeFromContents, where no icon is wider
     constexpr int drawnColumn = 21; // QFusionStyle::drawControl
-    constexpr double margins = 25; // both
+    constexpr double margins = 25; // Used by both Fusion functions.
     const int measured = std::max(item.maxIconWidth, measuredColumn);
     const int drawn = std::max({int(std::ceil(rowHeight * 0.79)), item.maxIconWidth, drawnColumn});
     return drawn - measured + scaled(margins, widget) - int(margins);
@@ -288,7 +288,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_PanelToolBar:
     case PE_PanelMenuBar: return;
     case PE_FrameStatusBarItem:
-        // A thin line before each but the first.
+        // Draw a separator before every item except the first.
         if (option->rect.left() > scaled(16, widget))
             painter->fillRect(QRect(option->rect.left(),
                                     option->rect.center().y() - scaled(7, widget), 1,
@@ -304,7 +304,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_FrameLineEdit: return;
     case PE_FrameFocusRect:
-        // Item views show the current cell by a thin frame, all else by the ring.
+        // Item views mark the current cell with a thin frame. Other widgets get a focus ring.
         if (qobject_cast<const QAbstractItemView *>(widget))
             paintBox(painter, option->rect, {}, tokens[Token::Accent], 0);
         else

@@ -3,7 +3,7 @@
 
 /// \file
 /// The painting routines of Style, one per control, using the colors of Tokens. `painter` and the
-/// style option must not be null. None of the functions can fail. GUI thread only.
+/// style option must not be null. None of the functions can fail. UI thread only.
 
 #include <QStyle>
 

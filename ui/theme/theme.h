@@ -15,7 +15,7 @@ enum class ThemeChoice { System, Light, Dark };
 
 /// Applies the style, font and palette to the application, and stores the user's choices in the
 /// QSettings keys "theme", "scale" and "reduceMotion". Missing settings use the defaults; nothing
-/// reports errors. Create one before the main window. GUI thread only.
+/// reports errors. Create one before the main window. UI thread only.
 class Theme : public QObject
 {
     Q_OBJECT

@@ -56,9 +56,9 @@ void drawFigures(QPainter *painter, const QRect &rect, const QString &text)
     int x = rect.right() + 1;
     for (auto character = text.crbegin(); character != text.crend(); ++character) {
         const int width = metrics.horizontalAdvance(*character);
-        const int room = character->isDigit() ? figure : width;
-        x -= room;
-        painter->drawText(x + (room - width) / 2, baseline, *character);
+        const int available = character->isDigit() ? figure : width;
+        x -= available;
+        painter->drawText(x + (available - width) / 2, baseline, *character);
     }
 }
 

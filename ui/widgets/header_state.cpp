@@ -40,14 +40,14 @@ void restoreHeader(QHeaderView *header, const QString &key)
     header->setProperty(scaleProperty, now);
     const QSettings settings;
     // restoreState() overwrites this with the old scale's.
-    const int least = header->minimumSectionSize();
+    const int minValue = header->minimumSectionSize();
     if (settings.value(countKey(key), header->count()).toInt() != header->count()
         || !header->restoreState(settings.value(key).toByteArray()))
         return;
     const int before = settings.value(scaleKey(key)).toInt();
     if (before <= 0 || before == now)
         return;
-    header->setMinimumSectionSize(least);
+    header->setMinimumSectionSize(minValue);
     for (int section = 0; section < header->count(); ++section) {
         const bool isHidden = header->isSectionHidden(section);
         header->setSectionHidden(section, false); // A hidden section reports a width of 0.

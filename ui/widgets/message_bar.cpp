@@ -139,10 +139,10 @@ void MessageBar::paintEvent(QPaintEvent *)
     painter.fillRect(QRect(0, height() - 1, width(), 1), tokens[Token::Line]);
     const int side = scaled(16, this);
     // In line with the first line of the text.
-    const int lineCentre = m_text->y()
+    const int lineCenter = m_text->y()
         + (m_text->height() - m_text->heightForWidth(m_text->width())) / 2
         + fontMetrics().height() / 2;
-    paintIcon(&painter, QRect(scaled(12, this), lineCentre - side / 2 + 1, side, side),
+    paintIcon(&painter, QRect(scaled(12, this), lineCenter - side / 2 + 1, side, side),
               iconOf(m_kind), tokens[inkOf(m_kind)]);
 }
 

@@ -9,21 +9,21 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype mostNames = 6;
+constexpr qsizetype maxListedNames = 6;
 
-struct ChangeWordsTr
+struct RevisionTextTr
 {
     Q_DECLARE_TR_FUNCTIONS(ChangeWords)
 };
 
 QString codeSentence(const QStringList &changed)
 {
-    const QString names = changed.first(std::min(changed.size(), mostNames)).join(u", "_s);
-    return changed.size() > mostNames
-        ? ChangeWordsTr::tr("Code changed since deployment: %1 and %2 more.")
+    const QString names = changed.first(std::min(changed.size(), maxListedNames)).join(u", "_s);
+    return changed.size() > maxListedNames
+        ? RevisionTextTr::tr("Code changed since deployment: %1 and %2 more.")
               .arg(names)
-              .arg(changed.size() - mostNames)
-        : ChangeWordsTr::tr("Code changed since deployment: %1.").arg(names);
+              .arg(changed.size() - maxListedNames)
+        : RevisionTextTr::tr("Code changed since deployment: %1.").arg(names);
 }
 
 } // namespace
@@ -33,7 +33,8 @@ QString changeTag(const ChannelSnapshot &channel)
     if (!channel.isChangedSinceDeployed())
         return {};
     return channel.revision == channel.deployedRevision
-        ? ChangeWordsTr::tr("≠ code", "code templates and scripts are others since it was deployed")
+        ? RevisionTextTr::tr("≠ code",
+                             "code templates and scripts are others since it was deployed")
         : u"r%1 ≠ r%2"_s.arg(channel.revision).arg(channel.deployedRevision);
 }
 
@@ -43,12 +44,12 @@ QString changeText(const ChannelSnapshot &channel)
         return {};
     QStringList sentences;
     if (channel.revision != channel.deployedRevision)
-        sentences << ChangeWordsTr::tr("Saved revision %1 is not the deployed revision %2.")
+        sentences << RevisionTextTr::tr("Saved revision %1 is not the deployed revision %2.")
                          .arg(channel.revision)
                          .arg(channel.deployedRevision);
     if (!channel.changedCode.isEmpty())
         sentences << codeSentence(channel.changedCode);
-    sentences << ChangeWordsTr::tr("Deploy (F9) to use it.");
+    sentences << RevisionTextTr::tr("Deploy (F9) to use it.");
     return sentences.join(QLatin1Char(' '));
 }
 

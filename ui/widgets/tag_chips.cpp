@@ -13,7 +13,7 @@ namespace {
 
 constexpr double gap = 4;
 
-struct TagColoursTr
+struct TagColorsTr
 {
     Q_DECLARE_TR_FUNCTIONS(TagColours)
 };
@@ -56,31 +56,29 @@ void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
 
 std::vector<NamedTagColor> tagColors()
 {
-    return {
-        {TagColoursTr::tr("Blue"), {46, 125, 180}},   {TagColoursTr::tr("Orange"), {196, 98, 16}},
-        {TagColoursTr::tr("Green"), {52, 142, 86}},   {TagColoursTr::tr("Pink"), {176, 62, 110}},
-        {TagColoursTr::tr("Violet"), {122, 92, 190}}, {TagColoursTr::tr("Olive"), {150, 125, 20}},
-        {TagColoursTr::tr("Teal"), {20, 140, 140}},   {TagColoursTr::tr("Red"), {190, 60, 50}}};
+    return {{TagColorsTr::tr("Blue"), {46, 125, 180}},   {TagColorsTr::tr("Orange"), {196, 98, 16}},
+            {TagColorsTr::tr("Green"), {52, 142, 86}},   {TagColorsTr::tr("Pink"), {176, 62, 110}},
+            {TagColorsTr::tr("Violet"), {122, 92, 190}}, {TagColorsTr::tr("Olive"), {150, 125, 20}},
+            {TagColorsTr::tr("Teal"), {20, 140, 140}},   {TagColorsTr::tr("Red"), {190, 60, 50}}};
 }
 
 TagColor nextTagColor(size_t tagCount)
 {
     const std::vector<NamedTagColor> all = tagColors();
-    return all[tagCount % all.size()].colour;
+    return all[tagCount % all.size()].color;
 }
 
 // The outline keeps the dot visible on any background.
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour,
-                 const Tokens &tokens)
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &color, const Tokens &tokens)
 {
     painter->setPen(QPen(tokens[Token::Control], 1));
-    painter->setBrush(QColor(colour.red, colour.green, colour.blue, colour.alpha));
+    painter->setBrush(QColor(color.red, color.green, color.blue, color.alpha));
     painter->drawEllipse(rect);
 }
 
 QColor tagColor(const ChannelTag &tag)
 {
-    return {tag.colour.red, tag.colour.green, tag.colour.blue, tag.colour.alpha};
+    return {tag.color.red, tag.color.green, tag.color.blue, tag.color.alpha};
 }
 
 void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags,
@@ -99,7 +97,7 @@ void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<Chann
         paintTagDot(
             painter,
             QRectF(chip.left() + scaled(5, font), chip.center().y() - dot / 2 + 0.5, dot, dot),
-            tag.colour, tokens);
+            tag.color, tokens);
         if (form == ChipForm::Dot)
             return false;
         painter->setPen(tokens[Token::Text2]);

@@ -20,7 +20,7 @@ namespace millrace::ui {
 struct NamedTagColor
 {
     QString name;
-    TagColor colour;
+    TagColor color;
 };
 /// Returns the predefined colors, which are distinguishable in light and dark themes.
 std::vector<NamedTagColor> tagColors();
@@ -28,7 +28,7 @@ std::vector<NamedTagColor> tagColors();
 TagColor nextTagColor(size_t tagCount);
 
 QColor tagColor(const ChannelTag &tag);
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour,
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &color,
                  const Tokens &tokens);
 /// Paints the chips from the left, as dots only if the names do not fit. Chips that still do not
 /// fit are omitted.

@@ -101,10 +101,10 @@ QString unescapedJava(const QString &text)
                 result += QLatin1Char('u');
             }
         } else if (c >= u'0' && c <= u'7') {
-            const int most = c <= u'3' ? 3 : 2; // up to \377
+            const int maxCount = c <= u'3' ? 3 : 2; // up to \377
             int code = 0, digits = 0;
-            for (; digits < most && i + digits < text.size() && text[i + digits] >= QLatin1Char('0')
-                 && text[i + digits] <= QLatin1Char('7');
+            for (; digits < maxCount && i + digits < text.size()
+                 && text[i + digits] >= QLatin1Char('0') && text[i + digits] <= QLatin1Char('7');
                  ++digits)
                 code = code * 8 + text[i + digits].digitValue();
             result += QChar(code);
@@ -179,9 +179,8 @@ public:
                 continue;
             const Result<JavaRegex> regex = JavaRegex::compile(text);
             if (!regex)
-                return CompileError(
-                    Error{ErrorCode::Invalid,
-                          u"%1: %2"_s.arg(pattern + suffix, regex.error().message)});
+                return CompileError(Error{
+                    ErrorCode::Invalid, u"%1: %2"_s.arg(pattern + suffix, regex.error().message)});
             handler->m_rules.push_back(
                 {pattern + suffix, *regex, typeTemplate(config.properties.value(type + suffix))});
         }

@@ -60,11 +60,11 @@ Result<void> DestinationQueue::start(MessageStore &store, Attempt attempt, std::
         for (int number = 0; number < m_options.settings.threadCount; ++number)
             m_threads.emplace_back(
                 [this, number, &store, stop = m_stop.get_token()] { work(number, store, stop); });
-    } catch (const std::system_error &error) { // the system allows no more threads
+    } catch (const std::system_error &error) { // Thread limit reached.
         stop();
         return Error{ErrorCode::Busy,
                      u"The queue threads on %1 could not be started: %2"_s.arg(
-                         m_options.place, QString::fromLocal8Bit(error.what()))};
+                         m_options.threadSuffix, QString::fromLocal8Bit(error.what()))};
     }
     return {};
 }
@@ -72,7 +72,7 @@ Result<void> DestinationQueue::start(MessageStore &store, Attempt attempt, std::
 void DestinationQueue::stop()
 {
     m_stop.request_stop();
-    m_threads.clear(); // joins
+    m_threads.clear(); // Joins the threads.
     m_whenHalted.reset();
     m_buffer.invalidate();
     const std::lock_guard lock(m_mutex);
@@ -95,7 +95,7 @@ void DestinationQueue::add(ConnectorMessage message, Origin origin)
 void DestinationQueue::work(int number, MessageStore &store, std::stop_token stop)
 {
     const ThreadName name(
-        u"Destination Queue Thread %1 on %2"_s.arg(number + 1).arg(m_options.place));
+        u"Destination Queue Thread %1 on %2"_s.arg(number + 1).arg(m_options.threadSuffix));
     const auto reader = store.openReader();
     const auto read = QueueBuffer::pagesOf(*reader);
     const int bucket = m_assignment.threads() > 1 ? number : 0;
@@ -143,7 +143,7 @@ std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket,
     if (taken)
         return std::move(*taken);
     Log::error("channel", u"A queue can't be read; retrying in one second"_s,
-               {{"queue", m_options.place}, {"reason", taken.error().message}});
+               {{"queue", m_options.threadSuffix}, {"reason", taken.error().message}});
     sleepUnlessStopped(readErrorPause, stop);
     return std::nullopt;
 }

@@ -28,7 +28,8 @@ public:
         ChannelId channelId;
         MetaDataId metaDataId = 0;
         DestinationSettings settings;
-        QString place; ///< "<channel> (<id>), <destination> (<metadata id>)", for thread names.
+        QString
+            threadSuffix; ///< "<channel> (<id>), <destination> (<metadata id>)", for thread names.
         ThreadAssignment::Lookup sharedValue;
     };
     explicit DestinationQueue(Options options);

@@ -45,7 +45,7 @@ Result<void> QueueBuffer::start(const QueueExtent &extent, const ReadPage &read)
 {
     std::unique_lock lock(m_mutex);
     forgetAll();
-    m_elsewhere = extent.count;
+    m_unloadedCount = extent.count;
     m_highest = std::max(m_highest, extent.highest);
     return readRows(lock, m_buckets.front(), read);
 }
@@ -64,7 +64,7 @@ void QueueBuffer::add(ConnectorMessage message)
         if (bucket.covers(id)) {
             put(bucket, std::move(message));
         } else {
-            ++m_elsewhere;
+            ++m_unloadedCount;
             if (m_isReading)
                 m_late.emplace_back(id, number);
         }
@@ -96,10 +96,10 @@ Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const
                 return filled.error();
             continue;
         }
-        const bool goesOn = m_changed.wait_until(lock, stop, deadline, [&] {
+        const bool continues = m_changed.wait_until(lock, stop, deadline, [&] {
             return next(bucket) != bucket.waiting.end() || isLapOver(bucket) || mayRead();
         });
-        if (!goesOn)
+        if (!continues)
             break;
     }
     return std::optional<Taken>();
@@ -135,8 +135,8 @@ void QueueBuffer::requeue(ConnectorMessage message)
         } else if (bucket.covers(id)) {
             put(bucket, std::move(message));
         } else {
-            ++m_elsewhere;
-            if (m_isReading) { // the page may have the row as it was before
+            ++m_unloadedCount;
+            if (m_isReading) { // The page being read may contain a stale copy of the row.
                 m_gone.insert(id);
                 if (id >= bucket.missingFrom)
                     m_late.emplace_back(id, number);
@@ -191,7 +191,7 @@ void QueueBuffer::readmit(MessageId messageId)
 qint64 QueueBuffer::size() const
 {
     const std::lock_guard lock(m_mutex);
-    return waitingCount() + qint64(m_taken.size()) + m_elsewhere;
+    return waitingCount() + qint64(m_taken.size()) + m_unloadedCount;
 }
 
 bool QueueBuffer::isEmpty() const
@@ -238,7 +238,8 @@ std::map<MessageId, ConnectorMessage>::iterator QueueBuffer::next(Bucket &bucket
     return isInLap ? found : bucket.waiting.end();
 }
 
-// Whether the database has more for this bucket; in a lap, for this lap.
+// Returns whether the database has more rows for this bucket (during rotation, in the current
+// pass).
 bool QueueBuffer::hasUnreadRows(const Bucket &bucket) const
 {
     return bucket.missingFrom != nowhere
@@ -280,7 +281,7 @@ void QueueBuffer::erase(Bucket &bucket, std::map<MessageId, ConnectorMessage>::i
 
 void QueueBuffer::forgetFrom(Bucket &bucket, MessageId id)
 {
-    for (auto row = bucket.waiting.lower_bound(id); row != bucket.waiting.end(); ++m_elsewhere)
+    for (auto row = bucket.waiting.lower_bound(id); row != bucket.waiting.end(); ++m_unloadedCount)
         erase(bucket, row++);
     bucket.missingFrom = std::min(bucket.missingFrom, id);
 }
@@ -289,7 +290,7 @@ void QueueBuffer::forgetFrom(Bucket &bucket, MessageId id)
 void QueueBuffer::forgetTurned(Bucket &bucket)
 {
     for (auto row = bucket.waiting.begin();
-         row != bucket.waiting.end() && row->first <= bucket.position; ++m_elsewhere)
+         row != bucket.waiting.end() && row->first <= bucket.position; ++m_unloadedCount)
         erase(bucket, row++);
     bucket.missingUpTo = std::max(bucket.missingUpTo, bucket.position);
 }
@@ -297,7 +298,7 @@ void QueueBuffer::forgetTurned(Bucket &bucket)
 void QueueBuffer::forgetAll()
 {
     for (Bucket &bucket : m_buckets) {
-        m_elsewhere += qint64(bucket.waiting.size());
+        m_unloadedCount += qint64(bucket.waiting.size());
         const int lap = bucket.lap;
         bucket = Bucket();
         bucket.lap = lap;
@@ -342,13 +343,13 @@ Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &b
     return {};
 }
 
-// A page holds all rows above `after` up to its last one; an empty one says that there are no more.
-// (A short one does not: pages are limited by bytes as well.)
+// A page holds all rows above `after` up to its last row. Only an empty page marks the end, because
+// pages are also limited by size in bytes.
 void QueueBuffer::merge(std::vector<Row> rows, MessageId after)
 {
     const MessageId end = rows.empty() ? nowhere : rows.back().message.messageId + 1;
     for (Bucket &bucket : m_buckets) {
-        if (bucket.missingFrom > after) // else its gap begins below the page
+        if (bucket.missingFrom > after) // Otherwise rows before this page are still missing.
             bucket.missingFrom = std::max(bucket.missingFrom, end);
     }
     for (Row &row : rows) {
@@ -357,17 +358,18 @@ void QueueBuffer::merge(std::vector<Row> rows, MessageId after)
         m_highest = std::max(m_highest, id);
         if (!bucket.covers(id) || isInMemory(id) || m_gone.contains(id) || m_withdrawn.contains(id))
             continue;
-        m_elsewhere = std::max<qint64>(0, m_elsewhere - 1);
+        m_unloadedCount = std::max<qint64>(0, m_unloadedCount - 1);
         put(bucket, std::move(row.message));
     }
-    // Committed after the page was read, and perhaps lower than its end: read again from there.
+    // These rows were committed after the page was read and may fall within its range, so read
+    // again from there.
     for (const auto &[id, number] : m_late) {
         Bucket &bucket = m_buckets[size_t(number)];
         if (bucket.covers(id) && !isInMemory(id) && !m_withdrawn.contains(id))
             forgetFrom(bucket, id);
     }
     if (hasAllRows())
-        m_elsewhere = 0;
+        m_unloadedCount = 0;
 }
 
 qint64 QueueBuffer::waitingCount() const

@@ -159,7 +159,7 @@ private:
     std::vector<Bucket> m_buckets;
     std::set<MessageId> m_taken;
     std::set<MessageId> m_withdrawn;
-    qint64 m_elsewhere = 0; ///< Rows that are only in the database.
+    qint64 m_unloadedCount = 0; ///< Rows that are only in the database.
     MessageId m_highest = 0; ///< The highest ID seen.
     // The state of the page read; only one runs at a time.
     bool m_isReading = false;

@@ -48,7 +48,7 @@ Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
                     u"Source Queue Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));
                 work(chains, halted, std::move(stop));
             });
-        } catch (const std::system_error &error) { // the system allows no more threads
+        } catch (const std::system_error &error) { // Thread limit reached.
             stop();
             return Error{ErrorCode::Busy,
                          u"Source queue thread %1 could not be started: %2"_s.arg(number).arg(
@@ -62,7 +62,7 @@ void SourceQueue::stop()
 {
     for (std::jthread &thread : m_threads)
         thread.request_stop();
-    m_threads.clear(); // joins
+    m_threads.clear(); // Joins the threads.
     m_buffer.invalidate(); // Free the buffered content.
 }
 

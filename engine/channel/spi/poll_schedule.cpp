@@ -23,16 +23,16 @@ Error invalid(const QByteArray &key, const QString &why)
 }
 
 Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int defaultValue,
-                     int least, int most)
+                     int minValue, int maxValue)
 {
     const QString text = properties.trimmed(key);
     bool isNumber = text.isEmpty();
     const int number = isNumber ? defaultValue : text.toInt(&isNumber);
-    if (!isNumber || number < least || number > most)
+    if (!isNumber || number < minValue || number > maxValue)
         return invalid(
             key,
-            u"is \"%1\", but it must be a whole number from %2 to %3"_s.arg(text).arg(least).arg(
-                most));
+            u"is \"%1\", but it must be a whole number from %2 to %3"_s.arg(text).arg(minValue).arg(
+                maxValue));
     return number;
 }
 

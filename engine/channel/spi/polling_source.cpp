@@ -92,8 +92,8 @@ void PollingSource::run(const std::stop_token &stop)
 void PollingSource::pollOnce(const std::stop_token &stop)
 {
     const Result<void> polled = poll(stop);
-    if (polled
-        || polled.error().code == ErrorCode::Stopped) { // the channel is stopping: nothing is wrong
+    // Stopped means that the channel is stopping, which is not an error.
+    if (polled || polled.error().code == ErrorCode::Stopped) {
         m_failure.clear();
         report(ConnectionState::Idle, endpoint());
         return;

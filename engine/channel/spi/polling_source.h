@@ -23,6 +23,7 @@ public:
                   std::unique_ptr<PollClock> clock = {});
     ~PollingSource() override;
 
+    /// Starts the polling thread. Never returns an error; see poll() for how polls fail.
     Result<void> start() final;
     /// Waits for the running poll. During a halt, the channel interrupts the poll's scripts and
     /// messages.

@@ -22,8 +22,8 @@ public:
     }
 
 protected:
-    virtual std::optional<TemplateValue> property(
-        const QByteArray &name) const = 0; // "EncodedData"
+    // `name` is a property name such as "EncodedData".
+    virtual std::optional<TemplateValue> property(const QByteArray &name) const = 0;
 };
 
 class MessageObject final : public PropertiesObject

@@ -64,7 +64,7 @@ public:
             for (const ConnectorResource &other : own) {
                 if (isSameAddress(use.use, other.use)) {
                     m_report.error(
-                        ProblemKind::PortClash, use.place(), use.where(),
+                        ProblemKind::PortClash, use.location(), use.where(),
                         u"%1 of this channel listens on port %2 too. Choose another port."_s
                             .arg(describeConnector(*other.connector))
                             .arg(use.use.port));
@@ -92,12 +92,12 @@ private:
     {
         const QString &name = otherChannel.config->name;
         if (otherChannel.isRunning && m_config.initialState == InitialState::Started) {
-            m_report.error(ProblemKind::PortClash, use.place(), use.where(),
+            m_report.error(ProblemKind::PortClash, use.location(), use.where(),
                            u"the channel \"%1\" is running and listens on port %2. "
                            "Choose another port, or stop that channel."_s.arg(name)
                                .arg(use.use.port));
         } else {
-            m_report.warning(ProblemKind::PortClash, use.place(), use.where(),
+            m_report.warning(ProblemKind::PortClash, use.location(), use.where(),
                              u"the channel \"%1\" listens on port %2 too, so only one of them can "
                              "run. Choose another port, or disable one."_s.arg(name)
                                  .arg(use.use.port));
@@ -110,7 +110,8 @@ private:
     ProblemReport &m_report;
 };
 
-bool isThere(const ValidationContext &validation, const ChannelConfig &config, const ChannelId &id)
+bool isPresent(const ValidationContext &validation, const ChannelConfig &config,
+               const ChannelId &id)
 {
     return id == config.id
         || std::any_of(
@@ -121,12 +122,12 @@ bool isThere(const ValidationContext &validation, const ChannelConfig &config, c
 // A missing folder is acceptable if it can be created.
 std::optional<QString> whyNotWritable(const QString &folder)
 {
-    QFileInfo place(folder);
-    if (place.exists() && !place.isDir())
+    QFileInfo location(folder);
+    if (location.exists() && !location.isDir())
         return u"%1 is a file, not a folder. Choose a folder."_s.arg(folder);
-    while (!place.exists() && place.absolutePath() != place.absoluteFilePath())
-        place = QFileInfo(place.absolutePath());
-    if (place.isDir() && place.isWritable())
+    while (!location.exists() && location.absolutePath() != location.absoluteFilePath())
+        location = QFileInfo(location.absolutePath());
+    if (location.isDir() && location.isWritable())
         return std::nullopt;
     return u"the folder %1 can't be written to. Check its permissions, or choose another."_s.arg(
         folder);
@@ -134,10 +135,10 @@ std::optional<QString> whyNotWritable(const QString &folder)
 
 std::optional<QString> whyNotReadable(const QString &folder)
 {
-    const QFileInfo place(folder);
-    if (!place.exists())
+    const QFileInfo location(folder);
+    if (!location.exists())
         return u"the folder %1 does not exist. Create it, or choose another."_s.arg(folder);
-    if (!place.isDir() || !place.isReadable())
+    if (!location.isDir() || !location.isReadable())
         return u"%1 is not a readable folder. Choose another."_s.arg(folder);
     return std::nullopt;
 }
@@ -147,7 +148,7 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
                             const ValidationContext &validation, ProblemReport &report)
 {
     for (const ChannelId &id : config.dependencyIds) {
-        if (!isThere(validation, config, id)) {
+        if (!isPresent(validation, config, id)) {
             report.warning(ProblemKind::Dependency, {{}, ProblemPart::Dependencies}, {},
                            u"The channel depends on one that is not in this workspace (%1). "
                            "Import that one, or remove the dependency."_s.arg(id));
@@ -159,8 +160,8 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
             continue;
         std::optional<QString> wrong;
         if (use.use.kind == ExternalResource::Kind::SendsTo) {
-            if (!isThere(validation, config, target)) {
-                report.warning(ProblemKind::TargetChannel, use.place(), use.where(),
+            if (!isPresent(validation, config, target)) {
+                report.warning(ProblemKind::TargetChannel, use.location(), use.where(),
                                u"there is no channel with the id %1 in this "
                                "workspace. Import it, or choose another."_s.arg(target));
             }
@@ -170,13 +171,13 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
             wrong = whyNotReadable(target);
         }
         if (wrong)
-            report.warning(ProblemKind::Folder, use.place(), use.where(), *wrong);
+            report.warning(ProblemKind::Folder, use.location(), use.where(), *wrong);
     }
 }
 
 } // namespace
 
-ProblemLocation ConnectorResource::place() const
+ProblemLocation ConnectorResource::location() const
 {
     return {connector->metaDataId, ProblemPart::Properties, QString::fromUtf8(use.key)};
 }

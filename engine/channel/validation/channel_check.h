@@ -55,7 +55,7 @@ struct ConnectorResource
     const ConnectorType *type = nullptr;
 
     /// Returns the location of the setting that names the resource.
-    ProblemLocation place() const;
+    ProblemLocation location() const;
     /// Describes that setting, for example `Destination 1 "Lab" (TCP Sender), Remote Address`.
     QString where() const;
 };

@@ -18,7 +18,7 @@ using In = NameUse::In;
 // A script or template and its location.
 struct Piece
 {
-    ProblemLocation place;
+    ProblemLocation location;
     QString where;
     std::vector<NameUse> uses;
     bool hasLines = true; // False for generated code.
@@ -39,13 +39,13 @@ const std::set<QString> &engineKeys()
 // A form field that holds a JavaScript expression.
 struct FormValue
 {
-    ProblemLocation place;
+    ProblemLocation location;
     QString where;
     QByteArray text;
 };
 
 // Returns the expression fields of a rule or step.
-std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLocation &place,
+std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLocation &location,
                                   const QString &where)
 {
     const PropertyTree &settings = element.properties;
@@ -53,9 +53,9 @@ std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLoc
     std::vector<FormValue> values;
     const auto add = [&](const QByteArray &field, int row, const QString &name,
                          const QByteArray &text) {
-        FormValue value{place, where + QLatin1String(", ") + name, text};
-        value.place.field = field;
-        value.place.line = row;
+        FormValue value{location, where + QLatin1String(", ") + name, text};
+        value.location.field = field;
+        value.location.line = row;
         values.push_back(std::move(value));
     };
     const auto rows = [&settings](const char *list) {
@@ -122,7 +122,7 @@ public:
         if (source && source->sourceMapKeys)
             m_known.insert(source->sourceMapKeys->begin(), source->sourceMapKeys->end());
         else
-            m_sourceBringsAnything = true;
+            m_sourceMaySetAnyKey = true;
     }
 
     std::vector<ChannelProblem> check()
@@ -144,39 +144,39 @@ public:
 
 private:
     // Collects the identifiers that a script declares or uses.
-    void takeWords(const QByteArray &text)
+    void collectWords(const QByteArray &text)
     {
         const NameUses names = namesIn(text);
         m_words.insert(names.mentioned.begin(), names.mentioned.end());
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
-            m_importsWords |= text.contains(importer); // Imports define unknown names.
+            m_hasImports |= text.contains(importer); // Imports define unknown names.
     }
 
-    void script(ProblemLocation place, const QString &where, const QByteArray &text,
+    void script(ProblemLocation location, const QString &where, const QByteArray &text,
                 bool hasLines = true)
     {
         if (text.trimmed().isEmpty())
             return;
         NameUses names = namesIn(text);
         m_names.add(names);
-        m_pieces.push_back({std::move(place), where, std::move(names.uses), hasLines});
+        m_pieces.push_back({std::move(location), where, std::move(names.uses), hasLines});
     }
 
     void collectScripts()
     {
         for (const CodeTemplate &codeTemplate : m_services.codeTemplates) {
             m_names.add(namesIn(codeTemplate.code));
-            takeWords(codeTemplate.code);
+            collectWords(codeTemplate.code);
         }
         for (const QString &global :
              {m_services.globalScripts.preprocessing, m_services.globalScripts.postprocessing,
               m_services.globalScripts.deploy, m_services.globalScripts.undeploy}) {
             m_names.add(namesIn(global.toUtf8()));
-            takeWords(global.toUtf8());
+            collectWords(global.toUtf8());
         }
         const ChannelScripts &scripts = m_config.scripts;
         const auto own = [this](const char *item, const QString &where, const QString &text) {
-            takeWords(text.toUtf8());
+            collectWords(text.toUtf8());
             script({{}, ProblemPart::Scripts, QLatin1String(item)}, where, text.toUtf8());
         };
         own("Deploy", u"Deploy script"_s, scripts.deploy);
@@ -203,7 +203,7 @@ private:
             for (const PropertySpec &spec : type->properties) {
                 if (spec.kind != PropertyKind::Script)
                     continue;
-                takeWords(connector.properties.value(spec.key));
+                collectWords(connector.properties.value(spec.key));
                 script({connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
                        where, connector.properties.value(spec.key));
             }
@@ -232,21 +232,21 @@ private:
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.
-    void valuesAndWords(const ScriptElement &element, const ProblemLocation &place,
+    void valuesAndWords(const ScriptElement &element, const ProblemLocation &location,
                         const QString &where)
     {
-        for (FormValue &value : formValues(element, place, where))
+        for (FormValue &value : formValues(element, location, where))
             m_values.push_back(std::move(value));
         if (hasOwnScript(element)) {
             const Result<QByteArray> text = elementScript(element);
-            takeWords(text ? *text : QByteArray());
+            collectWords(text ? *text : QByteArray());
         }
         for (const char *setting : {"field", "messageSegment", "sourceXml", "template",
                                     "properties/target", "properties/indexVariable"})
-            takeWords(element.properties.value(setting));
+            collectWords(element.properties.value(setting));
         for (const ScriptElement &child : childElements(element)) {
             if (child.enabled)
-                valuesAndWords(child, {place.connector, place.part, child.sequenceNumber},
+                valuesAndWords(child, {location.connector, location.part, child.sequenceNumber},
                                where + u", '%1' in it"_s.arg(child.name));
         }
     }
@@ -296,8 +296,8 @@ private:
         case In::ConnectorMap: return !isPut(use.name);
         case In::ResponseMap: return !isPut(use.name) && !m_destinations.contains(use.name);
         case In::AllMaps:
-            return !m_sourceBringsAnything && !isPut(use.name) && !m_destinations.contains(use.name)
-                && !comesFromElsewhere(use.name);
+            return !m_sourceMaySetAnyKey && !isPut(use.name) && !m_destinations.contains(use.name)
+                && !isDefinedExternally(use.name);
         }
         return false;
     }
@@ -308,33 +308,33 @@ private:
     }
 
     // Returns whether the configuration map or another channel may supply the variable.
-    bool comesFromElsewhere(const QString &name) const
+    bool isDefinedExternally(const QString &name) const
     {
         if (m_services.configurationMap.current()->contains(name))
             return true;
         const QByteArray text = name.toUtf8();
         return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
-                           [&](const OtherChannel &neighbour) {
-                               return mentions(neighbour.config->document, text);
+                           [&](const OtherChannel &neighbor) {
+                               return mentions(neighbor.config->document, text);
                            });
     }
 
     void report(const Piece &piece, const NameUse &use)
     {
-        ProblemLocation place = piece.place;
-        place.line = piece.hasLines ? use.line : 0;
+        ProblemLocation location = piece.location;
+        location.line = piece.hasLines ? use.line : 0;
         const QString where = piece.hasLines ? u"%1, line %2"_s.arg(piece.where).arg(use.line)
                                              : piece.where;
         if (use.in == In::Functions) {
-            m_report.warning(ProblemKind::Function, std::move(place), where,
+            m_report.warning(ProblemKind::Function, std::move(location), where,
                              u"there is no function %1() in this channel or its code "
                              "templates. Define it, or enable its library."_s.arg(use.name));
         } else if (use.in == In::Destinations) {
             m_report.warning(
-                ProblemKind::Destination, std::move(place), where,
+                ProblemKind::Destination, std::move(location), where,
                 u"no destination is named \"%1\". Names must match exactly."_s.arg(use.name));
         } else {
-            m_report.warning(ProblemKind::Variable, std::move(place), where,
+            m_report.warning(ProblemKind::Variable, std::move(location), where,
                              u"nothing in this channel sets the variable \"%1\". Map "
                              "it first, or correct the name."_s.arg(use.name));
         }
@@ -343,7 +343,7 @@ private:
     // Unquoted text such as ADT^A01 is valid JavaScript and would fail only at run time.
     void words()
     {
-        if (m_names.mayDefineAnything || m_importsWords)
+        if (m_names.mayDefineAnything || m_hasImports)
             return;
         for (const FormValue &value : m_values) {
             // In these expressions an identifier may be a key, a parameter or an XML child name.
@@ -356,7 +356,7 @@ private:
                     return !isKnownWord(word) && !m_words.contains(word);
                 });
             if (unknown != mentioned.end())
-                m_report.warning(ProblemKind::Word, value.place, value.where,
+                m_report.warning(ProblemKind::Word, value.location, value.where,
                                  u"%1 is not defined. Literal text needs quotes."_s.arg(*unknown));
         }
     }
@@ -408,12 +408,12 @@ private:
     const ValidationContext &m_around;
     std::set<QString> m_known; // Predefined map keys.
     std::set<QString> m_destinations;
-    bool m_sourceBringsAnything = false;
-    NameUses m_names; // of all scripts
+    bool m_sourceMaySetAnyKey = false;
+    NameUses m_names; // Collected from all scripts.
     std::vector<Piece> m_pieces;
     std::vector<FormValue> m_values;
     std::set<QString> m_words; // Identifiers that occur in scripts.
-    bool m_importsWords = false;
+    bool m_hasImports = false;
     ProblemReport m_report;
 };
 

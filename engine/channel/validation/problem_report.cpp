@@ -26,7 +26,7 @@ const PropertySpec *specOf(const ConnectorType &type, const QByteArray &key)
     return found == type.properties.end() ? nullptr : &*found;
 }
 
-// A setting that is not shown is not used.
+// Hidden settings have no effect.
 bool isShown(const ConnectorType &type, const PropertySpec &spec, const PropertyTree &properties)
 {
     if (spec.shownWhenKey.isEmpty())
@@ -68,29 +68,29 @@ QString beginningSmall(QString text)
 
 } // namespace
 
-void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place,
+void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, ProblemLocation location,
                         const QString &where, const QString &text)
 {
-    m_problems.push_back({severity, kind, std::move(place), where, text});
+    m_problems.push_back({severity, kind, std::move(location), where, text});
 }
 
-void ProblemReport::script(NavigationTarget place, const QString &where, const QString &script,
+void ProblemReport::script(ProblemLocation location, const QString &where, const QString &script,
                            const CompileError &failure)
 {
     if (const std::optional<ScriptProblem> problem = checkScript(script)) {
-        place.line = problem->line;
-        error(ProblemKind::Script, std::move(place), u"%1, line %2"_s.arg(where).arg(problem->line),
-              problem->text);
+        location.line = problem->line;
+        error(ProblemKind::Script, std::move(location),
+              u"%1, line %2"_s.arg(where).arg(problem->line), problem->text);
     } else {
-        compileError(ProblemKind::Script, std::move(place), failure);
+        compileError(ProblemKind::Script, std::move(location), failure);
     }
 }
 
-bool ProblemReport::elements(const NavigationTarget &place, const QString &where,
+bool ProblemReport::elements(const ProblemLocation &location, const QString &where,
                              const std::vector<ElementProblem> &problems)
 {
     for (const ElementProblem &problem : problems) {
-        NavigationTarget here = place;
+        ProblemLocation here = location;
         here.item = problem.sequenceNumber;
         here.line = problem.line;
         error(kindOf(problem.kind), std::move(here), where + QLatin1String(", ") + problem.where,
@@ -99,12 +99,12 @@ bool ProblemReport::elements(const NavigationTarget &place, const QString &where
     return !problems.empty();
 }
 
-void ProblemReport::compileError(ProblemKind kind, ProblemLocation place,
+void ProblemReport::compileError(ProblemKind kind, ProblemLocation location,
                                  const CompileError &failure)
 {
     const bool isInTemplate = failure.location.kind == SourceLocation::Kind::CodeTemplate;
     if (!isInTemplate || m_faultyTemplates.insert(failure.location.name).second)
-        error(kind, std::move(place), failure.where, failure.reason);
+        error(kind, std::move(location), failure.where, failure.reason);
 }
 
 void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType &type,
@@ -126,11 +126,11 @@ void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType
 void ProblemReport::properties(const ConnectorConfig &config, const ConnectorType &type,
                                const QString &where)
 {
-    std::set<QString> reported; // by connector()
+    std::set<QString> reported; // Already reported by connector().
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.place.connector == config.metaDataId
-            && problem.place.part == ProblemPart::Properties)
-            reported.insert(problem.place.item);
+        if (problem.location.connector == config.metaDataId
+            && problem.location.part == ProblemPart::Properties)
+            reported.insert(problem.location.item);
     }
     for (const PropertySpec &spec : type.properties) {
         if (!isShown(type, spec, config.properties))
@@ -138,18 +138,18 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         const PropertyTree *setting = config.properties.find(spec.key);
         const QString key = QString::fromUtf8(spec.key);
         const QString field = u"%1, %2"_s.arg(where, spec.label);
-        const ProblemLocation place{config.metaDataId, ProblemPart::Properties, key};
+        const ProblemLocation location{config.metaDataId, ProblemPart::Properties, key};
         if (const QString problem = setting && spec.use == PropertyUse::Template
                 ? templateProblem(*setting)
                 : QString();
             !problem.isEmpty()) {
-            warning(ProblemKind::Property, place, field,
+            warning(ProblemKind::Property, location, field,
                     u"the template is invalid and is used as literal text: %1."_s.arg(problem));
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
         if (isEmpty && type.expectsPayload && spec.key == type.payloadKey) // OIE allows this.
-            warning(ProblemKind::Property, place, field,
+            warning(ProblemKind::Property, location, field,
                     u"this setting is empty, so the destination will send empty content."_s);
         // A value that varies by message cannot be validated here.
         const bool isTemplate = spec.use == PropertyUse::Template && value.contains('$');
@@ -157,7 +157,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             || reported.contains(key))
             continue;
         if (const std::optional<QString> wrong = spec.validate(value))
-            error(ProblemKind::Property, place, field, beginningSmall(*wrong));
+            error(ProblemKind::Property, location, field, beginningSmall(*wrong));
     }
 }
 

@@ -15,26 +15,25 @@ namespace millrace {
 class ProblemReport
 {
 public:
-    using NavigationTarget = ProblemLocation;
-
-    void error(ProblemKind kind, NavigationTarget place, const QString &where, const QString &text)
+    void error(ProblemKind kind, ProblemLocation location, const QString &where,
+               const QString &text)
     {
-        add(ProblemSeverity::Error, kind, std::move(place), where, text);
+        add(ProblemSeverity::Error, kind, std::move(location), where, text);
     }
-    void warning(ProblemKind kind, NavigationTarget place, const QString &where,
+    void warning(ProblemKind kind, ProblemLocation location, const QString &where,
                  const QString &text)
     {
-        add(ProblemSeverity::Warning, kind, std::move(place), where, text);
+        add(ProblemSeverity::Warning, kind, std::move(location), where, text);
     }
 
     /// Adds the compile error of `script`, with a line number if the error is in the script itself.
-    void script(NavigationTarget place, const QString &where, const QString &script,
+    void script(ProblemLocation location, const QString &where, const QString &script,
                 const CompileError &error);
     /// Adds the errors of filter rules or transformer steps. Returns false if there are none.
-    bool elements(const NavigationTarget &place, const QString &where,
+    bool elements(const ProblemLocation &location, const QString &where,
                   const std::vector<ElementProblem> &problems);
     /// Adds a compile error. A code template is reported once, however many scripts include it.
-    void compileError(ProblemKind kind, ProblemLocation place, const CompileError &error);
+    void compileError(ProblemKind kind, ProblemLocation location, const CompileError &error);
     /// Adds the error of a connector factory. A message that starts with a property key is
     /// attributed to that property.
     void connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where,
@@ -47,7 +46,7 @@ public:
     bool hasError() const { return firstError(m_problems) != nullptr; }
 
 private:
-    void add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place,
+    void add(ProblemSeverity severity, ProblemKind kind, ProblemLocation location,
              const QString &where, const QString &text);
 
     std::vector<ChannelProblem> m_problems;

@@ -62,18 +62,18 @@ Result<FileOrder> readOrder(const PropertyTree &properties)
 
 Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
 {
-    constexpr qint64 most = std::numeric_limits<qint64>::max();
+    constexpr qint64 maxValue = std::numeric_limits<qint64>::max();
     ReadyCheck ready;
-    const Result<qint64> least = readNumber(properties, "fileSizeMinimum", 0, 0, most);
-    if (!least)
-        return least.error();
-    ready.minSize = *least;
+    const Result<qint64> minValue = readNumber(properties, "fileSizeMinimum", 0, 0, maxValue);
+    if (!minValue)
+        return minValue.error();
+    ready.minSize = *minValue;
     if (!properties.flag("ignoreFileSizeMaximum", true)) {
         if (properties.trimmed("fileSizeMaximum").isEmpty())
             return Error{ErrorCode::Invalid,
                          u"fileSizeMaximum is empty, but it is required "
                          "(ignoreFileSizeMaximum is false)"_s};
-        const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, most);
+        const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, maxValue);
         if (!largest)
             return largest.error();
         ready.maxSize = *largest;
@@ -100,7 +100,7 @@ QByteArray withoutSlash(QByteArray folder)
     return folder;
 }
 
-// The channel cannot take messages at the moment; nothing is wrong with this one.
+// Returns whether the error is caused by the channel's current state rather than by the message.
 bool isTransient(ErrorCode code)
 {
     return code == ErrorCode::Stopped || code == ErrorCode::Io || code == ErrorCode::Busy
@@ -129,8 +129,8 @@ private:
     std::optional<Error> m_error;
 };
 
-// The first of the files from `index` on that is still ready to be read, and its state now;
-// files.size() where there is none.
+// Returns the index of the first file from `index` on that is still ready, or files.size().
+// Refreshes that file's state.
 size_t nextReady(std::vector<FoundFile> &files, size_t index, const ReadyCheck &ready)
 {
     for (; index < files.size(); ++index) {

@@ -247,8 +247,8 @@ Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content
         return file.error();
     if (file->write(content) != content.size()) {
         const Error error = fileError("cannot write to", target);
-        ::unlink(
-            target.constData()); // half a message is worse than none, and it will be tried again
+        // Do not leave a partial message behind.
+        ::unlink(target.constData());
         return error;
     }
     if (isTemporary && ::rename(target.constData(), path.constData()) != 0)

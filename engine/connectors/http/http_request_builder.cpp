@@ -95,7 +95,7 @@ QByteArray withQuery(const QByteArray &url, const QByteArray &query)
     return address + joint + query + url.mid(end);
 }
 
-// Sets body and Content-Type of a method that has them. Error: Invalid.
+// Sets the body and Content-Type if the method has a body. Fails with Invalid.
 Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
                      const HttpHeaders &parameters, const Charset &charset,
                      const QByteArray &charsetName)

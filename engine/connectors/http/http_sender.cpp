@@ -284,7 +284,8 @@ std::vector<PropertySpec> HttpSender::propertySpecs()
 
 std::vector<ExternalResource> HttpSender::externalResources(const PropertyTree &properties)
 {
-    if (properties.flag("useProxyServer", false)) // the proxy reaches the server, if anyone does
+    // The server may be reachable only through the proxy.
+    if (properties.flag("useProxyServer", false))
         return {{ExternalResource::Kind::Connects, "proxyAddress",
                  fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")}};
     const QUrl url(properties.trimmed("host"));
@@ -306,9 +307,8 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
     if (const Result<std::optional<Charset>> charset = httpCharset(context.config().properties);
         !charset)
         return charset.error();
-    if (!context.config()
-             .properties.value("responseBinaryMimeTypes")
-             .contains("${")) { // else only known for each message
+    // A value with variables is not known until a message is sent.
+    if (!context.config().properties.value("responseBinaryMimeTypes").contains("${")) {
         if (const Result<BinaryMimeTypes> binary = binaryMimeTypes(context.config().properties);
             !binary)
             return binary.error();

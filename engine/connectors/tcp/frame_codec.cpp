@@ -56,8 +56,8 @@ std::optional<QByteArray> FrameReader::takeFrame()
     }
     m_inFrame = false;
     const qsizetype next = end + m_format.end.size();
-    if (end < m_buffer.size()
-            - next) { // many small frames came at once: the front of a QByteArray is cheap to drop
+    // Many small frames arrived at once. Removing the front of a QByteArray is cheap.
+    if (end < m_buffer.size() - next) {
         QByteArray content = m_buffer.first(end);
         m_buffer.remove(0, next);
         return content;

@@ -400,7 +400,7 @@ void TcpListener::keepConnected()
     }
 }
 
-// A receiving thread, for the length of one connection.
+// Serves one connection until it closes. Runs on a receiving thread.
 void TcpListener::serve(Socket socket)
 {
     Connection connection(std::move(socket), m_settings);
@@ -464,7 +464,7 @@ SocketOutcome TcpListener::receive(Connection &connection)
     return outcome;
 }
 
-// A stop waits for a batch that has begun, though not for a peer that has fallen silent.
+// Stopping waits for a batch in progress, unless the peer stops sending.
 SocketOutcome TcpListener::receiveInBatch(Connection &connection)
 {
     SocketOutcome outcome = receive(connection);

@@ -367,8 +367,8 @@ Response TcpSender::receiveReply(Socket &socket, const StopSignal &stop, bool &i
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
     std::optional<QByteArray> content;
     SocketOutcome outcome = SocketOutcome::Done;
-    // A response has to begin within the timeout, whatever else the peer sends; once begun, only
-    // silence ends it.
+    // The response must begin within the timeout, even if the peer sends other bytes. After that,
+    // the timeout applies only to inactivity.
     const Deadline deadline(m_settings.responseTimeout);
     while (!content && !reader.isTooLong() && outcome == SocketOutcome::Done) {
         QByteArrayView received;

@@ -12,13 +12,13 @@ namespace millrace {
 
 namespace {
 
-Error propertyError(const char *key, const QString &problem)
+Error batchPropertyError(const char *key, const QString &problem)
 {
     return Error{ErrorCode::Invalid,
                  u"Delimited property batchProperties/%1: %2"_s.arg(QLatin1String(key), problem)};
 }
 
-// By name, else by the number at the end of a name such as column3; else it is the first.
+// Finds the column by name, or by a numeric suffix as in "column3". Defaults to the first column.
 qsizetype groupingColumnOf(const QByteArray &name, const QByteArrayList &columnNames)
 {
     if (const qsizetype index = columnNames.indexOf(name); index >= 0)
@@ -72,18 +72,18 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
         rule.includesDelimiter = properties.flag("batchProperties/batchMessageDelimiterIncluded",
                                                  false);
         if (rule.delimiter.isEmpty())
-            return propertyError("batchMessageDelimiter", u"no delimiter was set"_s);
+            return batchPropertyError("batchMessageDelimiter", u"no delimiter was set"_s);
         return rule;
     }
     if (splitType == QLatin1String("Grouping_Column")) {
         rule.kind = DelimitedBatchRule::Kind::GroupingColumn;
         const QByteArray column = properties.value("batchProperties/batchGroupingColumn");
         if (column.isEmpty())
-            return propertyError("batchGroupingColumn", u"no column was set"_s);
+            return batchPropertyError("batchGroupingColumn", u"no column was set"_s);
         rule.groupingColumn = groupingColumnOf(column, rule.reading.columnNames);
         return rule;
     }
-    return propertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
+    return batchPropertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
 }
 
 } // namespace
@@ -142,10 +142,10 @@ DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView tex
 {
     BatchRecord record;
     DelimitedReader reader(text, m_rule->reading.format);
-    bool goesOn = true;
-    for (qsizetype column = 0; goesOn; ++column) {
+    bool continues = true;
+    for (qsizetype column = 0; continues; ++column) {
         QByteArrayView value;
-        goesOn = reader.nextColumn(value);
+        continues = reader.nextColumn(value);
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn
             && column == m_rule->groupingColumn)
             record.groupValue = value.toByteArray();

@@ -53,8 +53,8 @@ public:
         DelimitedFormat format;
         format.columnDelimiter = token("columnDelimiter", ",");
         format.recordDelimiter = token("recordDelimiter", "\\n");
-        format.quoteToken = token("quoteToken", "\"",
-                                  "quoteChar"); // the old names are those before 3.3
+        // The fallback names were used before version 3.3.
+        format.quoteToken = token("quoteToken", "\"", "quoteChar");
         format.quoteEscapeToken = token("quoteEscapeToken", "\\", "quoteEscapeChar");
         format.escapesWithDoubleQuote = flag("escapeWithDoubleQuote", true);
         for (const QByteArray &text : list("columnWidths")) {
@@ -106,7 +106,7 @@ std::vector<PropertySpec> formatSpecs(const QByteArray &group)
     };
 }
 
-std::vector<PropertySpec> batchSpecs()
+std::vector<PropertySpec> delimitedBatchSpecs()
 {
     PropertySpec split{.key = "batchProperties/splitType",
                        .kind = PropertyKind::Choice,
@@ -180,7 +180,7 @@ std::vector<PropertySpec> DelimitedProperties::specs()
     specs.push_back(flagSpec("serializationProperties/ignoreCR", "true",
                              SpecText::tr("Ignore carriage returns"),
                              SpecText::tr("Ignores all carriage returns in an inbound message.")));
-    for (const auto &group : {formatSpecs("deserializationProperties/"), batchSpecs()})
+    for (const auto &group : {formatSpecs("deserializationProperties/"), delimitedBatchSpecs()})
         specs.insert(specs.end(), group.begin(), group.end());
     return specs;
 }

@@ -138,10 +138,10 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
         const QByteArray row = options.numbersRows ? "row" + QByteArray::number(record)
                                                    : QByteArrayLiteral("row");
         xml.open(row);
-        bool goesOn = true;
-        for (qsizetype column = 0; goesOn; ++column) {
+        bool continues = true;
+        for (qsizetype column = 0; continues; ++column) {
             QByteArrayView value;
-            goesOn = reader.nextColumn(value);
+            continues = reader.nextColumn(value);
             if (column == names.size())
                 names += "column" + QByteArray::number(column + 1);
             xml.open(names[column]);

@@ -104,8 +104,8 @@ void DelimitedWriter::writeValue()
             : isEscape                   ? m_format.quoteEscapeToken.size()
                                          : 1;
         if (isEscape)
-            m_out.append(
-                m_format.quoteEscapeToken); // doubled, also where quotes are escaped by quotes
+            // The escape token is doubled even if quotes are escaped by doubling.
+            m_out.append(m_format.quoteEscapeToken);
         m_out.append(isQuote ? QByteArrayView(m_escapedQuote) : rest.first(length));
         rest = rest.sliced(length);
     }

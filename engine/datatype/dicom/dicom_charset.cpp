@@ -21,11 +21,11 @@ struct DicomCodeSet
         LeftDouble, // Two bytes with the high bit clear; replaces ASCII.
     };
 
-    const char *number; // of "ISO_IR 100", "ISO 2022 IR 100"
+    const char *number; // The number in "ISO_IR 100" or "ISO 2022 IR 100".
     const char *encoding; // An iconv encoding that contains the set.
     const char *escape;
     Kind kind;
-    const char *prefix = ""; // before the two bytes, in that encoding
+    const char *prefix = ""; // Precedes each two-byte character in the encoding.
 };
 
 namespace {
@@ -261,8 +261,8 @@ std::optional<QByteArray> DicomCharset::encodeShifted(QByteArrayView utf8, Delim
                 right = firstRight();
             continue;
         }
-        std::vector<const DicomCodeSet *> tried = {left,
-                                                   right}; // those in force need no escape sequence
+        // The active code sets need no escape sequence.
+        std::vector<const DicomCodeSet *> tried = {left, right};
         tried.insert(tried.end(), m_sets.begin(), m_sets.end());
         bool isDone = false;
         for (const DicomCodeSet *set : tried) {
@@ -312,7 +312,7 @@ std::optional<QByteArray> DicomCharset::fromUtf8(const DicomCodeSet &set, QByteA
     if (!code || !code->startsWith(set.prefix))
         return std::nullopt;
     code->remove(0, QByteArrayView(set.prefix).size());
-    // The encoding has more characters than the set: ASCII, other lengths.
+    // The encoding is a superset of the code set, so exclude ASCII and sequences of other lengths.
     const qsizetype size = set.kind == DicomCodeSet::Kind::Right ? 1 : 2;
     if (code->size() != size
         || std::any_of(code->cbegin(), code->cend(), [](char c) { return uchar(c) < 0xa0; }))

@@ -75,8 +75,8 @@ DicomSyntax dicomSyntaxOf(const std::vector<DicomElement> &meta)
     QByteArray uid = element ? element->value : QByteArray();
     while (uid.endsWith('\0') || uid.endsWith(' '))
         uid.chop(1);
-    // 1.2.840.113619.5.2 is General Electric's: implicit, pixel data in big endian, which stay as
-    // they are.
+    // 1.2.840.113619.5.2 is a private GE syntax: implicit VR with big-endian pixel data, which is
+    // left unchanged.
     if (uid == "1.2.840.10008.1.2" || uid == "1.2.840.113619.5.2")
         return {DicomEncoding::ImplicitLittle};
     if (uid.isEmpty() || uid == "1.2.840.10008.1.2.1")
@@ -85,8 +85,8 @@ DicomSyntax dicomSyntaxOf(const std::vector<DicomElement> &meta)
         return {.encoding = DicomEncoding::ExplicitLittle, .isDeflated = true};
     if (uid == "1.2.840.10008.1.2.2")
         return {DicomEncoding::ExplicitBig};
-    return {.encoding = DicomEncoding::ExplicitLittle,
-            .isEncapsulated = true}; // all others, also those to come
+    // Treat all other transfer syntaxes, including future ones, as encapsulated.
+    return {.encoding = DicomEncoding::ExplicitLittle, .isEncapsulated = true};
 }
 
 } // namespace millrace

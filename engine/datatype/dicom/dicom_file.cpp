@@ -34,8 +34,8 @@ constexpr E_TransferSyntax anyEncapsulated = EXS_JPEGProcess14SV1;
 Result<void> prepareDcmtk()
 {
     static std::once_flag once;
-    std::call_once(once,
-                   [] { OFLog::configure(OFLogger::OFF_LOG_LEVEL); }); // it would write to stderr
+    // DCMTK logs to stderr by default.
+    std::call_once(once, [] { OFLog::configure(OFLogger::OFF_LOG_LEVEL); });
     if (!dcmDataDict.isDictionaryLoaded())
         return Error{ErrorCode::Invalid, u"DCMTK's dictionary (dicom.dic) is not installed"_s};
     return {};
@@ -234,7 +234,8 @@ private:
             number32(0);
             return;
         }
-        if (traits.isLong || size > 0xfffe) { // PS3.5 6.2.2: a value too long for its VR has none
+        // PS3.5 6.2.2: a value that is too long for its VR is written as UN.
+        if (traits.isLong || size > 0xfffe) {
             bytes.append(traits.isLong ? traits.letters : "UN", 2).append(2, '\0');
             number32(quint32(size));
         } else {

@@ -30,7 +30,7 @@ struct Head
     bool isUndefined() const { return length == undefinedElementLength; }
 };
 
-// As DCMTK looks it up: up to a zero, without blanks at its end.
+// Normalizes a private creator as DCMTK does: cuts it at the first NUL and trims trailing spaces.
 QByteArray creatorName(QByteArrayView value)
 {
     if (const qsizetype zero = value.indexOf('\0'); zero >= 0)
@@ -48,7 +48,7 @@ public:
     {}
 
     enum class End { Fixed, Delimiter };
-    // Elements up to `end`, or to the item's delimiter before it.
+    // Scans elements up to `end` or an item delimiter, whichever comes first.
     bool elements(qsizetype end, End how, DicomEncoding encoding, int depth);
     bool head(qsizetype end, DicomEncoding encoding, Head &head);
 

@@ -95,7 +95,7 @@ bool appendNumber(QByteArray &out, QByteArrayView text)
     Number number{};
     auto result = std::from_chars(text.data(), end, number);
     if constexpr (std::is_integral_v<Number> && std::is_unsigned_v<Number>) {
-        if (text.startsWith('-')) { // 65535 as -1
+        if (text.startsWith('-')) { // For example, -1 represents 65535.
             std::make_signed_t<Number> negative{};
             result = std::from_chars(text.data(), end, negative);
             number = Number(negative);

@@ -105,7 +105,7 @@ private:
     XmlTextWriter m_out{4096};
 };
 
-bool isBlank(QByteArrayView text)
+bool isBlankText(QByteArrayView text)
 {
     return text.trimmed().isEmpty();
 }
@@ -168,7 +168,7 @@ private:
                     return false;
                 break;
             case Token::Text:
-                if (!isBlank(m_reader.text()))
+                if (!isBlankText(m_reader.text()))
                     return fail(u"there is text between elements"_s);
                 break;
             case Token::End: return true;
@@ -196,7 +196,7 @@ private:
                     return false;
                 break;
             case Token::End:
-                if (into.hasItems() && !isBlank(text))
+                if (into.hasItems() && !isBlankText(text))
                     return fail(u"%1 has text beside its items"_s.arg(dicomTagText(into.tag)));
                 into.value = into.hasItems() ? QByteArray() : std::move(text);
                 return true;
@@ -235,8 +235,9 @@ private:
                         : u"%1 is in no dictionary and has no VR"_s.arg(dicomTagText(into.tag)));
         }
         into.vr = *vr;
+        // This applies even if there are no fragments.
         into.isFragmented = isUndefined && into.tag == DicomTag::pixelData
-            && into.vr != DicomVr::SQ; // also without any fragment
+            && into.vr != DicomVr::SQ;
         if (into.isFragmented && !mayBeFragmented(into))
             return failFragments(into);
         return true;

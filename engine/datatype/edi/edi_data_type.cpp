@@ -9,7 +9,7 @@ namespace millrace {
 
 namespace {
 
-std::vector<PropertySpec> specs()
+std::vector<PropertySpec> ediSpecs()
 {
     return {
         textSpec("serializationProperties/segmentDelimiter", "~", SpecText::tr("Segment delimiter"),
@@ -30,7 +30,7 @@ std::vector<PropertySpec> specs()
     };
 }
 
-// The first subelement of the element with that number; null where the segment ends before.
+// Returns the first subelement of the given element, or nullopt if the segment is too short.
 std::optional<QString> elementText(QByteArrayView segment, int number,
                                    const EdiDelimiters &delimiters)
 {
@@ -52,7 +52,7 @@ DataTypeInfo EdiDataType::info()
     info.name = u"EDI/X12"_s;
     info.label = u"EDI / X12"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.edi.EDIDataTypeProperties";
-    info.properties = specs();
+    info.properties = ediSpecs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         EdiDelimiters delimiters;
         delimiters.segment = unescapeDelimiter(
@@ -79,8 +79,8 @@ Result<QByteArray> EdiDataType::serialize(const QByteArray &content) const
     return ediToXml(content, delimitersOf(content));
 }
 
-// The sender of the interchange, else of the functional group; the group's version; the first
-// transaction's type.
+// The source is the interchange sender, or else the functional group's sender. The version comes
+// from the group and the type from the first transaction.
 MessageMetaData EdiDataType::metaData(const QByteArray &content) const
 {
     MessageMetaData meta;

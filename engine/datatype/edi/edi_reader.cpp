@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-constexpr qsizetype shortestMessage = 3;
+constexpr qsizetype minEdiLength = 3;
 
 class EdiReader
 {
@@ -118,8 +118,8 @@ void outlineEdiElement(OutlineBuilder &builder, ElementPath &path, QByteArrayVie
 
 EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
 {
-    constexpr qsizetype headerLength =
-        106; // of an ISA segment, its delimiter included, in UTF-16 units
+    // The length of an ISA segment, including its delimiter, in UTF-16 code units.
+    constexpr qsizetype headerLength = 106;
     if (!message.startsWith("ISA"))
         return *this;
     EdiDelimiters found;
@@ -148,7 +148,7 @@ Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &deli
     const QByteArray lines = delimiters.segment.contains('\r') ? message
                                                                : convertLineBreaks(message, "\n");
     const QByteArrayView text = trimmed(lines);
-    if (text.size() < shortestMessage * 3 && utf16Length(text) < shortestMessage)
+    if (text.size() < minEdiLength * 3 && utf16Length(text) < minEdiLength)
         return Error{
             ErrorCode::Invalid,
             u"Unable to parse message. It is NULL or too short. %1"_s.arg(QString::fromUtf8(text))};

@@ -37,7 +37,7 @@ private:
     XmlReader m_xml;
     ByteSink m_out;
     EdiDelimiters m_delimiters;
-    int m_element = 0; // numbers of the last parts, 0 before the first
+    int m_element = 0; // The last position written, or 0.
     int m_subelement = 0;
     bool m_elementHasSubelement = false;
 };

@@ -111,8 +111,8 @@ QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiter
     return ack;
 }
 
-// In HL7's own XML encoding, whose elements have the names of the components' types (those of
-// versions 2.3.1 to 2.5).
+// Uses the HL7 XML encoding, which names elements after the component types of versions 2.3.1 to
+// 2.5.
 QByteArray xmlAcknowledgement(const Reply &reply)
 {
     XmlTextWriter out(1024);

@@ -84,7 +84,8 @@ void Er7Reader::writeHeaderFields()
         m_xml.text(m_delimiters.field);
         m_xml.close(m_path);
     }
-    const Er7Delimiters declared = Er7Delimiters::of(m_message); // also with repetitions off
+    // The declared delimiters are needed even if repetitions are not handled.
+    const Er7Delimiters declared = Er7Delimiters::of(m_message);
     const ElementPath::Child child(m_path, 2);
     m_xml.open(m_path);
     for (const QByteArrayView delimiter :
@@ -173,7 +174,7 @@ Er7Delimiters Er7Delimiters::of(QByteArrayView message)
     if (!isHeaderSegment(start))
         return {};
     Er7Delimiters delimiters = assumingHeader(message);
-    if (delimiters.component == delimiters.field) { // "MSH||A": the header names none
+    if (delimiters.component == delimiters.field) { // "MSH||A" declares no encoding characters.
         const QByteArrayView field = delimiters.field;
         delimiters = {};
         delimiters.field = field;

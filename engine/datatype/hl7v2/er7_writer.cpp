@@ -68,8 +68,8 @@ private:
     bool m_wholeMessage = false; // the root is HL7Message: segments end with their delimiter
     int m_openSegments = 0;
     bool m_fieldWritten = false; // in this segment
-    QByteArrayView m_fieldName; // of the last field in this segment
-    int m_field = 0; // numbers of the last parts, 0 before the first
+    QByteArrayView m_fieldName; // The name of the last field in this segment.
+    int m_field = 0; // The last position written, or 0.
     int m_component = 0;
     int m_subcomponent = 0;
     std::optional<qsizetype> m_encodingStart; // in MSH.2: where its text begins in m_out

@@ -82,7 +82,7 @@ Error Hl7v2Splitter::tooLong() const
         u"a message of the batch has more than %1 bytes, the limit"_s.arg(m_input.maxMessageBytes)};
 }
 
-// A line without its end and the blanks around it.
+// Returns `line` without its terminator and surrounding white space.
 QByteArrayView Hl7v2Splitter::textOf(QByteArrayView line) const
 {
     if (m_lineEnds.contains(line.back()))

@@ -53,7 +53,7 @@ Acknowledgement readEr7(const QByteArray &reply, const Er7ReadOptions &reading)
     return {msa.value(0), msa.value(1), msa.value(2), err.value(0)};
 }
 
-// An empty piece of the list matches nothing.
+// An empty list entry matches nothing.
 bool matches(const QByteArray &code, const QString &codes, const TemplateReplacer &replace)
 {
     const QStringList allowed = replace(codes).split(QLatin1Char(','), Qt::SkipEmptyParts);
@@ -84,13 +84,13 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
                                                                : readEr7(response.message, reading);
     const bool rejected = matches(ack.code, properties.rejectedCodes, replace);
     if (rejected || matches(ack.code, properties.errorCodes, replace)) {
-        QString told = rejected ? u"NACK sent from receiver. (Rejected)"_s
-                                : u"NACK sent from receiver. (Error)"_s;
+        QString statusText = rejected ? u"NACK sent from receiver. (Rejected)"_s
+                                      : u"NACK sent from receiver. (Error)"_s;
         for (const QByteArray &detail : {ack.text, ack.error}) {
             if (!detail.isEmpty())
-                told += QLatin1Char('\n') + QString::fromUtf8(detail);
+                statusText += QLatin1Char('\n') + QString::fromUtf8(detail);
         }
-        return refused(std::move(response), MessageStatus::Error, told);
+        return refused(std::move(response), MessageStatus::Error, statusText);
     }
     if (!matches(ack.code, properties.successCodes, replace))
         return refused(std::move(response), MessageStatus::Queued,

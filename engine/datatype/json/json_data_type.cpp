@@ -39,25 +39,25 @@ Outline JsonDataType::outline(const QByteArray &content, ContentDirection, size_
     if (tokens.next() != Kind::Open)
         return builder.take();
     builder.current().isArray = tokens.text() == "[";
-    std::optional<QByteArrayView> key;
+    QByteArrayView key; // Null until the name of a member has been read.
     while (tokens.end() < content.size() && !builder.isFull()) {
         const Kind kind = tokens.next();
         if (kind == Kind::Close) {
             builder.close(tokens.end());
-            key.reset();
+            key = {};
         } else if (kind == Kind::Open) {
-            builder.open(key.value_or(QByteArrayView()), tokens.begin());
+            builder.open(key, tokens.begin());
             builder.current().isArray = tokens.text() == "[";
-            key.reset();
+            key = {};
         } else if (kind != Kind::String && kind != Kind::Literal) {
             continue;
-        } else if (!key && !builder.current().isArray) {
+        } else if (key.isNull() && !builder.current().isArray) {
             key = tokens.content();
         } else {
-            builder.open(key.value_or(QByteArrayView()), tokens.begin());
+            builder.open(key, tokens.begin());
             builder.current().value = QString::fromUtf8(tokens.content());
             builder.close(tokens.end());
-            key.reset();
+            key = {};
         }
     }
     QJsonParseError error;

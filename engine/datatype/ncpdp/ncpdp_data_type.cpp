@@ -22,17 +22,17 @@ std::vector<PropertySpec> delimiterSpecs(const QByteArray &group)
     };
 }
 
-std::vector<PropertySpec> specs()
+std::vector<PropertySpec> ncpdpSpecs()
 {
-    std::vector<PropertySpec> specs = delimiterSpecs("serializationProperties/");
+    std::vector<PropertySpec> ncpdpSpecs = delimiterSpecs("serializationProperties/");
     for (const PropertySpec &spec : delimiterSpecs("deserializationProperties/"))
-        specs.push_back(spec);
-    specs.push_back(flagSpec(
+        ncpdpSpecs.push_back(spec);
+    ncpdpSpecs.push_back(flagSpec(
         "deserializationProperties/useStrictValidation", "false",
         SpecText::tr("Use strict validation"),
         SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")));
-    specs.push_back(batchScriptSpec());
-    return specs;
+    ncpdpSpecs.push_back(batchScriptSpec());
+    return ncpdpSpecs;
 }
 
 Result<NcpdpDelimiters> delimitersFrom(const PropertyTree &tree, const QByteArray &group)
@@ -55,7 +55,7 @@ DataTypeInfo NcpdpDataType::info()
     info.name = u"NCPDP"_s;
     info.label = u"NCPDP"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.ncpdp.NCPDPDataTypeProperties";
-    info.properties = specs();
+    info.properties = ncpdpSpecs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         if (tree.flag("deserializationProperties/useStrictValidation", false)) {
             return Error{ErrorCode::Invalid,

@@ -100,8 +100,8 @@ private:
     QByteArray m_root;
     NcpdpVersion m_version = NcpdpVersion::V51;
     int m_groups = 0;
-    std::vector<QByteArray>
-        m_openFields; // ...Count and ...Counter fields of this segment, which hold others
+    // The open ...Count and ...Counter fields of this segment, which contain other fields.
+    std::vector<QByteArray> m_openFields;
     bool m_inCounter = false;
     bool m_inCount = false;
 };

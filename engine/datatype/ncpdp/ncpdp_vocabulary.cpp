@@ -12,7 +12,7 @@ namespace {
 
 enum Versions { V51 = 1, D0 = 2, Both = V51 | D0 };
 
-struct Entry // of a table sorted by id
+struct Entry // Tables of these are sorted by ID.
 {
     std::string_view id;
     Versions versions;
@@ -390,7 +390,7 @@ constexpr Transaction transactions[] = {
     {"P4", "PARequestOnly"},
 };
 
-struct RepeatingField // of a table sorted by name
+struct RepeatingField // Tables of these are sorted by name.
 {
     std::string_view name;
     Versions versions;

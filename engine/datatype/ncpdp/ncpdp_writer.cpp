@@ -52,7 +52,7 @@ private:
     const NcpdpDelimiters &m_delimiters;
     ByteSink m_out;
     std::vector<Part> m_open;
-    qsizetype m_headerFieldStart = 0; // in m_out
+    qsizetype m_headerFieldStart = 0; // An offset into m_out.
 };
 
 Result<QByteArray> NcpdpWriter::write()

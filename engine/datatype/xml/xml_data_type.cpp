@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-std::vector<PropertySpec> specs()
+std::vector<PropertySpec> xmlSpecs()
 {
     PropertySpec split{.key = "batchProperties/splitType",
                        .kind = PropertyKind::Choice,
@@ -54,7 +54,7 @@ DataTypeInfo XmlDataType::info()
     info.name = u"XML"_s;
     info.label = u"XML"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.xml.XMLDataTypeProperties";
-    info.properties = specs();
+    info.properties = xmlSpecs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         return std::unique_ptr<DataType>(std::make_unique<XmlDataType>(namespacesFrom(tree)));
     };
@@ -102,7 +102,7 @@ Namespaces namespacesFrom(const PropertyTree &properties)
 QByteArray stripNamespaces(const QByteArray &xml)
 {
     QByteArray out;
-    qsizetype kept = 0; // everything before is in `out`, or deleted
+    qsizetype kept = 0; // Input before this offset has been copied to `out` or dropped.
     for (qsizetype at = xml.indexOf("xmlns"); at >= 0;) {
         const qsizetype equals = xml.indexOf('=', at);
         if (equals < 0)
@@ -113,8 +113,8 @@ QByteArray stripNamespaces(const QByteArray &xml)
             out += QByteArrayView(xml).sliced(kept, at - kept);
             kept = end + 1;
         }
-        at = xml.indexOf("xmlns",
-                         end >= 0 ? kept : equals + 1); // what lies between has the same '='
+        // Skip ahead, because a match in between would find the same '='.
+        at = xml.indexOf("xmlns", end >= 0 ? kept : equals + 1);
     }
     return kept == 0 ? xml : out + QByteArrayView(xml).sliced(kept).toByteArray();
 }

@@ -102,7 +102,8 @@ void BuiltInUse::sawName(QByteArrayView name)
 
 void BuiltInUse::usedAsValue(const BuiltInPath &path)
 {
-    // Math.PI or an alias of Math.max does no harm; Math and String.prototype themselves might.
+    // Using Math.PI or Math.max cannot modify a built-in, but a reference to Math or
+    // String.prototype can.
     m_mayChange |= path.names.size() == 1 || (path.isBuiltIn() && path.names.back() == "prototype");
 }
 

@@ -54,8 +54,8 @@ bool sameText(JSContext *ctx, const XmlNode &node, JSValueConst other)
     return text == *otherText;
 }
 
-// XML or a list against anything. A list of one is its item; an empty one equals undefined and
-// other empty ones.
+// Compares XML or an XMLList with any value. A single-item list compares as its item; an empty list
+// equals undefined and other empty lists.
 bool equalsXml(JSContext *ctx, JSValueConst xml, JSValueConst other)
 {
     XmlList *list = listOf(xml);
@@ -145,7 +145,7 @@ JSValue values(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 
 // --- names ---
 
-// "uri::name", "*::name" or "::name"; the name may be a QName, that knows its namespace already.
+// Builds "uri::name", "*::name" or "::name". The name may be a QName with its own namespace.
 JSValue qualified(JSContext *ctx, std::string prefix, JSValueConst ns, JSValueConst name)
 {
     std::string uri = "*";
@@ -478,8 +478,8 @@ void defineOperators(JSContext *ctx, JSValueConst global)
         JS_DefinePropertyValueStr(ctx, object, row.name,
                                   JS_NewCFunction(ctx, row.function, row.name, row.length), 0);
     JS_PreventExtensions(ctx, object);
-    JS_DefinePropertyValueStr(ctx, global, "__e4x", object,
-                              JS_PROP_CONFIGURABLE); // the host moves it with all built-ins
+    // Configurable so that the host can move it along with the other built-ins.
+    JS_DefinePropertyValueStr(ctx, global, "__e4x", object, JS_PROP_CONFIGURABLE);
     JS_DefinePropertyValueStr(ctx, global, "isXMLName",
                               JS_NewCFunction(ctx, isXmlNameFunction, "isXMLName", 1),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);

@@ -32,7 +32,7 @@ void markState(JSRuntime *rt, JSValueConst holder, JS_MarkFunc *markFunc)
         state->mark(rt, markFunc);
 }
 
-// The state belongs to the context through the "prototype" of a class that has no other objects.
+// Attaches the state to the context as the prototype of an otherwise unused class.
 void createState(JSContext *ctx, E4xLimits &limits)
 {
     JSRuntime *rt = JS_GetRuntime(ctx);
@@ -66,7 +66,7 @@ public:
     {
         XmlKind kind;
         std::string attributeName; // as a property name, with '@'
-        std::string text; // the markup; of text and attributes the text as it is
+        std::string text; // Markup, or the unescaped value of a text or attribute node.
     };
 
     XmlScriptObject(Form form, std::vector<Item> items, QString text)

@@ -7,7 +7,7 @@ namespace millrace::e4x {
 
 namespace {
 
-constexpr size_t longestCached = 100; // the names stay between runs
+constexpr size_t longestCached = 100; // Bounded because the cache persists between runs.
 
 JSClassID newClassId()
 {
@@ -20,7 +20,7 @@ JSValue compile(JSContext *ctx, std::string_view source)
     return JS_Eval(ctx, source.data(), source.size(), "e4x", JS_EVAL_TYPE_GLOBAL);
 }
 
-// for each: the values of an object's properties, or what an iterator that is no array gives.
+// Implements `for each`: yields an object's property values, or the items of a non-array iterator.
 constexpr std::string_view valuesSource = R"(
 (o) => {
     if (o === null || o === undefined)

@@ -184,7 +184,7 @@ qsizetype Lexer::nameEnd(qsizetype position) const
         }
         ++position;
     }
-    return std::min(position, m_source.size()); // an escape may break off
+    return std::min(position, m_source.size()); // The source may end inside an escape.
 }
 
 qsizetype Lexer::numberEnd(qsizetype position) const

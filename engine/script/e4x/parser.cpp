@@ -305,7 +305,7 @@ void ScriptParser::catchClauses()
     m_edits.replace(m_token.start, m_token.end, ") { if (");
     QByteArray closing = "}";
     while (true) {
-        advance(); // over `if`
+        advance(); // Skip `if`.
         expression();
         expect(")");
         block();
@@ -406,7 +406,7 @@ void ScriptParser::functionBody()
     block();
     m_predicates = predicates;
     m_inPredicate = inPredicate;
-    if (m_hasDefaultNamespace.back()) { // it is local to its function
+    if (m_hasDefaultNamespace.back()) { // The default namespace is local to its function.
         m_edits.open(start, "__e4x.pushNamespace();try{");
         m_edits.close(m_lastEnd - 1, "}finally{__e4x.popNamespace();}");
     }
@@ -510,7 +510,7 @@ bool isAssignmentOperator(const Token &token)
                        [&](const char *op) { return token.is(op); });
 }
 
-// Calls that give back something other than XML.
+// Returns whether `function` is known never to return XML.
 bool returnsNoXml(QByteArrayView function)
 {
     static constexpr std::array names{
@@ -752,7 +752,7 @@ ScriptParser::Expression ScriptParser::postfix()
     }
 }
 
-// x.name, from the name on.
+// Parses x.name, starting at the name.
 void ScriptParser::member(Expression &left)
 {
     if (m_token.kind != TokenKind::Name && m_token.kind != TokenKind::PrivateName)
@@ -781,7 +781,7 @@ void ScriptParser::member(Expression &left)
     advance();
 }
 
-// x[key], from the bracket on.
+// Parses x[key], starting at the bracket.
 void ScriptParser::computedMember(Expression &left)
 {
     m_usesLegacyRegExp |= left.name == "RegExp";
@@ -847,7 +847,8 @@ ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
         : Arguments::Values;
 }
 
-// From the parenthesis on. A script among them is rewritten when it runs.
+// Parses call arguments, starting at the parenthesis. An argument that is source code is rewritten
+// at run time.
 void ScriptParser::arguments(Arguments kind)
 {
     expect("(");
@@ -929,7 +930,7 @@ ScriptParser::Expression ScriptParser::identifier()
         const size_t firstEdit = m_edits.count();
         skipFunctionQualifier();
         result.start = m_token.start;
-        if (m_inPredicate) { // the item's method
+        if (m_inPredicate) { // Call the method on the current item.
             m_edits.dropReplacements(start, result.start, firstEdit);
             m_edits.replace(start, result.start, "__scope.");
             m_usesScope = true;
@@ -1303,7 +1304,7 @@ private:
     {
         const qsizetype start = m_position;
         while (true) {
-            if (here() == '{') // a part of it, or all: <p:{name}>
+            if (here() == '{') // All or part of a name can be computed: <p:{name}>
                 hole("name");
             else if (isNamePart(here()) || here() == ':' || here() == '-' || here() == '.')
                 ++m_position;
@@ -1363,7 +1364,7 @@ private:
     qsizetype m_position;
     qsizetype m_textStart = 0;
     bool m_isList = false;
-    std::vector<QByteArray> m_texts; // one more than holes
+    std::vector<QByteArray> m_texts; // The text around the embedded expressions.
     std::vector<QByteArray> m_holes;
     std::vector<QByteArray> m_kinds;
 };
@@ -1401,7 +1402,8 @@ bool ScriptParser::e4xMember(Expression &left)
         const bool isQualified = name.kind == TokenKind::Name && m_lexer.next(name.end).is("::");
         if (isQualified && name.is("function")
             && m_lexer.next(m_lexer.next(name.end).end).kind == TokenKind::Name) {
-            advance(); // x.function::name is the method, which x.name is here as well
+            // x.function::name selects the method, as x.name does in this implementation.
+            advance();
             skipFunctionQualifier();
             member(left);
             m_usesE4x = true;
@@ -1431,7 +1433,7 @@ bool ScriptParser::e4xMember(Expression &left)
     return true;
 }
 
-// [expression] as a name: the expression, with its changes.
+// Parses a computed name, [expression], and returns the rewritten expression.
 QByteArray ScriptParser::bracketedName()
 {
     expect("[");

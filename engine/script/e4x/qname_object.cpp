@@ -226,7 +226,8 @@ bool isXmlNameValue(JSContext *ctx, JSValueConst value)
         return isXmlName(name->local.text());
     const std::optional<std::string> text = toText(ctx, value);
     if (!text)
-        JS_FreeValue(ctx, JS_GetException(ctx)); // what can't be text is no name
+        // A value that cannot be converted to a string is not a name.
+        JS_FreeValue(ctx, JS_GetException(ctx));
     return text && isXmlName(*text);
 }
 

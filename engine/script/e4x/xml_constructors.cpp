@@ -71,7 +71,7 @@ JSValue constructList(JSContext *ctx, JSValueConst newTarget, int argc, JSValueC
     return text ? parseXmlListObject(ctx, *text) : JS_EXCEPTION;
 }
 
-// --- XML.ignoreComments and its like ---
+// --- XML settings, such as XML.ignoreComments ---
 
 enum class Setting {
     IgnoreComments,
@@ -172,9 +172,9 @@ JSValue setSettings(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         const JSValue value = JS_GetPropertyStr(ctx, argv[0], row.name);
         if (JS_IsException(value))
             return value;
-        const bool isOfItsKind = flagOf(settings, row.setting) ? JS_IsBool(value)
-                                                               : JS_IsNumber(value);
-        if (isOfItsKind)
+        const bool hasExpectedType = flagOf(settings, row.setting) ? JS_IsBool(value)
+                                                                   : JS_IsNumber(value);
+        if (hasExpectedType)
             writeSetting(ctx, settings, row.setting, value);
         JS_FreeValue(ctx, value);
     }

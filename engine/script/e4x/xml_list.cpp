@@ -32,7 +32,7 @@ XmlNode *newElement(XmlPool &pool, const XmlKey &key, std::string text)
     return element;
 }
 
-// The nodes that `value` puts into a tree, as they are; text is one new text node.
+// Returns the nodes to insert for `value`, without copying them. A string becomes a new text node.
 QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
 {
     QVarLengthArray<XmlRef, 4> nodes;

@@ -32,7 +32,7 @@ JSValue hasOwn(JSContext *ctx, JSValueConst object, JSValueConst name)
     return found < 0 ? JS_EXCEPTION : JS_NewBool(ctx, found);
 }
 
-// XML.prototype, which is XML itself by ECMA-357: an empty text.
+// Returns whether `self` is XML.prototype, which ECMA-357 defines as an empty text node.
 bool isPrototype(JSContext *ctx, JSValueConst self)
 {
     const JSValue prototype = JS_GetClassProto(ctx, e4xClasses().xml);

@@ -28,7 +28,8 @@ JSValue insertBefore(const XmlMethodCall &call, XmlNode *before, JSValueConst va
     const std::optional<XmlValue> content = toXmlValue(call.ctx, value);
     if (!content)
         return JS_EXCEPTION;
-    if (position && position->parent() != call.node) // the value's toString took it out
+    // The value's toString() may have removed the node.
+    if (position && position->parent() != call.node)
         return self(call);
     return selfIf(call, insertXml(*call.node, before, *content));
 }

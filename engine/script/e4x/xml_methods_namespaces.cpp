@@ -81,8 +81,8 @@ JSValue addNamespace(XmlMethodCall &call)
     const std::optional<XmlNamespace> ns = toNamespace(call.ctx, call.arg(0));
     if (!ns)
         return JS_EXCEPTION;
-    const bool saysNothing = !ns->prefix || (ns->prefix.isEmpty() && ns->uri.isEmpty());
-    if (call.node->isElement() && !saysNothing)
+    const bool isUnspecified = !ns->prefix || (ns->prefix.isEmpty() && ns->uri.isEmpty());
+    if (call.node->isElement() && !isUnspecified)
         call.node->declare(*ns);
     return wrapNode(call.ctx, call.node);
 }

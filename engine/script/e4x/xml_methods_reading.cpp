@@ -21,7 +21,7 @@ std::optional<XmlKey> keyArgument(const XmlMethodCall &call)
     return call.argc == 0 ? XmlKey{} : toKey(call.ctx, call.arg(0));
 }
 
-// As keyArgument, where null and undefined are an error.
+// Like keyArgument(), but null and undefined are errors.
 std::optional<XmlKey> nameArgument(const XmlMethodCall &call)
 {
     if (call.argc == 0 || (!JS_IsNull(call.arg(0)) && !JS_IsUndefined(call.arg(0))))
@@ -30,7 +30,7 @@ std::optional<XmlKey> nameArgument(const XmlMethodCall &call)
     return std::nullopt;
 }
 
-// An index as number or text ("0"); -1 where it is a name.
+// Returns an index given as a number or a string ("0"), or -1 if the argument is a name.
 int64_t indexArgument(const XmlMethodCall &call, int argument)
 {
     const JSValueConst value = call.arg(argument);
@@ -52,7 +52,7 @@ JSValue attribute(XmlMethodCall &call)
     if (!key)
         return JS_EXCEPTION;
     if (!key->isAttribute && key->local && !qnameOf(call.arg(0)))
-        key->uri = call.state.pool().empty(); // the default namespace is for elements
+        key->uri = call.state.pool().empty(); // The default namespace does not apply to attributes.
     key->isAttribute = true;
     return call.newList(XmlList::find(call.state.pool(), call.target, *key));
 }

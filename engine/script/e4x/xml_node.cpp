@@ -39,7 +39,7 @@ size_t hashOf(std::string_view text)
         std::memcpy(&bytes, text.data() + at, sizeof bytes);
         mix(bytes);
     }
-    if (text.size() >= sizeof bytes) { // the last eight, some of them for the second time
+    if (text.size() >= sizeof bytes) { // Hash the last eight bytes, which may overlap.
         std::memcpy(&bytes, text.data() + text.size() - sizeof bytes, sizeof bytes);
     } else {
         bytes = 0;
@@ -379,7 +379,7 @@ void XmlPool::destroy(XmlNode *top)
     XmlNode *node = top;
     for (;;) {
         while (XmlNode *child = node->m_firstChild) {
-            node->m_firstChild = nullptr; // on the way back it has none
+            node->m_firstChild = nullptr; // Avoid descending again on the way back up.
             node = child;
         }
         XmlNode *const next = node == top ? nullptr : node->m_next ? node->m_next : node->m_parent;
@@ -390,7 +390,7 @@ void XmlPool::destroy(XmlNode *top)
         const bool isLast = node == top;
         free(node);
         if (isLast)
-            return; // and the pool may be gone with it
+            return; // Freeing the last node may have destroyed the pool.
         node = next;
     }
 }
@@ -456,7 +456,7 @@ void XmlPool::reset()
             --m_symbolCount;
         }
     }
-    rehash(m_symbols.size()); // a hole would end a search too early
+    rehash(m_symbols.size()); // An empty slot would end a probe sequence too early.
 }
 
 } // namespace millrace::e4x

@@ -21,7 +21,7 @@ bool hasMatch(const XmlNode &node, const XmlKey &key)
     return candidate;
 }
 
-// --- what XML and XMLList have in common: a property of an object with items ---
+// --- Property access shared by XML and XMLList ---
 
 qsizetype sizeOf(JSValueConst object)
 {
@@ -296,7 +296,7 @@ void registerClasses(JSRuntime *rt)
     JS_NewClass(rt, e4xClasses().scope, &scope);
 }
 
-// --- what the prototype has besides the methods ---
+// --- Other prototype members ---
 
 JSValue toPrimitive(JSContext *ctx, JSValueConst self, int, JSValueConst *)
 {

@@ -56,7 +56,7 @@ private:
         m_end = m_out.data() + m_out.size();
     }
 
-    std::string &m_out; // longer than what is written so far
+    std::string &m_out; // Includes spare space after the output.
     char *m_at;
     char *m_end;
 };
@@ -86,7 +86,8 @@ private:
     };
     void openElement(const XmlNode &element);
     void closeElement();
-    bool isIndented(const XmlNode &element) const; // whether its children are
+    // Returns whether the children of `element` are indented.
+    bool isIndented(const XmlNode &element) const;
     void startLine(size_t depth);
     void writeLeaf(const XmlNode &node);
     void writeName(const XmlSymbolRef &prefix, const XmlSymbolRef &local);
@@ -100,8 +101,8 @@ private:
 
     XmlPool &m_pool;
     Sink m_out;
-    const std::optional<int> m_indent; // none: all in one line
-    std::vector<XmlNamespace> m_scope; // inner ones later
+    const std::optional<int> m_indent; // Unset for single-line output.
+    std::vector<XmlNamespace> m_scope; // Outermost first.
     std::vector<Open> m_open;
 };
 
@@ -184,8 +185,7 @@ void Writer::writeAttributes(const XmlNode &element, const std::vector<XmlNamesp
         writeAttribute(*attribute);
 }
 
-// The element's prefix and, where that is not bound here, a declaration for the end of its start
-// tag.
+// Determines the element's prefix and adds a declaration if the prefix is not in scope.
 Writer::Tag Writer::tagOf(const XmlNode &element)
 {
     const XmlSymbolRef &uri = element.name().uri;
@@ -253,7 +253,7 @@ void Writer::closeElement()
     m_scope.resize(open.outerScope);
 }
 
-// ECMA-357 10.2.1: a single text stays between its tags.
+// ECMA-357 10.2.1: an only child that is text is not indented.
 bool Writer::isIndented(const XmlNode &element) const
 {
     const XmlNode *child = element.firstChild();

@@ -384,7 +384,7 @@ const mapMembers = (entriesOf) => ({
 });
 define(native.mapPrototype, mapMembers((map) => pairs(map.entriesFlat())));
 
-// A read-only map with the engine's own keys: message.getConnectorMessages().
+// A read-only map with engine-defined keys, as returned by message.getConnectorMessages().
 class JavaMap {
     #entries;
     constructor(flat) { this.#entries = pairs(flat); }
@@ -434,7 +434,7 @@ class JavaDate {
 }
 define(JavaDate.prototype, {[javaTag]: 'java.util.Date'});
 
-// Java's String on wrapped strings; what Java lacks comes from String.prototype.
+// The java.lang.String methods of wrapped strings. Other methods come from String.prototype.
 
 const regExp = (value) => value instanceof RegExp;
 // As in Java, returns the difference of the first unequal characters, or of the lengths.

@@ -227,7 +227,7 @@ JSValue mapGet(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
     return map.get(map.resolved(key));
 }
 
-// A number is stored under its text; any other key that is no string is refused.
+// Numeric keys are converted to strings. Other non-string keys are rejected.
 bool writableKey(JSContext *context, JSValueConst value, QString &key)
 {
     JavaKind kind;
@@ -539,7 +539,8 @@ void installMapShortcuts(JSContext *context, JSValueConst target)
 void storeLiveValues(Host &host, LiveValues after)
 {
     JSContext *context = host.context();
-    // Converting may call a script's toString, which may put more: so take the values out first.
+    // Conversion can call a script's toString(), which can add entries, so move the values out
+    // first.
     std::vector<LiveValue> live;
     live.swap(host.run()->live);
     for (LiveValue &entry : live) {

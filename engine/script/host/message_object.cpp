@@ -129,8 +129,7 @@ enum class Item {
 JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKind kind,
                      const ValueMap &values)
 {
-    // The run's own message shows the maps that the script is writing, not the copies in the
-    // message.
+    // For the current message, expose the live maps instead of the message's copies.
     Host &host = Host::of(context);
     if (host.run()->context->connectorMessage == &message && !JS_IsUndefined(host.map(kind)))
         return JS_DupValue(context, host.map(kind));

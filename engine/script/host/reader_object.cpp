@@ -78,7 +78,7 @@ JSValue readLine(JSContext *context, JSValueConst self, int, JSValueConst *)
                         : JS_NULL);
 }
 
-// False, with the exception pending, where the argument is no number.
+// Returns false with an exception pending if the argument is not a number.
 bool countArgument(JSContext *context, int argc, JSValueConst *argv, int64_t &count)
 {
     if (argc > 0)

@@ -252,7 +252,7 @@ return {
         toString: () => String(content),
     }),
     mergedMessage: (source) => source,
-    // A rule passes where its result == true; a node never does.
+    // A rule passes if its result == true. An XML result never passes.
     passes: (result) => !isXml(result) && result == true,
     outgoing,
     // A JavaScript Reader returns one message or a list. Empty strings are skipped.

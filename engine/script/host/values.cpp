@@ -19,11 +19,10 @@ namespace {
 
 // Objects nested more deeply are replaced by their text.
 constexpr int maxDepth = 100;
-// Objects that share parts grow when they are written out as a tree; past this many values a put is
-// an error.
+// Limits the size of a map value, because shared references multiply when expanded into a tree.
 constexpr int maxValues = 5'000'000;
 
-// A JavaScript Date: stays one in memory, stored as its ISO text.
+// A JavaScript Date. It remains a Date in memory and is stored as an ISO 8601 string.
 class DateObject final : public ScriptObject
 {
 public:
@@ -232,8 +231,8 @@ private:
     std::optional<Value> convertJavaMap(JSValueConst value)
     {
         const js::OwnedAtom flat(m_context, "flat");
-        const js::Owned entries(
-            m_context, JS_Invoke(m_context, value, flat, 0, nullptr)); // key, value, key, value …
+        // A flat array of alternating keys and values.
+        const js::Owned entries(m_context, JS_Invoke(m_context, value, flat, 0, nullptr));
         const std::optional<Value> list = entries.isException() ? std::nullopt
                                                                 : convertArray(entries, 1);
         if (!list)
@@ -277,8 +276,8 @@ private:
         int64_t length = 0;
         if (lengthValue.isException() || JS_ToInt64(m_context, &length, lengthValue) < 0)
             return std::nullopt;
-        if (length
-            > maxValues - m_values) { // holes count too: a[1e9] = 1 makes an array of that length
+        // Holes count too: a[1e9] = 1 creates an array of that length.
+        if (length > maxValues - m_values) {
             JS_ThrowRangeError(m_context, "the value is too large for a map");
             return std::nullopt;
         }

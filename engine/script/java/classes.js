@@ -21,7 +21,7 @@ const {
 const {javaString, javaDouble, javaBoolean, isJava, kindOfJava} = native;
 const {Array, Map, Math, Number, Object, Proxy, Set, String, Symbol, TypeError} = kit.builtIns;
 
-// Which file has the classes of a package.
+// Maps each package to the file that defines its classes.
 const files = new Map(
     Object
         .entries({
@@ -211,7 +211,7 @@ const staticsOf = (type) => {
     }
     return statics;
 };
-const classesOfTypes = new Map(); // facade by type, for a class inside another
+const classesOfTypes = new Map(); // Maps types to facades, for nested classes.
 
 // Registers JavaScript classes under Java names. Optional static members:
 // - `implements` lists the interfaces for instanceof.
@@ -251,8 +251,9 @@ const identityHash = (value) => {
     return identities.get(value);
 };
 
-// Interfaces: `new java.lang.Runnable({run: …})` and `new JavaAdapter(java.lang.Runnable, {…})`
-// make an object of it. The function given in place of an object is `method`.
+// Scripts implement an interface with `new java.lang.Runnable({run: …})` or `new
+// JavaAdapter(java.lang.Runnable, {…})`. A function passed instead of an object implements
+// `method`.
 const adapterTag = Symbol('adapter');
 const adapt = (name, method, implementation) => {
     if (typeof implementation === 'function')
@@ -293,7 +294,7 @@ function JavaAdapter(type, implementation) {
 }
 const nameOf = (type) => names.get(type) || '';
 
-// An enumeration: {SECONDS: …} are objects with name(), ordinal() and what `members` gives.
+// Defines an enum whose constants have name(), ordinal() and the methods of `Members`.
 const defineEnum = (name, constants, Members = class {}) => {
     const type = class extends Members {
         static construct = null;

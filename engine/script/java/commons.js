@@ -234,7 +234,7 @@ const move = (from, to) => {
              "File element in parameter 'destFile' already exists: '" + to + "'");
     makeParents(to);
     const code = native.renamePath(from, to);
-    if (code === -18) { // another file system
+    if (code === -18) { // EXDEV: the target is on another file system.
         copyTree(from, to);
         deleteTree(from);
     } else {

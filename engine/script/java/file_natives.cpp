@@ -64,7 +64,7 @@ JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto mode = path ? arguments.utf8(1) : std::nullopt;
     if (!mode)
         return JS_EXCEPTION;
-    // Without blocking: a pipe that nobody writes to must not hold the thread.
+    // Open in non-blocking mode, so that a FIFO without a writer cannot block the thread.
     Descriptor file(
         ::open(path->constData(), flagsFor(*mode) | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0666));
     struct stat info{};
@@ -108,7 +108,7 @@ JSValue readHandle(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return bytesToScript(Host::of(context), bytes);
 }
 
-// False with the exception pending.
+// Returns false with an exception pending on failure.
 bool writeAll(JSContext *context, int fd, QByteArrayView bytes)
 {
     while (!bytes.isEmpty()) {

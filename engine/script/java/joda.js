@@ -165,7 +165,7 @@ class JodaFormatter {
             try {
                 return DateTime.of(
                     use('ZonedDateTime').parse(text, format).withZoneSameInstant(this.#zoneId()));
-            } catch (error) { // it names no zone, or no time
+            } catch (error) { // The text has no zone or no time.
                 try {
                     return DateTime.of(
                         use('LocalDateTime').parse(text, format).atZone(this.#zoneId()));

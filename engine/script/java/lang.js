@@ -441,7 +441,7 @@ const interruption = (millis) => {
         fail('java.lang.IllegalArgumentException', 'timeout value is negative');
     native.sleep(millis);
 };
-// The thread of the run: a script starts no others.
+// Represents the current thread. Scripts cannot start threads.
 class Thread {
     static construct = () => fail('java.lang.UnsupportedOperationException',
                                   'A script runs in one thread and cannot start others');

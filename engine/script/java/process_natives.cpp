@@ -63,8 +63,8 @@ struct Launch
     const char *directory = nullptr;
     bool mergesErrors = false;
     int input = -1, output = -1, error = -1; // The child's pipe ends.
-    int status = -1; // takes the program's id, then its exit status
-    int failure = -1; // takes errno where it cannot be started; closed by exec
+    int status = -1; // Receives the process ID, then the exit status.
+    int failure = -1; // Receives errno if the program cannot start. Closed on exec.
 };
 
 [[noreturn]] void runProgram(const Launch &launch)
@@ -194,7 +194,7 @@ RunProcess *processArgument(JSContext *context, const NativeArguments &arguments
     return process;
 }
 
-// processHandles(id): of its input, output and errors.
+// processHandles(id): returns the handles for stdin, stdout and stderr.
 JSValue processHandles(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const RunProcess *process = processArgument(context, NativeArguments(context, argc, argv));

@@ -79,7 +79,7 @@ class Statement {
     static NO_GENERATED_KEYS = 2;
     #connection;
     #keys = false;
-    #rows = null; // of the last execute()
+    #rows = null; // The result of the last execute().
     #generated = null;
     #count = -1;
     #batch = [];

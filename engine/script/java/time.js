@@ -437,7 +437,7 @@ class LocalDateTime extends Temporal {
                                   new LocalDateTime(formats.need(f.day, 'LocalDateTime', text),
                                                     formats.need(f.nano, 'LocalDateTime', text)));
     }
-    // How many units of `size` are between two of any kind.
+    // Returns the number of units of `size` between two temporal values.
     static until(from, to, size) {
         const isLine = (t) => t.offset !== null;
         const nano = (t) => (t.nano === null ? 0 : t.nano);

@@ -140,7 +140,7 @@ class Transformer {
             && java.isA(source, 'javax.xml.transform.dom.DOMSource');
         const properties = new kit.builtIns.Map(this.#properties);
         if (isDocument && this.#stylesheet === null && !properties.has('standalone'))
-            properties.set('standalone', 'no'); // as Java's identity writes a document
+            properties.set('standalone', 'no'); // Matches Java's identity transformer.
         write(result,
               native.transformXml(textOf(source), this.#stylesheet,
                                   Array.from(this.#parameters).flat(),

@@ -16,10 +16,10 @@ namespace millrace {
 
 namespace {
 
-constexpr unsigned long maxXPathSteps = 50'000'000; // an expression that takes more is ended
+constexpr unsigned long maxXPathSteps = 50'000'000; // Evaluation is aborted beyond this.
 constexpr size_t treeFactor = 8; // Estimated tree size per byte of XML.
 
-// Throws org.xml.sax.SAXParseException with the first of them.
+// Throws org.xml.sax.SAXParseException for the first error.
 JSValue throwParseError(JSContext *context, const libxml::ErrorCapture &errors)
 {
     const auto first = errors.entries().empty()
@@ -97,7 +97,7 @@ JSValue treeOf(JSContext *context, const xmlNode *node)
         const JSValue children = JS_NewArray(context);
         uint32_t index = 0;
         for (const xmlNode *child = node->children; child;
-             child = child->next) { // as deep as libxml2 parses: 256
+             child = child->next) { // Recursion is bounded by libxml2's depth limit of 256.
             const JSValue tree = treeOf(context, child);
             if (!JS_IsUndefined(tree))
                 put(context, children, index++, tree);
@@ -149,7 +149,7 @@ std::vector<xmlNode *> elementsOf(xmlDoc *document)
 
 // Locates a node as ['element', number], ['attribute', number, name], ['child', number, index among
 // non-element children] or ['document', -1].
-JSValue placeOf(JSContext *context, xmlNode *node, const std::vector<xmlNode *> &elements)
+JSValue nodeLocation(JSContext *context, xmlNode *node, const std::vector<xmlNode *> &elements)
 {
     const xmlNode *element = node->type == XML_ELEMENT_NODE ? node : node->parent;
     const auto found = std::find(elements.begin(), elements.end(), element);
@@ -191,7 +191,7 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result,
         for (int i = 0; result.nodesetval && i < result.nodesetval->nodeNr; ++i) {
             if (result.nodesetval->nodeTab[i]->type != XML_NAMESPACE_DECL)
                 put(context, nodes, index++,
-                    placeOf(context, result.nodesetval->nodeTab[i], elements));
+                    nodeLocation(context, result.nodesetval->nodeTab[i], elements));
         }
         put(context, array, 0, JS_NewString(context, "nodes"));
         put(context, array, 1, nodes);
@@ -204,8 +204,8 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result,
     return array;
 }
 
-// xpath(document, number of the context element or -1, expression, [prefix, namespace …]):
-// ["nodes", places], ["string", text] …
+// xpath(document, context element index or -1, expression, [prefix, namespace …]): returns
+// ["nodes", node locations], ["string", text] and so on.
 JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -257,7 +257,7 @@ bool reads(const xmlNode *schema)
     return false;
 }
 
-// Null with the exception pending.
+// Returns null with an exception pending on failure.
 libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments)
 {
     const auto text = xmlArgument(context, arguments, 0);
@@ -337,19 +337,19 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         const libxml::Ptr<xmlSchemaValidCtxt> validation(xmlSchemaNewValidCtxt(schema.get()));
         const QByteArray bare = withoutDeclaration(*text);
         TextInPieces pieces{bare, Host::of(context)};
-        const int result = document->intSubset // the tree has its entities replaced
+        // With a DTD, validate the tree, in which entities are expanded.
+        const int result = document->intSubset
             ? xmlSchemaValidateDoc(validation.get(), document.get())
             : xmlSchemaValidateStream(
                   validation.get(),
-                  xmlParserInputBufferCreateIO(readPiece, nullptr, &pieces,
-                                               XML_CHAR_ENCODING_NONE), // takes it over
+                  // libxml2 takes ownership of the input buffer.
+                  xmlParserInputBufferCreateIO(readPiece, nullptr, &pieces, XML_CHAR_ENCODING_NONE),
                   XML_CHAR_ENCODING_UTF8, nullptr, nullptr);
         if (pieces.isStopped)
-            return JS_ThrowInternalError(context,
-                                         "interrupted"); // the next poll of QuickJS ends the script
-        if (result < 0
-            || (result > 0
-                && errors.entries().empty())) // else the document would be taken for valid
+            // QuickJS ends the script at its next interrupt check.
+            return JS_ThrowInternalError(context, "interrupted");
+        // A failure without error entries must not be mistaken for a valid document.
+        if (result < 0 || (result > 0 && errors.entries().empty()))
             return throwJava(context, "org.xml.sax.SAXException",
                              u"The document could not be validated (libxml2: %1)"_s.arg(result));
     }

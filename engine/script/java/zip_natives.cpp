@@ -62,7 +62,7 @@ JSValue deflateNative(JSContext *context, JSValueConst, int argc, JSValueConst *
                             : bytesToScript(host, output);
 }
 
-// crc32(bytes, so far)
+// crc32(bytes, previous checksum)
 template<uLong (*function)(uLong, const Bytef *, z_size_t)>
 JSValue checksum(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {

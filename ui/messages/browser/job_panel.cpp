@@ -30,14 +30,14 @@ namespace millrace::ui {
 namespace {
 
 constexpr int destinationColumns = 4;
-constexpr int destinationRows = 3; // more are scrolled
+constexpr int destinationRows = 3; // Additional rows scroll.
 constexpr double widestName = 200;
-constexpr size_t maxNames = 6; // in a sentence
+constexpr size_t maxNames = 6; // The number of names listed in a sentence.
 
 // Button IDs of the radio groups.
 enum Which { Selected, Matching };
 enum How { NewMessages, Overwrite }; // Reprocessing.
-enum What { WholeMessages, SingleContent }; // Export.
+enum ExportScope { WholeMessages, SingleContent }; // Export.
 
 QString asFileName(QString name)
 {
@@ -461,7 +461,7 @@ void JobPanel::setFiles(const QStringList &files)
     setPath(files.join(QLatin1String("; ")));
 }
 
-// The panel closes at once, so that a second Enter finds nothing to press.
+// Closes the panel immediately, so that pressing Enter twice cannot start two jobs.
 void JobPanel::start()
 {
     if (!m_start->isEnabled())

@@ -493,7 +493,7 @@ int MessageTableModel::rowOf(MessageId id) const
 
 QStringList MessageTableModel::valuesOf(const QString &column) const
 {
-    constexpr qsizetype most = 50;
+    constexpr qsizetype maxCount = 50;
     QHash<QString, int> counts;
     for (const Row &row : m_rows) {
         const Value value = row.summary ? row.summary->metaData.value(column) : Value();
@@ -504,7 +504,7 @@ QStringList MessageTableModel::valuesOf(const QString &column) const
     std::sort(values.begin(), values.end(), [&counts](const QString &a, const QString &b) {
         return std::pair(-counts.value(a), a) < std::pair(-counts.value(b), b);
     });
-    return values.first(std::min(most, values.size()));
+    return values.first(std::min(maxCount, values.size()));
 }
 
 QModelIndex MessageTableModel::indexOf(MessageId id) const

@@ -62,7 +62,7 @@ QRect chipsRect(const QRect &cell, const QFont &font)
     return cell.adjusted(scaled(8, font), 0, -scaled(4, font), 0);
 }
 
-// Rows of messages are 26 high, two less than other main tables.
+// Message rows are 26 px high, 2 px less than in the other main tables.
 template<typename Base>
 class RowDelegate : public Base
 {
@@ -290,7 +290,7 @@ void MessageTableView::rowsAboutToBeRemoved(const QModelIndex &parent, int start
 
 void MessageTableView::rowsInserted(const QModelIndex &parent, int start, int end)
 {
-    // New messages at the top must not move what is being read.
+    // Keep the visible rows still when new messages are inserted at the top.
     const int value = verticalScrollBar()->value();
     const bool above = !parent.isValid() && value > 0 && start <= firstVisibleRow();
     QTreeView::rowsInserted(parent, start, end);

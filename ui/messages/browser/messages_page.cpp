@@ -17,8 +17,8 @@ namespace millrace::ui {
 namespace {
 
 const QString pageName = u"messages"_s;
-const QString filterSpot = u"filter"_s;
-const QString messageSpot = u"message"_s;
+const QString filterSubpath = u"filter"_s;
+const QString messageSubpath = u"message"_s;
 
 // Errors identify a step by its index, but the editor uses its sequence number.
 NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId metaDataId,
@@ -79,31 +79,32 @@ NavigationTarget scriptTarget(ChannelService &channelService,
 
 } // namespace
 
-NavigationTarget messagesPlace(const ChannelId &channel)
+NavigationTarget targetForMessages(const ChannelId &channel)
 {
     return {pageName, channel, {}};
 }
 
-NavigationTarget messagePlace(const ChannelId &channel, MessageId message)
+NavigationTarget targetForMessage(const ChannelId &channel, MessageId message)
 {
-    return {pageName, channel, {messageSpot, QString::number(message)}};
+    return {pageName, channel, {messageSubpath, QString::number(message)}};
 }
 
-NavigationTarget messagesPlace(ChannelService &channelService, const ChannelId &channel,
-                               const std::vector<MessageStatus> &statuses,
-                               std::optional<MetaDataId> connector)
+NavigationTarget targetForMessages(ChannelService &channelService, const ChannelId &channel,
+                                   const std::vector<MessageStatus> &statuses,
+                                   std::optional<MetaDataId> connector)
 {
     const Result<ChannelConfig> config = channelService.channelConfig(channel);
-    return {
-        pageName,
-        channel,
-        {filterSpot, messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
+    return {pageName,
+            channel,
+            {filterSubpath,
+             messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
 }
 
-NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector,
-                               const QString &connectorName)
+NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus status,
+                                   MetaDataId connector, const QString &connectorName)
 {
-    return {pageName, channel, {filterSpot, messageFilterLine({status}, connector, connectorName)}};
+    return {
+        pageName, channel, {filterSubpath, messageFilterLine({status}, connector, connectorName)}};
 }
 
 MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
@@ -138,24 +139,24 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
 }
 
-NavigationTarget MessagesPage::place() const
+NavigationTarget MessagesPage::location() const
 {
-    NavigationTarget place = messagesPlace(m_browser->channelId());
+    NavigationTarget location = targetForMessages(m_browser->channelId());
     if (const QString filter = m_browser->filterText(); !filter.isEmpty())
-        place.subpath << filterSpot << filter;
+        location.subpath << filterSubpath << filter;
     if (const MessageId message = m_wanted > 0 ? m_wanted : m_browser->shownMessage(); message > 0)
-        place.subpath << messageSpot << QString::number(message);
-    return place;
+        location.subpath << messageSubpath << QString::number(message);
+    return location;
 }
 
-void MessagesPage::goTo(const NavigationTarget &place)
+void MessagesPage::goTo(const NavigationTarget &location)
 {
     m_wanted = 0;
-    for (qsizetype at = 0; at + 1 < place.subpath.size(); at += 2) {
-        const QString &value = place.subpath[at + 1];
-        if (place.subpath[at] == filterSpot && value != m_browser->filterText()) {
+    for (qsizetype at = 0; at + 1 < location.subpath.size(); at += 2) {
+        const QString &value = location.subpath[at + 1];
+        if (location.subpath[at] == filterSubpath && value != m_browser->filterText()) {
             m_browser->setFilterText(value);
-        } else if (place.subpath[at] == messageSpot
+        } else if (location.subpath[at] == messageSubpath
                    && value.toLongLong() != m_browser->shownMessage()) {
             m_wanted = value.toLongLong();
             m_browser->showMessage(m_wanted);

@@ -18,16 +18,16 @@ class ChannelList;
 class MessageBrowser;
 
 /// Returns the target that opens a channel's Message Browser in its current state.
-NavigationTarget messagesPlace(const ChannelId &channel);
+NavigationTarget targetForMessages(const ChannelId &channel);
 /// Returns the target that shows one message.
-NavigationTarget messagePlace(const ChannelId &channel, MessageId message);
+NavigationTarget targetForMessage(const ChannelId &channel, MessageId message);
 /// Returns the target that filters by `statuses`, at `connector` if given.
-NavigationTarget messagesPlace(ChannelService &channelService, const ChannelId &channel,
-                               const std::vector<MessageStatus> &statuses,
-                               std::optional<MetaDataId> connector);
+NavigationTarget targetForMessages(ChannelService &channelService, const ChannelId &channel,
+                                   const std::vector<MessageStatus> &statuses,
+                                   std::optional<MetaDataId> connector);
 /// Returns the target that filters by `status` at a connector whose name the caller knows.
-NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector,
-                               const QString &connectorName);
+NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus status,
+                                   MetaDataId connector, const QString &connectorName);
 
 /// The page that hosts a channel's MessageBrowser, which displays any errors.
 ///
@@ -44,8 +44,8 @@ public:
 
     MessageBrowser *browser() const { return m_browser; }
 
-    NavigationTarget place() const override;
-    void goTo(const NavigationTarget &place) override;
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
 

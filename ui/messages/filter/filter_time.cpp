@@ -20,7 +20,8 @@ TimeSpan dayOf(QDate date)
     return between(date.startOfDay(), date.addDays(1).startOfDay());
 }
 
-// "10:15" is a minute, "10:15:30" a second, with a fraction a millisecond.
+// The span matches the precision: a minute for "10:15", a second for "10:15:30", a millisecond with
+// a fraction.
 std::optional<TimeSpan> timeOn(QDate date, const QString &text)
 {
     struct Form
@@ -49,7 +50,7 @@ std::optional<TimeSpan> dateOf(const QString &text)
     return std::nullopt;
 }
 
-// "2h"
+// Parses a relative time such as "2h".
 std::optional<TimeSpan> agoOf(const QString &text, const QDateTime &now)
 {
     static const QRegularExpression form(u"^(\\d{1,6})([smhdw])$"_s);

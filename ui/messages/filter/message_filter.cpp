@@ -128,7 +128,7 @@ private:
 
     QString readConnectors()
     {
-        // A name may have commas itself.
+        // A connector name can itself contain commas.
         const bool isOne = connectorOf(value()).has_value();
         const QStringList names = isOne ? QStringList(value())
                                         : value().split(QLatin1Char(','), Qt::SkipEmptyParts);
@@ -180,7 +180,7 @@ private:
         return {};
     }
 
-    QString readRange(NumberRange &range, qint64 least)
+    QString readRange(NumberRange &range, qint64 minValue)
     {
         const QString key = m_term->key.toLower();
         const QString wants =
@@ -191,7 +191,7 @@ private:
         const auto read = [&](const QString &text, std::optional<qint64> &number) {
             bool ok = false;
             const qint64 parsed = text.toLongLong(&ok);
-            ok = ok && parsed >= least;
+            ok = ok && parsed >= minValue;
             if (ok)
                 number = parsed;
             return ok;
@@ -448,14 +448,14 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
 {
     MessageFilter filter;
     Reader reader(channel, now, filter.conditions);
-    bool goesOn = false; // Consecutive plain words form one phrase.
+    bool continues = false; // Consecutive plain words form one phrase.
     const std::vector<FilterTerm> terms = splitFilter(line);
     for (size_t at = 0; at < terms.size(); ++at) {
         const FilterTerm &term = terms[at];
         QString problem = connectiveProblem(terms, at);
         if (!term.key.isEmpty()) {
             problem = reader.read(term);
-        } else if (goesOn && problem.isEmpty() && !term.isNegated && !term.isQuoted) {
+        } else if (continues && problem.isEmpty() && !term.isNegated && !term.isQuoted) {
             filter.conditions.contents.back().text += QLatin1Char(' ') + term.value;
         } else if (problem.isEmpty() && !term.value.isEmpty()) {
             filter.conditions.contents.push_back(
@@ -464,7 +464,7 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
                  {},
                  term.isNegated ? Wanted::Absent : Wanted::Present});
         }
-        goesOn = problem.isEmpty() && term.key.isEmpty() && !term.isNegated && !term.isQuoted;
+        continues = problem.isEmpty() && term.key.isEmpty() && !term.isNegated && !term.isQuoted;
         if (term.keyLength)
             filter.words.push_back({term.start, term.keyLength, FilterWord::Kind::Key, problem});
         if (term.length > term.keyLength) {

@@ -236,10 +236,12 @@ void AttachmentsPage::fitPicture()
 {
     if (m_pixmap.isNull() || m_view->currentWidget() != m_pictureArea)
         return;
-    const QSize room = m_pictureArea->viewport()->size();
-    const bool isLarger = m_pixmap.width() > room.width() || m_pixmap.height() > room.height();
+    const QSize available = m_pictureArea->viewport()->size();
+    const bool isLarger = m_pixmap.width() > available.width()
+        || m_pixmap.height() > available.height();
     m_picture->setPixmap(
-        isLarger ? m_pixmap.scaled(room, Qt::KeepAspectRatio, Qt::SmoothTransformation) : m_pixmap);
+        isLarger ? m_pixmap.scaled(available, Qt::KeepAspectRatio, Qt::SmoothTransformation)
+                 : m_pixmap);
     m_picture->resize(m_picture->pixmap().size());
 }
 

@@ -73,9 +73,9 @@ protected:
         initStyleOption(&option);
         option.features &= ~QStyleOptionToolButton::HasMenu; // The arrow is drawn after the text.
         QString text = std::exchange(option.text, QString());
-        const int room = width() - scaled(24, this);
-        if (fontMetrics().horizontalAdvance(text) > room) // Drop the connector's name first.
-            text = fontMetrics().elidedText(text.section(u" · "_s, -1), Qt::ElideRight, room);
+        const int available = width() - scaled(24, this);
+        if (fontMetrics().horizontalAdvance(text) > available) // Drop the connector's name first.
+            text = fontMetrics().elidedText(text.section(u" · "_s, -1), Qt::ElideRight, available);
         painter.drawComplexControl(QStyle::CC_ToolButton, option);
         const Tokens &tokens = Tokens::of(palette());
         painter.setPen(tokens[Token::Text]);

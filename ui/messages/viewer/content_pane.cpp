@@ -356,11 +356,11 @@ void ContentPane::updateTruncationNotice()
         return;
     const QString first = tr("First %1 of %2 shown").arg(byteSize(m_shown), byteSize(all));
     m_bar->setDismissable(false);
-    const QString told = m_hitsInRemainder == 0 ? first
+    const QString statusText = m_hitsInRemainder == 0 ? first
         : m_hitsInRemainder == 1
         ? tr("%1, 1 more hit not shown").arg(first)
         : tr("%1, %n more hits not shown", nullptr, int(m_hitsInRemainder)).arg(first);
-    m_bar->show(MessageBar::Kind::Info, told, {},
+    m_bar->show(MessageBar::Kind::Info, statusText, {},
                 {{tr("Show all"),
                   [this] {
                       m_showAll = true;

@@ -45,8 +45,8 @@ public:
     {
         const auto first = pieceAt(start);
         const auto last = pieceAt(end - 1);
-        return {first->kind == Piece::Fold ? first->shown : placeIn(first, start),
-                last->kind == Piece::Fold ? (last + 1)->shown : placeIn(last, end)};
+        return {first->kind == Piece::Fold ? first->shown : displayOffsetIn(first, start),
+                last->kind == Piece::Fold ? (last + 1)->shown : displayOffsetIn(last, end)};
     }
 
 private:
@@ -65,7 +65,7 @@ private:
                                     [at](const Piece &piece) { return piece.start <= at; })
             - 1;
     }
-    static int placeIn(NavigationTarget piece, qsizetype at)
+    static int displayOffsetIn(NavigationTarget piece, qsizetype at)
     {
         return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown));
     }
@@ -99,12 +99,12 @@ bool ContentSearch::appliesTo(const Term &term, StageKey stage)
 
 bool ContentSearch::appliesTo(StageKey stage) const
 {
-    const bool isOneOfThem = m_connectors.empty()
+    const bool isSelectedConnector = m_connectors.empty()
         || std::find(m_connectors.begin(), m_connectors.end(), storedAs(stage).connector)
             != m_connectors.end();
-    return isOneOfThem && std::any_of(m_terms.begin(), m_terms.end(), [stage](const Term &term) {
-               return appliesTo(term, stage);
-           });
+    return isSelectedConnector
+        && std::any_of(m_terms.begin(), m_terms.end(),
+                       [stage](const Term &term) { return appliesTo(term, stage); });
 }
 
 std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsizetype from,
@@ -116,17 +116,17 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
     for (const Term &term : m_terms) {
         if (!appliesTo(term, stage))
             continue;
-        const size_t most = spans.size() + maxHits;
+        const size_t maxCount = spans.size() + maxHits;
         if (term.condition.kind == ContentCondition::Kind::Text) {
             const QString &wanted = term.condition.text;
             for (qsizetype at = text.indexOf(wanted, from, Qt::CaseInsensitive);
-                 at >= 0 && spans.size() < most;
+                 at >= 0 && spans.size() < maxCount;
                  at = text.indexOf(wanted, at + wanted.size(), Qt::CaseInsensitive))
                 spans.push_back({at, at + wanted.size()});
             continue;
         }
         QRegularExpressionMatchIterator matches = term.pattern.globalMatch(text, from);
-        for (size_t tried = 0; tried < 10 * maxHits && spans.size() < most && matches.hasNext();
+        for (size_t tried = 0; tried < 10 * maxHits && spans.size() < maxCount && matches.hasNext();
              ++tried) {
             const QRegularExpressionMatch match = matches.next();
             if (match.capturedLength() > 0)

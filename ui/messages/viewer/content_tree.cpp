@@ -216,12 +216,13 @@ ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
     return found.take();
 }
 
-int levelsToExpand(const ContentNodes &nodes, int atMost)
+int levelsToExpand(const ContentNodes &nodes, int rowLimit)
 {
     constexpr int maxExpanded = 100; // rows
     int opened = 0;
     int level = 0;
-    for (std::vector<int> rows = nodes.front().children; level < atMost && !rows.empty(); ++level) {
+    for (std::vector<int> rows = nodes.front().children; level < rowLimit && !rows.empty();
+         ++level) {
         std::vector<int> below;
         for (const int row : rows) {
             const std::vector<int> &children = nodes[size_t(row)].children;

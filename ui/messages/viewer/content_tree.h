@@ -41,7 +41,7 @@ ContentNodes contentNodes(const DisplayText &text, const TextFormat &format,
 /// descendants.
 ContentNodes filterNodes(const ContentNodes &nodes, const QString &text);
 /// Returns how many levels, up to `atMost`, a tree view can expand without a noticeable delay.
-int levelsToExpand(const ContentNodes &nodes, int atMost);
+int levelsToExpand(const ContentNodes &nodes, int rowLimit);
 
 /// A read-only model of ContentNodes with name and value columns. Out-of-range rows give invalid
 /// indexes. UI thread only.

@@ -10,7 +10,7 @@ QString valueAt(const DisplayText &text, TextKind kind, const FieldRange &range)
     const QString value = text.text.mid(range.start, range.end - range.start);
     if (kind == TextKind::Xml)
         return authoring::plainXmlText(value);
-    return QString(value).remove(QLatin1Char('\n')); // where the view breaks a long line
+    return QString(value).remove(QLatin1Char('\n')); // Ignore line breaks added by the view.
 }
 
 } // namespace

@@ -243,8 +243,8 @@ void MessageDetails::fillErrors()
         cursor.insertText(tr("No errors."), quiet);
     }
     m_errorBadge->setCount(m_errorCount);
-    m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide,
-                         nullptr); // so that the tab takes the badge's new size
+    // Reset the button so that the tab adopts the badge's new size.
+    m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, nullptr);
     if (m_errorCount > 0)
         m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, m_errorBadge);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));

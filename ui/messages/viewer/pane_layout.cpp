@@ -16,8 +16,8 @@ struct PaneLayoutTr
 
 std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
 {
-    if (destination == sourceMetaDataId
-        && layout != PaneLayout::Custom) // a channel without destinations
+    // Handle a channel without destinations.
+    if (destination == sourceMetaDataId && layout != PaneLayout::Custom)
         return {{0, ContentType::Raw},
                 {0, ContentType::Transformed},
                 {0, ContentType::Encoded},

@@ -14,7 +14,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr qsizetype signatureSearchBytes = 1024; // PDF readers accept the header within this range.
-constexpr double maxPixels = 40e6; // of a page
+constexpr double maxPixels = 40e6; // Per page.
 constexpr qsizetype maxPdfTextLength = 20000; // characters
 constexpr char pdfSignature[] = "%PDF-";
 constexpr char signInBase64[] = "JVBERi0";

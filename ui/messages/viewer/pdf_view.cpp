@@ -24,7 +24,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double zoomStep = 1.25;
-constexpr int mostZoom = 8;
+constexpr int maxZoom = 8;
 
 } // namespace
 
@@ -125,7 +125,7 @@ void PdfView::setPage(int page)
 
 void PdfView::setZoom(int zoom)
 {
-    m_zoom = std::clamp(zoom, 0, mostZoom);
+    m_zoom = std::clamp(zoom, 0, maxZoom);
     refreshButtons();
     draw();
 }
@@ -140,14 +140,14 @@ void PdfView::refreshButtons()
     m_previous->setEnabled(m_page > 1);
     m_next->setEnabled(m_page < pageCount());
     m_smaller->setEnabled(m_page > 0 && m_zoom > 0);
-    m_larger->setEnabled(m_page > 0 && m_zoom < mostZoom);
+    m_larger->setEnabled(m_page > 0 && m_zoom < maxZoom);
 }
 
 int PdfView::wantedWidth() const
 {
-    const int room = m_area->width() - m_area->verticalScrollBar()->sizeHint().width()
+    const int available = m_area->width() - m_area->verticalScrollBar()->sizeHint().width()
         - 2 * m_picture->margin();
-    return int(std::max(room, 1) * std::pow(zoomStep, m_zoom) * devicePixelRatioF());
+    return int(std::max(available, 1) * std::pow(zoomStep, m_zoom) * devicePixelRatioF());
 }
 
 // Renders one page at a time. Changes made meanwhile are rendered afterward.
