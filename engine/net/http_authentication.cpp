@@ -57,9 +57,9 @@ QByteArray basicAuthorization(const HttpCredentials &credentials)
     return "Basic " + (credentials.userName + ':' + credentials.password).toBase64();
 }
 
-bool asksForBasic(const HttpHeaders &headers)
+bool hasChallenge(const HttpHeaders &headers, const char *scheme)
 {
-    return challenge(headers, "Basic").has_value();
+    return challenge(headers, scheme).has_value();
 }
 
 std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers,

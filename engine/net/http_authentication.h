@@ -16,8 +16,8 @@ namespace millrace {
 
 /// Returns the Authorization header value for Basic.
 QByteArray basicAuthorization(const HttpCredentials &credentials);
-/// Returns whether the headers of a 401 response contain a Basic challenge.
-bool asksForBasic(const HttpHeaders &headers);
+/// Returns whether the headers of a 401 response contain a challenge for `scheme`.
+bool hasChallenge(const HttpHeaders &headers, const char *scheme);
 /// Returns the Authorization header value for the Digest challenge in `headers`, or nothing if
 /// there is no supported challenge. `uri` is the path and query; `clientNonce` must be random.
 std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers,

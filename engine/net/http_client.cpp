@@ -142,15 +142,15 @@ QByteArray requestTarget(const QByteArray &url)
 
 std::optional<QByteArray> answerChallenge(const HttpRequest &request, const HttpHeaders &headers)
 {
-    std::optional<QByteArray> answer;
-    if (request.authentication != HttpAuthentication::Basic) {
-        answer = digestAuthorization(headers, request.credentials, request.method,
-                                     requestTarget(request.url),
-                                     QUuid::createUuid().toByteArray(QUuid::Id128));
+    // An unsupported Digest variant must not fall back to Basic, which reveals the password.
+    if (request.authentication != HttpAuthentication::Basic && hasChallenge(headers, "Digest")) {
+        return digestAuthorization(headers, request.credentials, request.method,
+                                   requestTarget(request.url),
+                                   QUuid::createUuid().toByteArray(QUuid::Id128));
     }
-    if (!answer && request.authentication != HttpAuthentication::Digest && asksForBasic(headers))
-        answer = basicAuthorization(request.credentials);
-    return answer;
+    if (request.authentication != HttpAuthentication::Digest && hasChallenge(headers, "Basic"))
+        return basicAuthorization(request.credentials);
+    return std::nullopt;
 }
 
 HttpRequest withAuthorization(HttpRequest request, const QByteArray &authorization)

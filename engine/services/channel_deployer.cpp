@@ -143,10 +143,8 @@ void ChannelDeployer::enqueue(const ChannelId &id, const QString &name, const Wo
 void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Done &done,
                            MetaDataId connector)
 {
-    if (task == Task::Halt) {
-        if (const auto channel = m_deployments.channel(id))
-            channel->interrupt();
-    }
+    if (task == Task::Halt)
+        interrupt(id);
     const auto work = [this, task, scope, connector](const ChannelConfig &config) {
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         Result<void> outcome = run(config, task, scope, connector);
@@ -286,12 +284,16 @@ void ChannelDeployer::publishState(const ChannelConfig &config, ChannelState sta
         DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), config.id, config.name, state});
 }
 
+void ChannelDeployer::interrupt(const ChannelId &id)
+{
+    if (const auto channel = m_deployments.channel(id))
+        channel->interrupt();
+}
+
 void ChannelDeployer::interruptAll()
 {
-    for (const ChannelId &id : m_repository.ids()) {
-        if (const auto channel = m_deployments.channel(id))
-            channel->interrupt();
-    }
+    for (const ChannelId &id : m_repository.ids())
+        interrupt(id);
     m_globalScripts.interrupt();
 }
 

@@ -65,6 +65,8 @@ public:
     /// Runs `job` between the channel's tasks, so that its state cannot change, and waits for the
     /// result. Is rejected like post(). Must not be called from a task.
     Result<void> runJob(const ChannelId &id, const QString &name, const Job &job);
+    /// Interrupts message processing and running scripts in a channel, if it is deployed.
+    void interrupt(const ChannelId &id);
     /// Interrupts message processing and running scripts in all channels.
     void interruptAll();
 

@@ -48,6 +48,11 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
 
 void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)
 {
+    // The operation ahead in the queue may be waiting for the very channels to be halted.
+    if (action == ChannelAction::Halt) {
+        for (const ChannelId &id : ids)
+            m_deployer.interrupt(id);
+    }
     post([this, action, ids = std::move(ids)](
              const std::stop_token &stop) { return runAction(action, ids, stop); },
          std::move(done));

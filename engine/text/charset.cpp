@@ -79,6 +79,8 @@ std::optional<Charset> Charset::find(const QString &name)
             charset.m_alias = standardName;
     }
     charset.m_converterName = converterName(charset.m_alias.constData());
+    charset.m_skipsByteOrderMark = charset.m_converterName == "UTF-32BE"
+        || charset.m_converterName == "UTF-32LE";
     return charset.m_converterName.isEmpty() ? std::nullopt : std::optional(charset);
 }
 
@@ -87,8 +89,11 @@ Result<Charset> Charset::named(const QString &name)
     const QString trimmed = name.trimmed();
     if (trimmed.isEmpty() || trimmed.compare("DEFAULT_ENCODING"_L1, Qt::CaseInsensitive) == 0)
         return Charset();
-    if (const std::optional<Charset> charset = find(trimmed))
+    if (std::optional<Charset> charset = find(trimmed)) {
+        charset->m_skipsByteOrderMark |= charset->m_converterName == "UTF-16BE"
+            || charset->m_converterName == "UTF-16LE";
         return *charset;
+    }
     return Error{ErrorCode::Invalid,
                  u"charsetEncoding: unknown character set \"%1\""_s.arg(trimmed)};
 }
@@ -144,8 +149,7 @@ QByteArray Charset::fromUtf8(const QByteArray &utf8) const
 
 CharsetDecoder::CharsetDecoder(const Charset &charset)
     : m_converter(openConverter(charset.m_converterName)),
-      m_skipsByteOrderMark(charset.m_converterName == "UTF-32BE"
-                           || charset.m_converterName == "UTF-32LE")
+      m_skipsByteOrderMark(charset.m_skipsByteOrderMark)
 {
     UErrorCode status = U_ZERO_ERROR;
     ucnv_setToUCallBack(m_converter, writeReplacementCharacter, &m_hasError, nullptr, nullptr,

@@ -27,6 +27,8 @@ public:
     static std::optional<Charset> find(const QString &name);
     /// Looks up the value of a connector's `charsetEncoding` setting, in which an empty string and
     /// DEFAULT_ENCODING mean UTF-8. Fails with ErrorCode::Invalid if the name is unknown.
+    /// Unlike in Java, UTF-16BE and UTF-16LE skip a byte order mark, which would hide the first
+    /// segment of a message.
     static Result<Charset> named(const QString &name);
 
     /// Returns the canonical name, such as "windows-1252" for "Cp1252".
@@ -45,6 +47,7 @@ private:
 
     QByteArray m_alias = "UTF-8";
     QByteArray m_converterName = "UTF-8";
+    bool m_skipsByteOrderMark = false;
 };
 
 /// Decodes a stream in chunks, which may end in the middle of a character. Malformed input,

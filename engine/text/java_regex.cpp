@@ -13,8 +13,8 @@ constexpr auto javaLineEnds = "(*ANYCRLF)"_L1;
 constexpr qsizetype maxReplacedLength = 1 << 28;
 constexpr qsizetype maxSplitParts = 1 << 22;
 
-// Rewrites the constructs that PCRE2 reads differently: POSIX properties, Unicode escapes, and
-// unions and intersections of character classes. Syntax errors are left for PCRE2 to report.
+// Rewrites the constructs that PCRE2 reads differently: anchors, POSIX properties, Unicode escapes,
+// and unions and intersections of character classes. Syntax errors are left for PCRE2 to report.
 class PatternTranslator
 {
 public:
@@ -24,8 +24,13 @@ public:
     {
         QString result;
         while (!m_rest.isEmpty()) {
+            readCommentsFlag();
             if (skip(u"["))
                 result += characterClass(0);
+            else if (m_allowsComments && m_rest.startsWith(u'#'))
+                result += takeThrough(u"\n");
+            else if (m_rest.startsWith(u'^') || m_rest.startsWith(u'$'))
+                result += uR"((?:%1(?!(?<=\r)\n)))"_s.arg(take(1)); // Never between CR and LF.
             else if (const QString posix = posixProperty(); !posix.isEmpty())
                 result += u'[' + posix + u']';
             else
@@ -40,6 +45,28 @@ private:
         const QStringView taken = m_rest.left(length);
         m_rest = m_rest.sliced(taken.size());
         return taken.toString();
+    }
+
+    QString takeThrough(QStringView terminator)
+    {
+        const qsizetype end = m_rest.indexOf(terminator);
+        return take(end < 0 ? m_rest.size() : end + terminator.size());
+    }
+
+    // Notices (?x) and (?-x) without consuming them.
+    void readCommentsFlag()
+    {
+        if (!m_rest.startsWith(u"(?"))
+            return;
+        bool enables = true;
+        for (const QChar flag : m_rest.sliced(2)) {
+            if (flag == u'-')
+                enables = false;
+            else if (flag == u'x')
+                m_allowsComments = enables;
+            else if (!flag.isLetter())
+                break;
+        }
     }
 
     bool skip(QStringView prefix)
@@ -69,10 +96,8 @@ private:
     // Translates one character, escape sequence or quoted section.
     QString atom()
     {
-        if (m_rest.startsWith(u"\\Q")) {
-            const qsizetype end = m_rest.indexOf(u"\\E");
-            return take(end < 0 ? m_rest.size() : end + 2);
-        }
+        if (m_rest.startsWith(u"\\Q"))
+            return takeThrough(u"\\E");
         if (m_rest.size() >= 6 && skip(u"\\u"))
             return u"\\x{%1}"_s.arg(take(4));
         return take(m_rest.startsWith(u"\\c") ? 3 : m_rest.startsWith(u'\\') ? 2 : 1);
@@ -115,6 +140,7 @@ private:
     }
 
     QStringView m_rest;
+    bool m_allowsComments = false;
 };
 
 Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expression,

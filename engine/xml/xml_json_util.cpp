@@ -30,7 +30,8 @@ Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
     qsizetype copied = 0;
     for (const QRegularExpressionMatch &match : references.globalMatch(QString::fromLatin1(text))) {
         std::string decoded;
-        if (appendDecodedXml(decoded, match.captured().toLatin1(), XmlContent::Text))
+        if (appendDecodedXml(decoded, match.captured().toLatin1().replace("&#X", "&#x"),
+                             XmlContent::Text))
             continue;
         result += text.sliced(copied, match.capturedStart() - copied);
         result += QByteArrayView(decoded);

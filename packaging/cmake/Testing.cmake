@@ -38,6 +38,10 @@ function(millrace_add_module_tests target)
         SOURCES ${tests} ${ARG_SOURCES})
     set_target_properties(${target} PROPERTIES
         AUTOMOC ON AUTOMOC_EXECUTABLE "${MILLRACE_FAST_MOC}" UNITY_BUILD_BATCH_SIZE 16)
+    if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+        # This warning is meant for headers. GCC takes the sources of a unity unit for headers.
+        target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
+    endif()
     get_filename_component(folder "${CMAKE_CURRENT_SOURCE_DIR}" NAME)
     foreach(file IN LISTS tests)
         get_filename_component(name "${file}" NAME_WE)

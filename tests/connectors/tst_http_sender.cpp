@@ -420,11 +420,12 @@ private Q_SLOTS:
     {
         const HttpHeaders both = {
             {"WWW-Authenticate", "Digest realm=\"a\", nonce=\"n\", Basic realm=\"b\""}};
-        QVERIFY(asksForBasic(both));
+        QVERIFY(hasChallenge(both, "Basic"));
         QVERIFY(digestAuthorization(both, {"u", "p"}, "GET", "/", "c")
                     .value_or(QByteArray())
                     .contains("realm=\"a\""));
-        QVERIFY(!asksForBasic({{"WWW-Authenticate", "Digest realm=\"a, Basic b\", nonce=Basic"}}));
+        QVERIFY(!hasChallenge({{"WWW-Authenticate", "Digest realm=\"a, Basic b\", nonce=Basic"}},
+                              "Basic"));
     }
 
     void digestAuthentication()

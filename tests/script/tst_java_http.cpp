@@ -84,6 +84,9 @@ private:
                 + " body=" + request.mid(request.indexOf("\r\n\r\n") + 4);
             const QByteArray status = path == "/404" ? "404 Not Found"
                 : path == "/redirect"                ? "302 Found\r\nLocation: /"
+                : path == "/401-digest"
+                ? "401 Unauthorized\r\nWWW-Authenticate: Basic realm=x\r\nWWW-Authenticate: Digest "
+                  "realm=x, nonce=n, algorithm=UNKNOWN"
                 : path == "/401" ? "401 Unauthorized\r\nWWW-Authenticate: Negotiate, Basic realm=x"
                                  : "200 OK";
             const QByteArray answer = "HTTP/1.1 " + status
@@ -173,6 +176,14 @@ private Q_SLOTS:
              "org.apache.http.impl.client.HttpClients.custom().setDefaultCredentialsProvider(P)."
              "build(); return U.toString(C.execute(new M.HttpGet('@URL@/401')).getEntity());",
              "GET /401 type=- x=- auth=Basic dTpw body="},
+            {"does not downgrade Digest to Basic",
+             "var P = new org.apache.http.impl.client.BasicCredentialsProvider(); "
+             "P.setCredentials(org.apache.http.auth.AuthScope.ANY, new "
+             "org.apache.http.auth.UsernamePasswordCredentials('u', 'p'));" HTTP "C = "
+             "org.apache.http.impl.client.HttpClients.custom().setDefaultCredentialsProvider(P)."
+             "build(); return U.toString(C.execute(new "
+             "M.HttpGet('@URL@/401-digest')).getEntity());",
+             "GET /401-digest type=- x=- auth=- body="},
             {"a redirected POST is not repeated without its body",
              "var c = new java.net.URL('@URL@/redirect').openConnection(); c.setDoOutput(true); "
              "c.getOutputStream().write(65); return new java.io.BufferedReader(new "

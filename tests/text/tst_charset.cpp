@@ -90,6 +90,7 @@ private Q_SLOTS:
     {
         QCOMPARE(Charset::find(u"latin1"_s)->name(), "ISO-8859-1");
         QCOMPARE(Charset::find(u"ascii"_s)->name(), "US-ASCII");
+        QCOMPARE(Charset::named(u"UTF-16LE"_s)->toUtf8(QByteArray::fromHex("fffe6100")), "a");
         QCOMPARE(Charset::named(u"DEFAULT_ENCODING"_s)->name(), "UTF-8");
         QCOMPARE(Charset::find(u"utf8"_s)->toUtf8("\xff"), "\xff");
         for (const QString &name : {u""_s, u"KLINGON"_s, u"../UTF-8"_s, u"UTF-16,version=1"_s})

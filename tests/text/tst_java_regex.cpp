@@ -35,6 +35,10 @@ private Q_SLOTS:
         row("\\p{Alpha}[a", "\\Q\\p{Alpha}[\\E", "-", "-a");
         row("a\u00e9", "[\\u0080-\\u00ff]", "-", "a-");
         row("ab", "(?<x>a)(b)", "$2${x}$10\\$", "baa0$");
+        row("a\r\nb", "(?m)$", "|", "a|\r\nb|");
+        row("a\r\n\r\nb", "(?m)^", "|", "|a\r\n|\r\n|b");
+        row("a\r\n", "$", "|", "a|\r\n|");
+        row("ab", "(?x)a # see [1\nb", "-", "-");
         row("ab", "x*", "-", "-a-b-");
         row("a", "a", "$", "error");
         row("a", "a", "\\", "error");

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/channel_documents.h"
 
+#include "engine/authoring/documents.h"
+#include "engine/base/literals.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -169,6 +172,4 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 
 } // namespace millrace::ui
 
-#include "engine/authoring/documents.h"
-#include "engine/base/literals.h"
 #include "moc_channel_documents.cpp"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_libraries.h"
 
+#include "engine/base/literals.h"
+
 #include <QUndoCommand>
 #include <QUuid>
 
@@ -266,5 +268,4 @@ void CodeLibraries::reload()
 
 } // namespace millrace::ui
 
-#include "engine/base/literals.h"
 #include "moc_code_libraries.cpp"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/language.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QLibraryInfo>
@@ -70,5 +72,4 @@ void Language::setChoice(const QString &code)
 
 } // namespace millrace::ui
 
-#include "engine/base/literals.h"
 #include "moc_language.cpp"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/elided_label.h"
 
+#include "engine/base/literals.h"
+
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
@@ -37,5 +39,4 @@ void ElidedLabel::paintEvent(QPaintEvent *)
 
 } // namespace millrace::ui
 
-#include "engine/base/literals.h"
 #include "moc_elided_label.cpp"

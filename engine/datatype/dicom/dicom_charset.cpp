@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_charset.h"
 
+#include "engine/datatype/delimiter.h"
+
 #include <QList>
 #include <QString>
 
@@ -72,13 +74,6 @@ bool isAscii(QByteArrayView bytes)
 {
     return std::all_of(bytes.begin(), bytes.end(),
                        [](char c) { return uchar(c) < 0x80 && c != escape; });
-}
-
-QByteArrayView characterAt(QByteArrayView utf8, qsizetype at)
-{
-    const auto first = uchar(utf8[at]);
-    const qsizetype size = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    return utf8.sliced(at, std::min(size, utf8.size() - at));
 }
 
 QByteArray withHighBits(QByteArrayView code, bool on)

@@ -44,6 +44,8 @@ Result<xmlDoc *> XmlBatchReader::readElement()
     xmlNode *previous = xmlDocGetRootElement(m_document.get());
     xmlUnlinkNode(previous);
     xmlFreeNode(previous);
+    std::string cdata;
+    xmlNode *cdataParent = nullptr;
     for (const size_t outerDepth = m_open.size() - 1;;) {
         const Result<Token> token = nextToken();
         if (!token)
@@ -52,14 +54,20 @@ Result<xmlDoc *> XmlBatchReader::readElement()
             return Error{ErrorCode::Invalid,
                          u"The XML of the batch is nested deeper than %1 elements"_s.arg(maxDepth)};
         }
-        if (*token == Token::StartTag)
-            continue;
         // Adjacent CDATA sections are one XPath text node; writers split them around "]]>".
-        xmlNode *last = m_open.back().node->last;
-        if (*token == Token::CData && last && last->type == XML_CDATA_SECTION_NODE) {
-            xmlTextConcat(last, BAD_CAST m_decoded.c_str(), int(m_decoded.size()));
+        if (*token == Token::CData) {
+            cdataParent = m_open.back().node.get();
+            cdata += m_decoded;
             continue;
         }
+        if (cdataParent) {
+            xmlAddChild(std::exchange(cdataParent, nullptr),
+                        q_check_ptr(xmlNewCDataBlock(m_document.get(), BAD_CAST cdata.c_str(),
+                                                     int(cdata.size()))));
+            cdata.clear();
+        }
+        if (*token == Token::StartTag)
+            continue;
         xmlNode *node = *token == Token::EndTag ? closeElement().release() : createLeaf(*token);
         if (m_open.size() == outerDepth) {
             xmlDocSetRootElement(m_document.get(), node);
@@ -245,7 +253,6 @@ xmlNode *XmlBatchReader::createLeaf(Token token) const
     xmlDoc *document = m_document.get();
     const xmlChar *content = BAD_CAST m_decoded.c_str();
     switch (token) {
-    case Token::CData: return xmlNewCDataBlock(document, content, int(m_decoded.size()));
     case Token::Comment: return xmlNewDocComment(document, content);
     case Token::Instruction:
         return xmlNewDocPI(document, libxml::chars(m_tokenizer.name().toByteArray()), content);
