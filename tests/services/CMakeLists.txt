@@ -14,3 +14,5 @@ set_tests_properties(
     tst_disk_trouble
     tst_random_walk
     PROPERTIES TIMEOUT 600)
+# <QTest> checks this macro, and the precompiled header was built without it.
+target_compile_options(services_tests PRIVATE -UQT_NETWORK_LIB)
