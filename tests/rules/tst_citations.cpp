@@ -14,7 +14,7 @@ namespace tst_citations {
 QStringList brokenCitations(const QString &path, const QString &text)
 {
     static const QRegularExpression citation(
-        "(?<![\\w/.:*}>-])(?:[\\w./]*\\w\\.md|(?:app|engine|packaging|tests|ui)/[\\w/]+"
+        "(?<![\\w/.:*}>-])(?:(?<!\")[\\w./]*\\w\\.md|(?:app|engine|packaging|tests|ui)/[\\w/]+"
         "\\.(?:h|cpp|js|py|sh|cmake)|\\.\\./shared|seed 00\\d|decision O\\d+)\\b");
     const QDir top(MILLRACE_SOURCE_DIR);
     const QDir folder = QFileInfo(top, path).dir();

@@ -138,9 +138,11 @@ void MessageBar::paintEvent(QPaintEvent *)
     painter.fillRect(rect(), tokens[fillOf(m_kind)]);
     painter.fillRect(QRect(0, height() - 1, width(), 1), tokens[Token::Line]);
     const int side = scaled(16, this);
+    // The layout item caches the height. Asking the label would lay out its text again and
+    // schedule another paint, endlessly.
+    const int textHeight = layout()->itemAt(0)->heightForWidth(m_text->width());
     // In line with the first line of the text.
-    const int lineCenter = m_text->y()
-        + (m_text->height() - m_text->heightForWidth(m_text->width())) / 2
+    const int lineCenter = m_text->y() + (m_text->height() - textHeight) / 2
         + fontMetrics().height() / 2;
     paintIcon(&painter, QRect(scaled(12, this), lineCenter - side / 2 + 1, side, side),
               iconOf(m_kind), tokens[inkOf(m_kind)]);
