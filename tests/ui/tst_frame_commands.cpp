@@ -324,8 +324,8 @@ void tst_FrameCommands::keysAreChangedAndKept()
     QVERIFY(!assign->isEnabled());
     edit->setFocus();
     QTest::keyClick(edit, Qt::Key_F12, Qt::ControlModifier);
-    QVERIFY(waitForIdle());
-    QVERIFY(assign->isEnabled());
+    // QKeySequenceEdit ends the sequence on an internal timer.
+    QTRY_VERIFY_WITH_TIMEOUT(assign->isEnabled(), pollTimeoutMs);
     QTest::mouseClick(assign, Qt::LeftButton);
     QCOMPARE(command("help.about")->shortcut(), QKeySequence(u"Ctrl+F12"_s));
     QVERIFY(command("help.about")->toolTip().endsWith(u"(Ctrl+F12)"_s));

@@ -207,8 +207,8 @@ void tst_MessageActions::clickLink(const QString &text)
         }
         return nullptr;
     };
-    QVERIFY(waitForIdle());
-    QVERIFY2(shown(), qPrintable(text)); // the layout shows it in its own time
+    // waitForIdle() would wait for the job that the link may be meant to cancel.
+    QTRY_VERIFY2_WITH_TIMEOUT(shown(), qPrintable(text), pollTimeoutMs);
     QTest::mouseClick(shown(), Qt::LeftButton);
 }
 

@@ -815,9 +815,11 @@ private Q_SLOTS:
         };
         const MessageBar *warning = find<MessageBar>("sampleTreeWarning");
         QVERIFY(setTemplate("<a><b>1</c></a>").ok());
-        QTRY_VERIFY(!warning->isHidden() && warning->text().contains(u"Line 1, column 8"));
+        QVERIFY(waitForIdle());
+        QVERIFY(!warning->isHidden() && warning->text().contains(u"Line 1, column 8"));
         QVERIFY(setTemplate("<a><b>1</b></a>").ok());
-        QTRY_VERIFY(warning->isHidden());
+        QVERIFY(waitForIdle());
+        QVERIFY(warning->isHidden());
     }
 
     void aStoredMessageIsTakenAsTheSample()
