@@ -113,7 +113,7 @@ Result<void> CurlTransfer::waitUntilDone()
         if (wait.count() <= 0) {
             m_code = CURLE_OPERATION_TIMEDOUT;
             return Error{ErrorCode::Timeout,
-                         u"the peer was silent for %1 ms"_s.arg(m_idleTimeout.count())};
+                         u"the peer sent no data for %1 ms"_s.arg(m_idleTimeout.count())};
         }
         curl_multi_poll(multi, nullptr, 0, int(wait.count()), nullptr);
     }

@@ -264,7 +264,7 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     if (collector.isTooLarge) {
         return fail(HttpFailure::ResponseTooLarge,
                     {ErrorCode::Io,
-                     u"the response is longer than %1 bytes, the limit"_s.arg(collector.maxBytes)});
+                     u"the response exceeds the limit of %1 bytes"_s.arg(collector.maxBytes)});
     }
     if (!done)
         return fail(failureFor(transfer.code()), done.error());
