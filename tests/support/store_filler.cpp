@@ -5,6 +5,7 @@
 #include "engine/model/content_type.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <deque>
 
 namespace millrace {
@@ -23,9 +24,13 @@ QByteArray hl7Text(MessageId id, qsizetype bytes)
     quint32 random = quint32(id) * 2654435761u + 1;
     for (int line = 1; text.size() < bytes; ++line) {
         random = random * 1664525u + 1013904223u;
-        text += "OBX|" + QByteArray::number(line) + "|NM|" + QByteArray::number(random % 10'000)
-            + "-1^TEST^LN||" + QByteArray::number(random)
-            + "|mg/dL|70-105|N|||F|||20260101120000\r";
+        // No temporaries: this runs 30 million times for a large backlog.
+        char segment[128];
+        const int length = std::snprintf(
+            segment, sizeof segment,
+            "OBX|%d|NM|%u-1^TEST^LN||%u|mg/dL|70-105|N|||F|||20260101120000\r", line,
+            random % 10'000, random);
+        text.append(segment, length);
     }
     return text;
 }

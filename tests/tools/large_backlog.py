@@ -14,6 +14,8 @@ import argparse, os, pathlib, subprocess, sys, tempfile, time
 
 from rig import Millrace, Tally, reserve_port, load_channel
 
+STALL_SECONDS = 60  # without progress; the total time depends on the machine
+
 
 def peak_mb(pid):
     for line in open(f"/proc/{pid}/status"):
@@ -55,10 +57,13 @@ def main():
         engine = Millrace(a.millrace, data, [])
         try:
             ready = time.monotonic() - started
-            first, processed, limit = None, 0, time.monotonic() + (3600 if a.drain else 60)
+            first, processed, limit = None, 0, time.monotonic() + STALL_SECONDS
             wanted = a.count if a.drain else min(a.count, 500)
             while processed < wanted and time.monotonic() < limit and engine.process.poll() is None:
-                processed = engine.statistics(name)["sent"] // 2  # two destinations
+                time.sleep(0.5 if processed else 0)  # each poll starts a process
+                before, processed = processed, engine.statistics(name)["sent"] // 2  # two destinations
+                if processed > before:
+                    limit = time.monotonic() + STALL_SECONDS
                 if processed and first is None:
                     first = time.monotonic() - started
             memory = peak_mb(engine.process.pid)
