@@ -514,8 +514,8 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
     socket.write("\x0bMSH|");
     QVERIFY(socket.waitForBytesWritten());
     socket.close();
-    m_engine->flushEvents();
-    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    // flushEvents() would not wait for the listener to notice the closed connection.
+    QTRY_COMPARE_WITH_TIMEOUT(events(u"Alert Dispatched"_s).size(), size_t(1), pollTimeoutMs);
     QCOMPARE(events(u"Alert Dispatched"_s)[0].attributes[u"errorType"_s], u"SOURCE_CONNECTOR"_s);
     QVERIFY(m_engine->messages()
                 .loadMessage(u"Alarms"_s, 1)

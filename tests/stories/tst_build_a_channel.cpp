@@ -180,10 +180,10 @@ void tst_BuildAChannel::inspectResults()
     const auto count = [&](const char *heading) {
         return m_person->cell("dashboardTree", name, QLatin1String(heading));
     };
+    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"3"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Filtered"), u"1"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"4"_s, pollTimeoutMs);
     QVERIFY(waitForIdle());
-    QCOMPARE(count("Received"), u"3"_s);
-    QCOMPARE(count("Filtered"), u"1"_s);
-    QCOMPARE(count("Sent"), u"4"_s);
     QCOMPARE(count("Errors"), u"0"_s);
     m_person->keepScreen("build-10-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");

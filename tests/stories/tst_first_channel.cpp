@@ -152,9 +152,9 @@ void tst_FirstChannel::importStartSendAndRead()
         return;
 
     // The counters arrive; Enter on the row opens its messages.
+    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"100"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"300"_s, pollTimeoutMs);
     QVERIFY(waitForIdle());
-    QCOMPARE(count("Received"), u"100"_s);
-    QCOMPARE(count("Sent"), u"300"_s);
     QCOMPARE(count("Errors"), u"0"_s);
     m_person->keepScreen("first-2-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");

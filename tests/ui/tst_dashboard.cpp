@@ -161,8 +161,9 @@ void tst_Dashboard::seriesMoveOn()
     const ChannelId id = import(u"Series"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
-    QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    QVERIFY(waitForIdle());
+    // No event loop from here on, because the activity's timer would advance the series.
+    QVERIFY(m_workspace->engine().messages().send(id, someMessage()).result().ok());
+    m_workspace->engine().flushNotifications();
     QCOMPARE(m_activity->series(id).last(), 1);
     QCOMPARE(m_activity->series(id, 1).last(), 1);
     QCOMPARE(m_activity->series(u"nobody"_s).size(), Activity::stepCount);

@@ -411,11 +411,18 @@ void tst_FrameLook::queuesMapsAndThreads()
     bool hasWriter = false;
     bool hasQueue = false;
     QTRY_VERIFY_WITH_TIMEOUT(threads->model()->rowCount() > 2, pollTimeoutMs);
-    for (int row = 0; row < threads->model()->rowCount(); ++row) {
-        hasWriter |= cell(threads, row, 0) == u"Store Writer"_s;
-        hasQueue |= cell(threads, row, 1) == u"Waiting"_s
-            && cell(threads, row, 0).startsWith(u"Destination Queue Thread 1"_s);
-    }
+    // A thread is listed only once it has started running.
+    const auto listsBoth = [&] {
+        hasWriter = false;
+        hasQueue = false;
+        for (int row = 0; row < threads->model()->rowCount(); ++row) {
+            hasWriter |= cell(threads, row, 0) == u"Store Writer"_s;
+            hasQueue |= cell(threads, row, 1) == u"Waiting"_s
+                && cell(threads, row, 0).startsWith(u"Destination Queue Thread 1"_s);
+        }
+        return hasWriter && hasQueue;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(listsBoth(), pollTimeoutMs);
     QVERIFY(hasWriter);
     QVERIFY(hasQueue);
 }

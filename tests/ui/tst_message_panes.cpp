@@ -349,7 +349,6 @@ void tst_MessagePanes::narrowPanesShortenTheirTexts()
     const QPoint middle = field->rect().center();
     QHelpEvent asked(QEvent::ToolTip, middle, field->mapToGlobal(middle));
     QApplication::sendEvent(field, &asked);
-    QVERIFY(waitForIdle());
     QVERIFY(QToolTip::text().contains(u"10 characters"_s));
     QToolTip::hideText();
 }
