@@ -54,6 +54,32 @@ void writeReplacementCharacter(const void *hasError, UConverterToUnicodeArgs *ar
 // ICU counts in 32 bits, so input is converted in slices of this many units.
 constexpr qsizetype conversionSlice = 1 << 20;
 
+// ICU's tables for PC code pages, such as Cp850 and Shift_JIS, permute three control characters,
+// one of which ends an MLLP frame. Java maps them as ASCII does.
+constexpr QStringView asciiControls = u"\x1a\x1c\x7f";
+constexpr QStringView permutedControls = u"\x1c\x7f\x1a";
+
+bool permutesControls(const UConverter *converter)
+{
+    UErrorCode status = U_ZERO_ERROR;
+    const icu::LocalUConverterPointer probe(ucnv_open(ucnv_getName(converter, &status), &status));
+    std::array<UChar, 4> decoded{};
+    ucnv_toUChars(probe.getAlias(), decoded.data(), int(decoded.size()), "\x1a\x1c\x7f", 3,
+                  &status);
+    return U_SUCCESS(status) && QStringView(decoded.data(), 3) == permutedControls;
+}
+
+void correctControls(QString &text, const UConverter *converter, QStringView from, QStringView to)
+{
+    const auto occurs = [&text](QChar control) { return text.contains(control); };
+    if (std::none_of(from.begin(), from.end(), occurs) || !permutesControls(converter))
+        return;
+    for (QChar &character : text) {
+        if (const qsizetype index = from.indexOf(character); index >= 0)
+            character = to[index];
+    }
+}
+
 } // namespace
 
 std::optional<Charset> Charset::find(const QString &name)
@@ -131,7 +157,8 @@ QByteArray Charset::fromUtf8(const QByteArray &utf8) const
         ucnv_setSubstChars(converter, "?", 1, &status);
 
     // QString::fromUtf8() drops a leading U+FEFF, which users add to get a byte order mark.
-    const QString text = QString::fromUtf8(QByteArray(' ' + utf8));
+    QString text = QString::fromUtf8(QByteArray(' ' + utf8));
+    correctControls(text, converter, asciiControls, permutedControls);
     const UChar *source = QStringView(text).utf16() + 1;
     const UChar *const end = source + text.size() - 1;
     QByteArray bytes = m_converterName == "UTF-16" ? "\xfe\xff" : "";
@@ -178,6 +205,7 @@ QByteArray CharsetDecoder::decode(QByteArrayView bytes, Chunk chunk)
     } while (status == U_BUFFER_OVERFLOW_ERROR || (U_SUCCESS(status) && source < end));
     if (!text.isEmpty() && std::exchange(m_skipsByteOrderMark, false) && text[0] == u'\ufeff')
         text.remove(0, 1);
+    correctControls(text, m_converter, permutedControls, asciiControls);
     return text.toUtf8();
 }
 

@@ -13,6 +13,17 @@ class TestCharset : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void keepsControlCharacters()
+    {
+        const QByteArray controls = "\x0b\x1a\x1c\x7f\r";
+        for (const QString &name :
+             {u"Cp437"_s, u"Cp850"_s, u"Shift_JIS"_s, u"GBK"_s, u"Cp1252"_s}) {
+            const Charset charset = Charset::named(name).value();
+            QCOMPARE(charset.toUtf8(controls), controls);
+            QCOMPARE(charset.fromUtf8(controls), controls);
+        }
+    }
+
     void encodesLikeJava()
     {
         const auto row = [](const char *name, const char *text, const char *hex) {
