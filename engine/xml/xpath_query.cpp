@@ -54,7 +54,7 @@ std::optional<XPathProblem> checkXPathNames(const QString &query)
         if (token == u'$')
             return XPathProblem{u"there are no variables"_s, match.capturedStart()};
         if (token == u':') {
-            return XPathProblem{u"prefixes have no meaning here; use local-name()"_s,
+            return XPathProblem{u"namespace prefixes are not supported; use local-name()"_s,
                                 match.capturedStart()};
         }
         if (!open.empty() && token == u')') {
@@ -101,7 +101,7 @@ std::optional<XPathProblem> checkXPathSyntax(const QByteArray &expression)
     else if (error.code == XML_XPATH_EXPR_ERROR && error.offset == expression.size() - 1)
         message = u"a name is missing"_s;
     else if (error.code == XML_XPATH_EXPR_ERROR)
-        message = u"this was not expected"_s;
+        message = u"unexpected token"_s;
     return XPathProblem{message, QString::fromUtf8(expression.sliced(1, offset - 1)).size()};
 }
 
@@ -134,7 +134,7 @@ Result<libxml::Ptr<xmlXPathObject>> XPathQuery::select(xmlDoc &document) const
     if (!errors.entries().empty())
         return failure(QString::fromUtf8(errors.entries().front().message));
     if (!result || result->type != XPATH_NODESET)
-        return failure(u"nodes are needed where there are none"_s);
+        return failure(u"expected a node set"_s);
     return result;
 }
 

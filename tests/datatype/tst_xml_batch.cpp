@@ -202,15 +202,15 @@ private Q_SLOTS:
         row(byQuery("//a["), "query: a name is missing, at character 5 of \"//a[\"");
         row(byQuery("//a[1"), "query: a ] is missing, at character 6 of \"//a[1\"");
         row(byQuery("//q:a"),
-            "query: prefixes have no meaning here; use local-name(), at character 4 of \"//q:a\"");
+            "query: namespace prefixes are not supported; use local-name(), at character 4 of "
+            "\"//q:a\"");
         row(byQuery("id('a')"),
             "query: the function id() is not known, at character 3 of \"id('a')\"");
         row(byQuery("count()"),
             "query: count() has the wrong number of arguments, at character 8 of \"count()\"");
         row(byQuery("$x"), "query: there are no variables, at character 1 of \"$x\"");
-        row(byQuery("//a b"), "query: this was not expected, at character 5 of \"//a b\"");
-        row(byQuery("sideways::a"),
-            "query: this was not expected, at character 10 of \"sideways::a\"");
+        row(byQuery("//a b"), "query: unexpected token, at character 5 of \"//a b\"");
+        row(byQuery("sideways::a"), "query: unexpected token, at character 10 of \"sideways::a\"");
         row(byQuery("//a[b or typo(.)]"),
             "query: the function typo() is not known, at character 14");
         row(byQuery("//a[contains(concat(b, ','))]"),
@@ -283,10 +283,8 @@ private Q_SLOTS:
     void aQueryThatGivesNoNodesFails()
     {
         MemorySource source("<r/>");
-        QCOMPARE(
-            split(*formatOf(u"XML"_s, byQuery("count(//r)")), source, BatchOrigin::Payload),
-            QByteArrayList{
-                "<The XPath query cannot be evaluated: nodes are needed where there are none>"});
+        QCOMPARE(split(*formatOf(u"XML"_s, byQuery("count(//r)")), source, BatchOrigin::Payload),
+                 QByteArrayList{"<The XPath query cannot be evaluated: expected a node set>"});
     }
 
     // The splitter must not read more than one or two chunks ahead.

@@ -505,7 +505,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     if (!result) {
         // Close without replying, so that the peer cannot assume that the message was accepted.
         failed(connection.peer.text(),
-               u"the message was not taken (%1); connection closed"_s.arg(result.error().message));
+               u"the message was rejected (%1); connection closed"_s.arg(result.error().message));
         return Next::Close;
     }
     const Next next = deliver(connection, *result);
@@ -524,9 +524,9 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
                                                                    options);
     if (!result) {
-        failed(
-            connection.peer.text(),
-            u"the batch was not taken whole (%1); connection closed"_s.arg(result.error().message));
+        failed(connection.peer.text(),
+               u"the batch was not fully accepted (%1); connection closed"_s.arg(
+                   result.error().message));
         return Next::Close;
     }
     return m_settings.keepConnectionOpen ? next : Next::Close;
