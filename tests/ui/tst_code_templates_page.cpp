@@ -289,6 +289,19 @@ private Q_SLOTS:
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);
     }
 
+    void ownSaveIsNotAConflict()
+    {
+        openWithDates();
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        QTest::keyClicks(area(), u" "_s);
+        QVERIFY(m_page->isModified());
+        m_page->save();
+        // A rejected save queued behind it waits for the save without delivering its result.
+        QVERIFY(!engine().configuration().saveCodeTemplateLibraries({dates(), dates()}).result());
+        engine().flushNotifications();
+        QVERIFY(m_page->findChild<MessageBar *>()->isHidden());
+    }
+
     // A single template as exported by OIE.
     void oneTemplateIsImported()
     {

@@ -240,11 +240,13 @@ void CodeLibraries::save()
         return;
     endMerging();
     m_sent = m_libraries;
+    m_isSaving = true;
     m_saving.setFuture(m_configurationService.saveCodeTemplateLibraries(m_sent));
 }
 
 void CodeLibraries::saveFinished()
 {
+    m_isSaving = false;
     const Result<void> outcome = m_saving.result();
     if (!outcome) {
         Q_EMIT saveFailed(outcome.error());

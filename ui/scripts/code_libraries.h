@@ -32,7 +32,7 @@ public:
     const CodeTemplateLibrary *libraryOf(const QString &templateId) const;
     QUndoStack *undoStack() { return &m_undoStack; }
     bool isModified() const { return !m_undoStack.isClean(); }
-    bool isSaving() const { return m_saving.isRunning(); }
+    bool isSaving() const { return m_isSaving; }
     /// Returns true if the stored libraries have changed since they were loaded.
     bool isOutdated() const { return m_configurationService.codeTemplateLibraries() != m_stored; }
 
@@ -80,6 +80,7 @@ private:
     QUndoStack m_undoStack;
     int m_round = 0;
     QFutureWatcher<Result<void>> m_saving;
+    bool m_isSaving = false; // Until the result is handled, which is after the future finishes.
 };
 
 /// These look up an item inside a CodeLibraries::Change. They return null for an unknown ID.

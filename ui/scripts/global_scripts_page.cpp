@@ -115,7 +115,7 @@ void GlobalScriptsPage::updateCompletions()
 // The stored scripts may have changed, for example by an import. Do not overwrite them unnoticed.
 void GlobalScriptsPage::followWorkspace()
 {
-    if (m_saving.isRunning())
+    if (m_isSaving)
         return;
     const ChannelScripts now = m_configurationService.globalScripts();
     if (isSame(now, m_saved))
@@ -151,14 +151,16 @@ void GlobalScriptsPage::edited()
 
 void GlobalScriptsPage::save()
 {
-    if (m_saving.isRunning())
+    if (m_isSaving)
         return;
     m_sent = texts();
+    m_isSaving = true;
     m_saving.setFuture(m_configurationService.saveGlobalScripts(m_sent));
 }
 
 void GlobalScriptsPage::saved()
 {
+    m_isSaving = false;
     const Result<QStringList> outcome = m_saving.result();
     if (!outcome) {
         m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."),

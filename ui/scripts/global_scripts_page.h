@@ -52,6 +52,7 @@ private:
     ChannelScripts m_sent; ///< As passed to the last save.
     bool m_isModified = false;
     QFutureWatcher<Result<QStringList>> m_saving;
+    bool m_isSaving = false; // Until the result is handled, which is after the future finishes.
 };
 
 } // namespace millrace::ui
