@@ -9,10 +9,10 @@
 /// \file
 /// Syntax checks, code generation and completion data for script editors. The functions are
 /// thread-safe, take milliseconds and never run a script.
-/// Returns the first syntax error in `script`, or nothing if it compiles.
 
 namespace millrace::authoring {
 
+/// Returns the first syntax error in `script`, or nothing if it compiles.
 std::optional<ScriptProblem> checkScript(const QString &script);
 
 /// Returns the JavaScript generated for a step or rule, including the children of an Iterator.

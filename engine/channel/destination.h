@@ -66,6 +66,7 @@ public:
     class DirectSend
     {
     public:
+        /// `destination` must outlive this object.
         explicit DirectSend(Destination &destination);
         DirectSend(const DirectSend &) = delete;
         DirectSend &operator=(const DirectSend &) = delete;

@@ -31,6 +31,7 @@ namespace millrace {
 class MessageProcessor
 {
 public:
+    /// `parts` and `pool` must outlive this object.
     MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop);
 
     /// Processes a new message completely. After an error it must not be acknowledged. A halt

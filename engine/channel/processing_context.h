@@ -17,6 +17,7 @@ namespace millrace {
 class PendingCommits
 {
 public:
+    /// `store` must outlive this object.
     explicit PendingCommits(MessageStore &store)
         : m_store(store), m_series(std::make_shared<BatchSeries>())
     {}

@@ -12,6 +12,8 @@ namespace millrace {
 class ScriptSplitter final : public BatchSplitter
 {
 public:
+    /// `parts.batching` must be set and hold a batch script; this is not checked. `parts` and
+    /// `input.payload` must outlive the splitter.
     ScriptSplitter(const CompiledChannel &parts, ValueMap sourceMap, const SplitterInput &input)
         : m_parts(parts), m_sourceMap(std::move(sourceMap)), m_reader(input.payload)
     {}

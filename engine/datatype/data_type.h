@@ -61,7 +61,9 @@ public:
     virtual Result<QByteArray> deserialize(const QByteArray &serialized) const = 0;
 
     /// Returns the structure of `content` for viewers, with at most `maxNodes` nodes. Malformed
-    /// content gives a partial outline. The default implementation returns only a root.
+    /// content gives a partial outline. The default implementation returns only a root. Exceeding
+    /// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead, to
+    /// which these limits do not apply.
     virtual Outline outline(const QByteArray &content, ContentDirection direction,
                             size_t maxNodes) const;
     /// Applies cheap adjustments, such as line break conversion, to a message that is not

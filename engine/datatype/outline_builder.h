@@ -12,7 +12,8 @@ namespace millrace {
 class OutlineBuilder
 {
 public:
-    /// Creates a builder whose root is open. `maxNodes` includes the root.
+    /// Creates a builder whose root is open. `maxNodes` includes the root. The depth is limited to
+    /// 500 levels.
     OutlineBuilder(QByteArrayView content, size_t maxNodes);
 
     /// Adds a child to current() and makes it current.

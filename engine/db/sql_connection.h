@@ -104,6 +104,7 @@ public:
 protected:
     friend class SqlTransaction;
     enum class TransactionKind { Write, Read };
+    /// `dialect` must outlive this object.
     SqlConnection(QSqlDatabase database, QString name, const SqlDialect &dialect)
         : m_database(std::move(database)), m_name(std::move(name)), m_dialect(dialect)
     {}
@@ -126,6 +127,7 @@ class SqlTransaction
 public:
     /// Kind::Read gives a consistent snapshot and needs no commit.
     using Kind = SqlConnection::TransactionKind;
+    /// `connection` must outlive this object.
     explicit SqlTransaction(SqlConnection &connection) : m_connection(connection) {}
     SqlTransaction(const SqlTransaction &) = delete;
     SqlTransaction &operator=(const SqlTransaction &) = delete;

@@ -60,7 +60,7 @@ private:
 };
 
 /// A subscription to an EventBus. The destructor waits until all queued events are handled, so it
-/// must not be called from the handler.
+/// must not be called from the handler. The bus must outlive the listener.
 class EventListener
 {
 public:

@@ -77,7 +77,8 @@ struct Alert
 
 /// Returns whether Millrace can perform `action`. Only the "Channel" protocol is supported.
 bool isActionSupported(const AlertAction &action);
-/// Returns one message for each unsupported or invalid part of `alert`.
+/// Returns one message for each problem of `alert`: an unsupported trigger, an invalid regular
+/// expression or an unsupported action.
 QStringList alertProblems(const Alert &alert);
 
 } // namespace millrace

@@ -111,7 +111,8 @@ std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
 /// The inverse of settingValues(). Missing or invalid values are taken from `known`.
 WorkspaceSettings settingsFrom(const std::map<QString, QString> &values,
                                WorkspaceSettings known = {});
-/// Fails with Invalid if a limit is out of range or a column name is empty or not unique.
+/// Fails with Invalid if scriptSeconds is negative, scriptMegabytes is below minScriptMegabytes, or
+/// a column name is empty or not unique (ignoring case).
 Result<void> checkSettings(const WorkspaceSettings &settings);
 
 /// Returns a pointer to the group that contains `channel`, or null.

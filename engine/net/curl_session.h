@@ -39,7 +39,8 @@ private:
 class CurlTransfer
 {
 public:
-    /// `protocols` is a comma-separated list of the schemes that `url` may have.
+    /// `protocols` is a comma-separated list of the schemes that `url` may have. `session` must
+    /// outlive this object.
     CurlTransfer(CurlSession &session, const QByteArray &url, const char *protocols);
     ~CurlTransfer();
     CurlTransfer(const CurlTransfer &) = delete;

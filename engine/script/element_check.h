@@ -26,7 +26,8 @@ struct ElementProblem
 };
 
 /// Returns at most one problem for each enabled element, whereas the compiler stops at the first.
-/// Reads the files of External Scripts.
+/// Reads the files of External Scripts. An element has a problem if its script cannot be generated
+/// or has a syntax error.
 std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements,
                                           ElementList list);
 

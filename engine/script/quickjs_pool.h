@@ -52,6 +52,7 @@ private:
     class Lease
     {
     public:
+        /// `pool` must outlive this object.
         explicit Lease(QuickJsPool &pool);
         ~Lease();
         Lease(const Lease &) = delete;

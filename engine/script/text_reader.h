@@ -24,7 +24,7 @@ public:
     int read();
     /// Returns the next line without its LF, CR or CRLF, or std::nullopt at the end.
     std::optional<QString> readLine();
-    /// Returns up to `most` code units, or std::nullopt at the end.
+    /// Returns up to `maxCount` code units, or std::nullopt at the end.
     std::optional<QString> read(qsizetype maxCount);
     /// Skips up to `count` code units and returns the number skipped.
     qsizetype skip(qsizetype count);

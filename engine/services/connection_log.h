@@ -19,6 +19,7 @@ class ConnectionLog
 public:
     using States = std::map<MetaDataId, ConnectionState>;
 
+    /// `bus` must outlive this object.
     explicit ConnectionLog(EventBus &bus) : m_bus(bus) {}
 
     /// Records an event and publishes it on the bus.

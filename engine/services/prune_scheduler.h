@@ -23,6 +23,7 @@ struct ChannelConfig;
 class PruneScheduler
 {
 public:
+    /// The stores must outlive the scheduler.
     struct Stores
     {
         MessageStore &messages;

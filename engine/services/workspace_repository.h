@@ -21,6 +21,7 @@ namespace millrace {
 class WorkspaceRepository
 {
 public:
+    /// `store` must outlive this object.
     explicit WorkspaceRepository(ConfigurationStore &store) : m_store(store) {}
 
     /// Loads everything from the store. Unreadable items are logged and skipped, and later saves

@@ -19,10 +19,12 @@ Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &chann
 /// Returns the size and ID range of a queue.
 Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataId,
                                 MessageStatus status);
-/// Returns the unprocessed messages in (`after`, `upTo`] whose source is past RECEIVED.
+/// Returns the unprocessed messages in (`after`, `upTo`] whose source is past RECEIVED. The result
+/// is the first `limit` IDs in ascending order.
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,
                                              MessageId upTo, int limit);
-/// Returns the messages in (`after`, `upTo`] that have a PENDING destination.
+/// Returns the messages in (`after`, `upTo`] that have a PENDING destination. The result is the
+/// first `limit` IDs in ascending order.
 Result<std::vector<MessageId>> pendingIds(const ChannelRows &channel, MessageId after,
                                           MessageId upTo, int limit);
 

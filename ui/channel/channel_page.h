@@ -43,7 +43,8 @@ class ChannelPage : public Page
     Q_OBJECT
 
 public:
-    /// Opens on `tab`, or on Destinations if it is empty.
+    /// Opens on `tab`, or on Destinations if it is empty. The services, `channels`, `commands` and
+    /// `problems` must outlive this object.
     ChannelPage(std::shared_ptr<ChannelDocument> document, DeploymentService &deploymentService,
                 MessageService &messageService, ConfigurationService &configurationService,
                 ChannelList &channels, ChannelCommands &commands, ProblemList &problems,

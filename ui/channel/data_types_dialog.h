@@ -25,6 +25,7 @@ class DataTypesDialog : public QDialog
     Q_OBJECT
 
 public:
+    /// `document` and `channels` must outlive this object.
     DataTypesDialog(ChannelDocument &document, const ChannelList &channels,
                     QWidget *parent = nullptr);
 

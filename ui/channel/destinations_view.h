@@ -37,6 +37,7 @@ class DestinationsView : public QWidget
     Q_OBJECT
 
 public:
+    /// `document` and `channels` must outlive this object.
     DestinationsView(ChannelDocument &document, const ChannelList &channels,
                      QWidget *parent = nullptr);
 

@@ -65,6 +65,7 @@ class FlowStrip : public QScrollArea
     Q_OBJECT
 
 public:
+    /// `channels` must outlive this object.
     explicit FlowStrip(const ChannelList &channels, QWidget *parent = nullptr);
 
     /// Shows `channel`. May recreate the nodes, which invalidates pointers to them.

@@ -18,6 +18,7 @@ class StorageMeter : public QObject
     Q_OBJECT
 
 public:
+    /// `messageService` must outlive this object.
     StorageMeter(MessageService &messageService, ChannelId id, QObject *parent = nullptr);
 
     /// Starts a measurement unless one is running. Emits measured() when cost() has been updated.

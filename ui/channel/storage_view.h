@@ -26,6 +26,7 @@ class StorageView : public QWidget
     Q_OBJECT
 
 public:
+    /// `document` and `messageService` must outlive this object.
     StorageView(ChannelDocument &document, MessageService &messageService,
                 QWidget *parent = nullptr);
 

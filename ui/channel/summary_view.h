@@ -26,6 +26,7 @@ class SummaryView : public QWidget
     Q_OBJECT
 
 public:
+    /// `document`, the services and `channels` must outlive this object.
     SummaryView(ChannelDocument &document, MessageService &messageService,
                 ConfigurationService &configurationService, const ChannelList &channels,
                 QWidget *parent = nullptr);

@@ -23,6 +23,7 @@ class ChannelMaker : public QObject
     Q_OBJECT
 
 public:
+    /// The services and `channels` must outlive this object.
     ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
                  MessageService &messageService, ConfigurationService &configurationService,
                  const ChannelList &channels, QObject *parent = nullptr);

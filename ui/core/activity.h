@@ -25,6 +25,7 @@ public:
     static constexpr int stepSeconds = 10;
     static constexpr MetaDataId wholeChannel = -1;
 
+    /// `channels` must outlive this object.
     explicit Activity(const ChannelList &channels, QObject *parent = nullptr);
 
     /// Returns stepCount message counts, oldest first; the last interval is still open. All are

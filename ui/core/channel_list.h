@@ -20,6 +20,7 @@ class ChannelList : public QObject
     Q_OBJECT
 
 public:
+    /// `channelService` and `configurationService` must outlive this object.
     ChannelList(ChannelService &channelService, ConfigurationService &configurationService,
                 QObject *parent = nullptr);
 

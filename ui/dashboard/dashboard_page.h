@@ -30,6 +30,7 @@ class DashboardPage : public Page
     Q_OBJECT
 
 public:
+    /// `channels`, `commands` and `activity` must outlive this object.
     DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands,
                   QWidget *parent = nullptr);
     ~DashboardPage() override;

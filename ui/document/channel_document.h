@@ -22,6 +22,7 @@ class ChannelDocument : public QObject
     Q_OBJECT
 
 public:
+    /// `channelService` must outlive this object.
     ChannelDocument(ChannelService &channelService, ChannelConfig channel,
                     QObject *parent = nullptr);
     ~ChannelDocument() override;

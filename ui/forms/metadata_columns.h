@@ -12,7 +12,8 @@ namespace millrace::ui {
 class ErrorLine;
 class LinkButton;
 
-/// Returns a message about the first invalid column, or an empty string.
+/// Returns a message about the first invalid column, or an empty string. Names are checked in upper
+/// case. Each must match `[A-Z][A-Z0-9_]*`, be unique, and not be MESSAGE_ID or METADATA_ID.
 QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns);
 
 /// Edits custom metadata columns (name, type and map variable) in place. Invalid input is explained

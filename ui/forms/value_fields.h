@@ -75,6 +75,7 @@ class ChannelField : public EditableChoiceField
     Q_OBJECT
 
 public:
+    /// `channels` must outlive this object.
     ChannelField(PropertySpec spec, const ChannelList &channels, QWidget *parent);
 
 private:

@@ -23,6 +23,7 @@ class CodeLibraries : public QObject
 public:
     using Libraries = std::vector<CodeTemplateLibrary>;
 
+    /// `configurationService` must outlive this object.
     explicit CodeLibraries(ConfigurationService &configurationService, QObject *parent = nullptr);
     ~CodeLibraries() override;
 

@@ -22,6 +22,7 @@ class GlobalScriptsPage : public Page
     Q_OBJECT
 
 public:
+    /// `configurationService` must outlive this object.
     explicit GlobalScriptsPage(ConfigurationService &configurationService,
                                QWidget *parent = nullptr);
 

@@ -24,6 +24,7 @@ class ConfigurationPage : public Page
     Q_OBJECT
 
 public:
+    /// `configurationService` must outlive this object.
     explicit ConfigurationPage(ConfigurationService &configurationService,
                                QWidget *parent = nullptr);
     ~ConfigurationPage() override;

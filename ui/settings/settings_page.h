@@ -31,6 +31,7 @@ class SettingsPage : public Page
     Q_OBJECT
 
 public:
+    /// `messageService` and `configurationService` must outlive this object.
     SettingsPage(MessageService &messageService, ConfigurationService &configurationService,
                  QWidget *parent = nullptr);
     ~SettingsPage() override;

@@ -23,6 +23,7 @@ class QueuesPanel : public StatePanel
     Q_OBJECT
 
 public:
+    /// `monitorService` and `channels` must outlive this object.
     QueuesPanel(MonitorService &monitorService, const ChannelList &channels,
                 QWidget *parent = nullptr);
 
@@ -48,6 +49,7 @@ class MapsPanel : public StatePanel
     Q_OBJECT
 
 public:
+    /// `configurationService`, `monitorService` and `channels` must outlive this object.
     MapsPanel(ConfigurationService &configurationService, MonitorService &monitorService,
               const ChannelList &channels, QWidget *parent = nullptr);
 
@@ -79,6 +81,7 @@ class ThreadsPanel : public StatePanel
     Q_OBJECT
 
 public:
+    /// `monitorService` and `channels` must outlive this object.
     ThreadsPanel(MonitorService &monitorService, const ChannelList &channels,
                  QWidget *parent = nullptr);
 

@@ -33,6 +33,7 @@ public:
         QStringList problems; ///< Errors, such as "adt.xml: line 3, column 7: ...".
     };
 
+    /// `channelService` must outlive this object.
     explicit Importer(ChannelService &channelService, QObject *parent = nullptr);
 
     void importFiles(const QStringList &fileNames);

@@ -29,6 +29,7 @@ class KeysPage : public Page
     Q_OBJECT
 
 public:
+    /// `registry` must outlive this object.
     explicit KeysPage(CommandRegistry &registry, QWidget *parent = nullptr);
 
     NavigationTarget location() const override;

@@ -27,6 +27,7 @@ class SendDialog : public QDialog
     Q_OBJECT
 
 public:
+    /// `messageService` and `channels` must outlive this object.
     SendDialog(MessageService &messageService, const ChannelList &channels,
                QWidget *parent = nullptr);
 

@@ -19,7 +19,8 @@ class StatusLine : public QObject
     Q_OBJECT
 
 public:
-    /// Adds its widgets to `bar`, which takes ownership of this object.
+    /// Adds its widgets to `bar`, which takes ownership of this object. `channels`, `commands` and
+    /// `theme` must outlive this object.
     StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands,
                const Theme &theme);
 

@@ -116,6 +116,7 @@ class LogPanel : public TailPanel
     Q_OBJECT
 
 public:
+    /// `monitorService` and `channels` must outlive this object.
     LogPanel(MonitorService &monitorService, const ChannelList &channels,
              QWidget *parent = nullptr);
 
@@ -141,6 +142,7 @@ class ConnectionsPanel : public TailPanel
     Q_OBJECT
 
 public:
+    /// `monitorService` must outlive this object.
     explicit ConnectionsPanel(MonitorService &monitorService, QWidget *parent = nullptr);
 
 protected:

@@ -21,7 +21,7 @@ class WindowMenus : public QObject
     Q_OBJECT
 
 public:
-    /// `newChannelMenu` lists the channel templates.
+    /// `newChannelMenu` lists the channel templates. `registry` must outlive this object.
     WindowMenus(QMainWindow *window, const CommandRegistry &registry, QMenu *newChannelMenu);
 
     /// Appends `widget` to the toolbar, which takes ownership.

@@ -28,6 +28,7 @@ class WorkspacePane : public QWidget
     Q_OBJECT
 
 public:
+    /// `channels` and `commands` must outlive this object.
     WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu,
                   QWidget *parent = nullptr);
     ~WorkspacePane() override;

@@ -33,6 +33,7 @@ public:
         TagsRole
     };
 
+    /// `channels` must outlive this object.
     explicit WorkspaceModel(const ChannelList &channels, QObject *parent = nullptr);
 
     QStandardItem *findGroup(const QString &id) const;

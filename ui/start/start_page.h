@@ -26,6 +26,7 @@ class StartPage : public Page
     Q_OBJECT
 
 public:
+    /// `channels` must outlive this object.
     StartPage(const ChannelList &channels, const QString &workspaceFolder,
               QWidget *parent = nullptr);
 

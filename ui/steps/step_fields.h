@@ -54,7 +54,9 @@ struct StepProblem
     bool operator==(const StepProblem &) const = default;
 };
 
-/// Validates one field of `step`. Returns nullopt if it is valid.
+/// Validates one field of `step`. A required field must not be blank, expressions and scripts must
+/// compile, and an index variable must be an identifier. Returns nullopt if the field is valid or
+/// hidden.
 std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTree &step);
 /// Turns those `entries` that look like plain text into string literals. Entries are list rows
 /// counted from 1, or 0 for a single value. Returns false if nothing changed.
@@ -63,7 +65,8 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
 std::set<int> invalidEntries(const StepField &field, const PropertyTree &step);
 
 /// Returns the first problem of `step`, ignoring an Iterator's children, or nullopt. Blocks to read
-/// the file of an External Script.
+/// the file of an External Script. Every field must pass fieldProblem(), and the generated script
+/// must compile.
 std::optional<StepProblem> stepProblem(const PropertyTree &step, StepPart part);
 
 } // namespace millrace::ui

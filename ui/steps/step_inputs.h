@@ -80,6 +80,7 @@ class ExpressionEdit : public QPlainTextEdit
     Q_OBJECT
 
 public:
+    /// Text longer than `maxLines` scrolls. `minLines` must not exceed `maxLines`.
     ExpressionEdit(int minLines, int maxLines, QWidget *parent);
 
 protected:

@@ -16,7 +16,7 @@ class ChannelAttachments final : public ScriptAttachments
 {
 public:
     /// `pending` holds the current message's commits, which are awaited before reading. It is null
-    /// for scripts without a message.
+    /// for scripts without a message. `parts` must outlive this object.
     ChannelAttachments(const CompiledChannel &parts, PendingCommits *pending)
         : m_parts(parts), m_pending(pending)
     {}

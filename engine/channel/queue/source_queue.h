@@ -20,6 +20,7 @@ namespace millrace {
 class SourceQueue
 {
 public:
+    /// `parts` must outlive this object.
     explicit SourceQueue(const CompiledChannel &parts);
     ~SourceQueue() { stop(); }
     SourceQueue(const SourceQueue &) = delete;

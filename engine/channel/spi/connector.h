@@ -13,6 +13,7 @@ namespace millrace {
 class Connector
 {
 public:
+    /// `context` must outlive this object.
     explicit Connector(ConnectorContext &context) : m_context(context) {}
     virtual ~Connector() = default;
     Connector(const Connector &) = delete;

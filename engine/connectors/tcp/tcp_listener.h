@@ -39,7 +39,8 @@ struct TcpListenerSettings
     FrameFormat frame;
     qint64 maxFrameBytes = 0;
 
-    /// Parses `properties`. Fails with Invalid, naming the property.
+    /// Parses `properties`. Fails with Invalid, naming the property. A message longer than
+    /// `maxFrameBytes` closes its connection.
     static Result<TcpListenerSettings> from(const PropertyTree &properties, qint64 maxFrameBytes);
 };
 

@@ -24,7 +24,8 @@ struct TcpSenderSettings
     bool severalQueueThreads = false;
     qint64 maxFrameBytes = 0;
 
-    /// Parses `properties`. Fails with Invalid, naming the property.
+    /// Parses `properties`. Fails with Invalid, naming the property. A response longer than
+    /// `maxFrameBytes` is a read error.
     static Result<TcpSenderSettings> from(const PropertyTree &properties, qint64 maxFrameBytes);
 };
 

@@ -70,7 +70,8 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
 /// Converts XML to delimited text. Fails with Invalid, giving line and column, for malformed XML.
 Result<QByteArray> xmlToDelimited(const QByteArray &xml, const DelimitedFormat &format);
 
-/// Returns the rows and columns, named as in delimitedToXml(). Accepts any text.
+/// Returns the rows and columns, named as in delimitedToXml(). Accepts any text. Stops at
+/// `maxNodes` nodes and sets Outline::isTruncated.
 Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &options,
                          size_t maxNodes);
 

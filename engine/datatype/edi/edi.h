@@ -33,7 +33,7 @@ Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &deli
 Result<QByteArray> xmlToEdi(const QByteArray &xml);
 
 /// Returns the segments with their non-empty elements and subelements, named as in ediToXml().
-/// Accepts any text.
+/// Accepts any text. Stops at `maxNodes` nodes and sets Outline::isTruncated.
 Outline ediOutline(QByteArrayView message, const EdiDelimiters &delimiters, size_t maxNodes);
 
 } // namespace millrace

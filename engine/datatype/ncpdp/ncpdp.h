@@ -61,7 +61,8 @@ constexpr NcpdpHeaderField ncpdpResponseHeader[] = {
 };
 
 /// Returns the header and the segments with their fields, named as in ncpdpToXml() but not grouped
-/// by transaction or counter. Accepts any text; incomplete fields are omitted.
+/// by transaction or counter. Accepts any text; incomplete fields are omitted. Stops at `maxNodes`
+/// nodes and sets Outline::isTruncated.
 Outline ncpdpOutline(QByteArrayView message, const NcpdpDelimiters &delimiters, size_t maxNodes);
 
 } // namespace millrace

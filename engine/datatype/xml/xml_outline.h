@@ -6,7 +6,8 @@
 namespace millrace {
 
 /// Returns the elements of UTF-8 `xml`, with the document element as a child of the root. Reading
-/// continues after malformed markup; the first error is in Outline::error. Thread-safe.
+/// continues after malformed markup; the first error is in Outline::error. Thread-safe. Stops at
+/// `maxNodes` nodes or 500 levels and sets Outline::isTruncated.
 Outline xmlOutline(QByteArrayView xml, size_t maxNodes);
 
 /// Returns XML character data with its references replaced. Malformed references and unknown

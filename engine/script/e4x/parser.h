@@ -36,7 +36,7 @@ public:
     const FunctionSources &functions() const { return m_functions; }
 
 private:
-    /// Prevents deeply nested source from overflowing the stack.
+    /// Throws ScriptSyntaxError if deeply nested source has used more than maxStackBytes of stack.
     void checkStack(qsizetype position) const
     {
         const auto here = reinterpret_cast<quintptr>(__builtin_frame_address(0));

@@ -203,7 +203,7 @@ class XmlPool
 public:
     enum class State { Ok, OutOfMemory, Stopped };
 
-    /// Creates a pool, which must be passed to an XmlPoolRef.
+    /// Creates a pool, which must be passed to an XmlPoolRef. `limits` must outlive the pool.
     static XmlPool &create(E4xLimits &limits) { return *new XmlPool(limits); }
 
     /// Returns a new node, which must be inserted into a tree or passed to an XmlRef.

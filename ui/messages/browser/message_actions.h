@@ -30,7 +30,8 @@ public:
     static constexpr int commandCount = int(Command::Delete) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
-    /// `scope` is called to learn which messages a command can apply to.
+    /// `scope` is called to learn which messages a command can apply to. `deploymentService` and
+    /// `messageService` must outlive this object.
     MessageActions(DeploymentService &deploymentService, MessageService &messageService,
                    const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
 

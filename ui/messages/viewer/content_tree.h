@@ -40,7 +40,8 @@ ContentNodes contentNodes(const DisplayText &text, const TextFormat &format,
 /// Returns the nodes whose name or value contains `text`, ignoring case, with their ancestors and
 /// descendants.
 ContentNodes filterNodes(const ContentNodes &nodes, const QString &text);
-/// Returns how many levels, up to `atMost`, a tree view can expand without a noticeable delay.
+/// Returns how many levels a tree view can expand without a noticeable delay, that is, without
+/// opening more than 100 rows. The result is at most `rowLimit`. `nodes` must contain a root.
 int levelsToExpand(const ContentNodes &nodes, int rowLimit);
 
 /// A read-only model of ContentNodes with name and value columns. Out-of-range rows give invalid
