@@ -7,6 +7,7 @@ millrace_add_module(millrace_base
         spdlog::spdlog
     SOURCES
         cron_schedule.cpp
+        durable_file.cpp
         fair_semaphore.cpp
         folder_lock.cpp
         log.cpp
