@@ -105,6 +105,9 @@ struct ConnectorMessage
     QString responseError;
     /// The script positions that caused the errors, if known. Stored, but not exported.
     QMap<ErrorKind, SourceLocation> errorLocations;
+    /// Set by the store, to an error text, if a part of this message failed verification. That part
+    /// is left empty, so the message must not be processed or sent.
+    QString damage = {};
 
     /// Replaces one error and its location. An empty `text` clears the error.
     void setError(ErrorKind kind, const QString &text, const SourceLocation &location = {})

@@ -84,6 +84,13 @@ CREATE TABLE IF NOT EXISTS event (id KEY PRIMARY KEY, date_created BIGINT NOT NU
 CREATE INDEX IF NOT EXISTS event_date ON event (date_created);
 )sql";
 
+// The changes from version 1 to version 2, for the workspace and for each channel.
+constexpr const char *workspaceChanges2 = R"sql(
+UPDATE schema_version SET version = 2;
+)sql";
+constexpr const char *channelChanges2 = R"sql(
+)sql";
+
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
 {
     return QByteArray(sql)
