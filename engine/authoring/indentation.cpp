@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/indentation.h"
 
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/json_tokenizer.h"
 #include "engine/xml/xml_tokenizer.h"
 
@@ -27,7 +28,7 @@ QByteArray indentXml(QByteArrayView xml)
     out.reserve(xml.size() * 2);
     qsizetype depth = 0;
     bool isInContent = false; // A line break before the next end tag would change a value.
-    XmlTokenizer tokens(xml, xml.startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size() : 0);
+    XmlTokenizer tokens(xml, byteOrderMarkSize(xml));
     for (Kind kind = tokens.next(); kind != Kind::EndOfInput; kind = tokens.next()) {
         const QByteArrayView text = xml.first(tokens.end()).sliced(tokens.begin());
         if (kind == Kind::Text && text.trimmed().isEmpty()) {

@@ -35,8 +35,7 @@ Result<std::unique_ptr<DataType>> outliningType(const TextFormat &format)
 
 TextKind textKindOf(const QByteArray &content, const QString &dataType)
 {
-    const qsizetype skipped = content.startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size() : 0;
-    const QByteArrayView text = trimmed(QByteArrayView(content).sliced(skipped));
+    const QByteArrayView text = trimmed(content);
     if (text.startsWith('<'))
         return TextKind::Xml;
     if (dataType == u"HL7V2" || (text.size() >= 3 && isHeaderSegment(text.first(3))))

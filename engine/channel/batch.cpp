@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/script_splitter.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace {
 
@@ -37,8 +38,9 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
                      u"Binary data cannot be split into messages (Process Batch is on)"_s};
+    ByteOrderMarkFilter text(payload);
     const std::unique_ptr<BatchSplitter> splitter = makeSplitter(
-        parts, envelope, {payload, options.origin, options.maxMessageBytes});
+        parts, envelope, {text, options.origin, options.maxMessageBytes});
     DispatchResult answer = answerOf({});
 
     envelope.batch.emplace();

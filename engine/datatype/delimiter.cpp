@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/delimiter.h"
 
+#include "engine/text/byte_order_mark.h"
+
 #include <QString>
 
 #include <algorithm>
@@ -79,8 +81,12 @@ qsizetype utf16Length(QByteArrayView utf8)
 
 QByteArrayView trimmed(QByteArrayView text)
 {
-    while (!text.isEmpty() && uchar(text.front()) <= 0x20)
-        text = text.sliced(1);
+    while (!text.isEmpty()) {
+        const qsizetype skipped = uchar(text.front()) <= 0x20 ? 1 : byteOrderMarkSize(text);
+        if (skipped == 0)
+            break;
+        text = text.sliced(skipped);
+    }
     while (!text.isEmpty() && uchar(text.back()) <= 0x20)
         text.chop(1);
     return text;

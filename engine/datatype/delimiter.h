@@ -24,7 +24,8 @@ QByteArrayView characterAt(QByteArrayView text, qsizetype at);
 /// Returns the length in UTF-16 code units, which is how OIE measures text.
 qsizetype utf16Length(QByteArrayView utf8);
 
-/// Removes leading and trailing characters up to U+0020, like Java's String.trim().
+/// Removes leading and trailing characters up to U+0020, like Java's String.trim(), and leading
+/// byte order marks.
 QByteArrayView trimmed(QByteArrayView text);
 
 /// Replaces every CRLF, CR and LF with `delimiter`.

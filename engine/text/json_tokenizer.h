@@ -3,9 +3,11 @@
 
 #include <QByteArrayView>
 
+#include "engine/text/byte_order_mark.h"
+
 namespace millrace {
 
-/// Splits UTF-8 JSON into tokens with byte offsets, skipping whitespace.
+/// Splits UTF-8 JSON into tokens with byte offsets, skipping whitespace and a byte order mark.
 ///
 /// It does not validate and cannot fail: an unclosed string extends to the end of the input, and
 /// unknown text is a Literal. The input must outlive the tokenizer. Not thread-safe.
@@ -22,7 +24,8 @@ public:
         EndOfInput,
     };
 
-    explicit JsonTokenizer(QByteArrayView input) : m_input(input) {}
+    explicit JsonTokenizer(QByteArrayView input) : m_input(input), m_end(byteOrderMarkSize(input))
+    {}
 
     /// Reads the next token. The other functions describe it until the next call.
     Token next();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_pretty_print.h"
 
+#include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_escaping.h"
 #include "engine/xml/xml_reader.h"
 #include "engine/xml/xml_tokenizer.h"
@@ -16,7 +17,7 @@ class XmlPrettyPrinter
 {
 public:
     explicit XmlPrettyPrinter(const QByteArray &xml)
-        : m_xml(xml), m_tokens(xml, xml.startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size() : 0)
+        : m_xml(xml), m_tokens(xml, byteOrderMarkSize(xml))
     {}
 
     QByteArray print()

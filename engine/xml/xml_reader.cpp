@@ -2,6 +2,7 @@
 #include "engine/xml/xml_reader.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <algorithm>
 
@@ -18,8 +19,7 @@ bool isJavaRegexSpace(char c)
 } // namespace
 
 XmlReader::XmlReader(QByteArrayView document)
-    : m_document(document),
-      m_tokenizer(document, document.startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size() : 0)
+    : m_document(document), m_tokenizer(document, byteOrderMarkSize(document))
 {}
 
 inline XmlReader::Token XmlReader::startElement()

@@ -128,9 +128,6 @@ private:
     XmlSyntaxError m_error;
 };
 
-/// The UTF-8 byte order mark, which may precede a document.
-inline constexpr QByteArrayView xmlByteOrderMark("\xef\xbb\xbf", 3);
-
 /// Returns whether `name` is a name without a colon (an NCName), by the rules of XmlTokenizer.
 bool isXmlName(QByteArrayView name);
 

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_batch.h"
 #include "engine/datatype/delimited/delimited_reader.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace {
 
@@ -28,7 +29,7 @@ DataTypeInfo DelimitedDataType::info()
 
 Result<QByteArray> DelimitedDataType::serialize(const QByteArray &content) const
 {
-    return delimitedToXml(content, m_properties.reading);
+    return delimitedToXml(withoutByteOrderMark(content), m_properties.reading);
 }
 
 Result<QByteArray> DelimitedDataType::deserialize(const QByteArray &serialized) const

@@ -4,6 +4,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <cstring>
 
@@ -157,9 +158,10 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
 Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &options,
                          size_t maxNodes)
 {
-    const QByteArray text = options.ignoresCr ? withoutCr(message) : message;
+    const QByteArray text = withoutByteOrderMark(options.ignoresCr ? withoutCr(message) : message);
     // Converts ascending offsets of `text` to offsets of `message`.
-    auto original = [&, kept = qsizetype(0), at = qsizetype(0)](qsizetype offset) mutable {
+    auto original = [&, kept = qsizetype(0),
+                     at = byteOrderMarkSize(message)](qsizetype offset) mutable {
         for (; kept < offset; ++at) {
             if (message[at] == text[kept])
                 ++kept;

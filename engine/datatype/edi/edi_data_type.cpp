@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace {
 
@@ -71,7 +72,8 @@ DataTypeInfo EdiDataType::info()
 
 EdiDelimiters EdiDataType::delimitersOf(const QByteArray &content) const
 {
-    return m_x12 == X12Delimiters::Infer ? m_delimiters.inferredFrom(content) : m_delimiters;
+    return m_x12 == X12Delimiters::Infer ? m_delimiters.inferredFrom(withoutByteOrderMark(content))
+                                         : m_delimiters;
 }
 
 Result<QByteArray> EdiDataType::serialize(const QByteArray &content) const
@@ -85,7 +87,7 @@ MessageMetaData EdiDataType::metaData(const QByteArray &content) const
 {
     MessageMetaData meta;
     const EdiDelimiters delimiters = delimitersOf(content);
-    QByteArrayView rest = content;
+    QByteArrayView rest = QByteArrayView(content).sliced(byteOrderMarkSize(content));
     while (!rest.isEmpty() && !(meta.source && meta.type && meta.version)) {
         const QByteArrayView segment = rest.first(findAnyOf(rest, delimiters.segment));
         if (!meta.source && segment.startsWith("ISA")) {

@@ -2,6 +2,7 @@
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 
 #include "engine/datatype/delimiter.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_tokenizer.h"
 
 #include <QHash>
@@ -24,8 +25,8 @@ bool startsWithSegmentName(QByteArrayView text)
 // Skips a byte order mark, MLLP framing and indentation.
 QByteArrayView skipSegmentPadding(QByteArrayView text)
 {
-    if (text.startsWith(xmlByteOrderMark))
-        text = text.sliced(xmlByteOrderMark.size());
+    if (text.startsWith(byteOrderMark))
+        text = text.sliced(byteOrderMark.size());
     while (!text.isEmpty() && uchar(text.front()) <= ' ')
         text = text.sliced(1);
     return text;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <algorithm>
 
@@ -80,8 +81,9 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
         return refused(std::move(response), MessageStatus::Queued,
                        u"Empty or blank response received."_s);
 
-    const Acknowledgement ack = looksLikeXml(response.message) ? readXml(response.message)
-                                                               : readEr7(response.message, reading);
+    const Acknowledgement ack = looksLikeXml(response.message)
+        ? readXml(response.message)
+        : readEr7(withoutByteOrderMark(response.message), reading);
     const bool rejected = matches(ack.code, properties.rejectedCodes, replace);
     if (rejected || matches(ack.code, properties.errorCodes, replace)) {
         QString statusText = rejected ? u"NACK sent from receiver. (Rejected)"_s

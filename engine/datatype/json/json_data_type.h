@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace {
 
@@ -16,7 +17,10 @@ public:
 
     QString name() const override { return u"JSON"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Json; }
-    Result<QByteArray> serialize(const QByteArray &content) const override { return content; }
+    Result<QByteArray> serialize(const QByteArray &content) const override
+    {
+        return withoutByteOrderMark(content);
+    }
     Result<QByteArray> deserialize(const QByteArray &serialized) const override
     {
         return serialized;

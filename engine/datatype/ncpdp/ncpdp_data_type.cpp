@@ -5,6 +5,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
 #include "engine/datatype/property_specs.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace {
 
@@ -100,13 +101,13 @@ MessageMetaData NcpdpDataType::metaData(const QByteArray &content) const
 {
     constexpr qsizetype headerBytes = 256; // more than any header has
     MessageMetaData meta;
-    const qsizetype segment = content.indexOf(m_read.segment);
+    const QByteArray text = withoutByteOrderMark(content);
+    const qsizetype segment = text.indexOf(m_read.segment);
     if (segment < 0)
         return meta;
-    const bool isRequest = utf16Length(
-                               QByteArrayView(content).first(std::min(segment, headerBytes)))
+    const bool isRequest = utf16Length(QByteArrayView(text).first(std::min(segment, headerBytes)))
         > ncpdpLongestResponseHeader;
-    const QString header = QString::fromUtf8(content.first(std::min(content.size(), headerBytes)));
+    const QString header = QString::fromUtf8(text.first(std::min(text.size(), headerBytes)));
     const auto part = [&header](qsizetype at, qsizetype length) {
         return at + length <= header.size() ? std::optional(header.mid(at, length)) : std::nullopt;
     };

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <algorithm>
 #include <climits>
@@ -136,8 +137,8 @@ Result<void> XmlBatchReader::processToken(Token token)
     if (!raw.isValidUtf8())
         return malformed(begin, "the text is not valid UTF-8");
     if (m_open.empty() && (token == Token::Text || token == Token::CData)) {
-        if (!m_markupSeen && raw.startsWith(xmlByteOrderMark))
-            raw = raw.sliced(xmlByteOrderMark.size());
+        if (!m_markupSeen && raw.startsWith(byteOrderMark))
+            raw = raw.sliced(byteOrderMark.size());
         if (!trimmed(raw).isEmpty())
             return malformed(begin, "text outside of the root element");
         return {};

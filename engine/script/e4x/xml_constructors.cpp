@@ -2,6 +2,7 @@
 #include "engine/script/e4x/xml_constructors.h"
 
 #include "engine/script/e4x/xml_object.h"
+#include "engine/text/byte_order_mark.h"
 
 namespace millrace::e4x {
 
@@ -211,7 +212,7 @@ void defineSettings(JSContext *ctx, JSValueConst function)
 
 JSValue parseXmlObject(JSContext *ctx, std::string_view text)
 {
-    std::string_view start = text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0);
+    std::string_view start = text.substr(size_t(byteOrderMarkSize(text)));
     start.remove_prefix(std::min(start.find_first_not_of(" \t\r\n"), start.size()));
     if (!start.starts_with('<'))
         return newText(ctx, std::string(text));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_parser.h"
 
+#include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_escaping.h"
 
 namespace millrace::e4x {
@@ -282,8 +283,7 @@ inline void TreeBuilder::closeElement()
 XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
                         const XmlSettings &settings, const XmlSymbolRef &defaultUri)
 {
-    qsizetype offset = QByteArrayView(text).startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size()
-                                                                         : 0;
+    qsizetype offset = byteOrderMarkSize(QByteArrayView(text));
     if (source == XmlSource::Document)
         offset = trimmedXml(text.substr(size_t(offset))).data() - text.data();
     return TreeBuilder(pool, text, offset, settings, defaultUri).build();

@@ -5,6 +5,7 @@
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/xml/libxml.h"
 
 #include <algorithm>
@@ -291,7 +292,7 @@ JSValue checkSchema(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 // the UTF-8 text with the declared encoding.
 QByteArray withoutDeclaration(QByteArray text)
 {
-    const qsizetype start = text.startsWith("\xef\xbb\xbf") ? 3 : 0;
+    const qsizetype start = byteOrderMarkSize(text);
     const qsizetype end = text.indexOf("?>", start);
     if (end < 0 || !text.sliced(start).startsWith("<?xml") || !std::isspace(uchar(text[start + 5])))
         return text;
