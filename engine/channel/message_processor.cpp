@@ -444,6 +444,13 @@ void MessageProcessor::reply()
         m_response = std::move(*selected);
         return;
     }
+    // Without a response, the source would take the message for a success or leave the sender
+    // waiting.
+    m_response.emplace();
+    m_response->status = MessageStatus::Error;
+    m_response->error = selected.error().message;
+    m_response->message = m_parts.sourceInbound->fallbackAcknowledgement(
+        m_source.raw ? m_source.raw->data : QByteArray());
     m_source.setError(ErrorKind::Response, selected.error().message);
     if (!m_finished)
         return;

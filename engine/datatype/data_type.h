@@ -91,6 +91,13 @@ public:
     virtual Result<std::optional<Response>> acknowledge(const QByteArray &content,
                                                         MessageStatus status,
                                                         const TemplateReplacer &replace) const;
+    /// Returns the content of the negative response that is sent when acknowledge() fails. Cannot
+    /// fail. The default implementation returns empty content.
+    virtual QByteArray fallbackAcknowledgement(const QByteArray &content) const
+    {
+        (void)content;
+        return {};
+    }
 
     /// Validates a destination's response whose status is SENT and returns it, possibly with a new
     /// status, error and status message. `encoded` is the destination's Encoded content. `mapValue`

@@ -247,7 +247,8 @@ void TestSourceQueue::anAcknowledgementThatFailsHoldsNothingUp()
     QVERIFY(h.deploy());
     const auto result = h.dispatch("short");
     QVERIFY(result);
-    QVERIFY(!result->response);
+    QCOMPARE(result->response.value().status, MessageStatus::Error);
+    QVERIFY(result->response->message.contains("MSA|AE|"));
     QVERIFY(h.waitForQueues());
     QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     const Message message = h.load(1);

@@ -297,10 +297,12 @@ def frame_not_hl7(folder):
 
 
 def frame_empty(folder):
-    """Empty frames and bare headers are stored as errors; the connection stays open."""
+    """Empty frames and bare headers are stored as errors and rejected; the connection stays open."""
     with beside_a_bystander(folder):
         connection = Mllp(folder.port)
-        connection.socket.sendall(b"\x0b\x1c\r" + b"\x0bMSH|\r\x1c\r")
+        for frame in b"", b"MSH|\r":
+            reply = connection.send(frame)
+            expect(reply.startswith(b"MSH|^~\\&|") and b"\rMSA|AE|" in reply, f"the answer is {reply!r}")
         reply = connection.send(adt(b"NEXT"))
         expect(accepted(reply, b"NEXT"), f"the next message's answer is {reply!r}")
         stored = others(folder)

@@ -133,6 +133,17 @@ Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &con
     return std::optional(std::move(response));
 }
 
+QByteArray Hl7v2DataType::fallbackAcknowledgement(const QByteArray &content) const
+{
+    AcknowledgementContent ack;
+    ack.code = u"AE"_s;
+    ack.text = u"An Error Occurred Processing Message."_s;
+    ack.segmentDelimiter = m_properties.acknowledgement.segmentDelimiter;
+    if (const auto matching = makeAcknowledgement(content, m_properties.reading, ack, now()))
+        return *matching;
+    return makeAcknowledgement("MSH|^~\\&|", {}, ack, now()).value();
+}
+
 Response Hl7v2DataType::validateResponse(Response response, const QByteArray &encoded,
                                          const std::function<Value(const QString &)> &mapValue,
                                          const TemplateReplacer &replace) const

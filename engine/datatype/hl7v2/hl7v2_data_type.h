@@ -31,6 +31,7 @@ public:
                     size_t maxNodes) const override;
     Result<std::optional<Response>> acknowledge(const QByteArray &content, MessageStatus status,
                                                 const TemplateReplacer &replace) const override;
+    QByteArray fallbackAcknowledgement(const QByteArray &content) const override;
     Response validateResponse(Response response, const QByteArray &encoded,
                               const std::function<Value(const QString &)> &mapValue,
                               const TemplateReplacer &replace) const override;
