@@ -59,6 +59,9 @@ private Q_SLOTS:
             << 0LL << false;
         QTest::newRow("start byte inside is content") << vt << fs << QByteArray("\013a\013b\x1c\r")
                                                       << QByteArrayList{"a\013b"} << 0LL << false;
+        QTest::newRow("abandoned frames")
+            << vt << fs << QByteArray("\013MSH|a\013MSH|b\013FHS|c\x1c\r\013MSH|d\x1c\r")
+            << QByteArrayList{"FHS|c", "MSH|d"} << 0LL << false;
         QTest::newRow("long delimiters")
             << QByteArray("<<[") << QByteArray("]>>") << QByteArray("<<<[a]]>>x<<[]>>")
             << QByteArrayList{"a]", ""} << 2LL << false;
@@ -96,6 +99,16 @@ private Q_SLOTS:
         QVERIFY(ignored - byteByByte.ignoredBytes() >= 0
                 && ignored - byteByByte.ignoredBytes() < std::max<qsizetype>(1, start.size()));
         QCOMPARE(whole.ignoredBytes(), byteByByte.ignoredBytes());
+    }
+
+    void reportsAnAbandonedBatch()
+    {
+        FrameReader reader({}, noLimit);
+        reader.feed("\013MSH|a\013MS");
+        QVERIFY(reader.findFrame());
+        QCOMPARE(reader.takePart().content, "MSH|a");
+        reader.feed("H|b\x1c\r");
+        QVERIFY(reader.takePart().isAbandoned);
     }
 
     void anyChunkingGivesTheSameFrames()

@@ -348,6 +348,15 @@ private Q_SLOTS:
         QVERIFY(listener.received().empty());
     }
 
+    void doesNotJoinAnAbandonedFrameWithTheNext()
+    {
+        Listener listener;
+        MllpClient client(listener.port);
+        QVERIFY(client.sendRaw("\013MSH|one\rPID|"));
+        QCOMPARE(client.ask("MSH|two"), QByteArray("MSH|two"));
+        QVERIFY(listener.host.hasEvent(ConnectionState::Failure, u"frames dropped: 1"_s));
+    }
+
     void reportsDisconnectWithinFrame()
     {
         Listener listener;

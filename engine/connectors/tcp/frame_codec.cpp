@@ -11,14 +11,58 @@ namespace millrace {
 namespace {
 
 // memmem is much faster than QByteArray::indexOf for short needles, and frames can be 50 MB.
-qsizetype find(const QByteArray &in, const QByteArray &needle, qsizetype from)
+qsizetype find(QByteArrayView in, const QByteArray &needle, qsizetype from)
 {
+    if (in.isEmpty())
+        return -1;
     const void *const found = memmem(in.constData() + from, size_t(in.size() - from),
                                      needle.constData(), size_t(needle.size()));
     return found ? static_cast<const char *>(found) - in.constData() : -1;
 }
 
+// Returns the length of the longest tail of `bytes` that could grow into `delimiter`.
+qsizetype partialMatch(QByteArrayView bytes, const QByteArray &delimiter)
+{
+    qsizetype length = std::clamp<qsizetype>(delimiter.size() - 1, 0, bytes.size());
+    while (length > 0 && !delimiter.startsWith(bytes.last(length)))
+        --length;
+    return length;
+}
+
 } // namespace
+
+FrameReader::FrameReader(FrameFormat format, qint64 maxContentBytes)
+    : m_format(std::move(format)), m_maxContentBytes(maxContentBytes)
+{
+    if (m_format.start.isEmpty() || m_format.end.isEmpty())
+        return;
+    for (const char *header : {"MSH|", "BHS|", "FHS|"})
+        m_restarts.append(m_format.start + header);
+}
+
+// Returns the offset of the first frame that begins before `end` (-1 for the whole buffer), or -1.
+qsizetype FrameReader::findRestart(qsizetype from, qsizetype end) const
+{
+    const QByteArrayView content(m_buffer.constData(), end < 0 ? m_buffer.size() : end);
+    if (m_restarts.isEmpty())
+        return -1;
+    for (; (from = find(content, m_format.start, from)) >= 0; ++from) {
+        for (const QByteArray &restart : m_restarts) {
+            if (content.sliced(from).startsWith(restart))
+                return from;
+        }
+    }
+    return -1;
+}
+
+// Returns how much of the buffer is content, whatever arrives next.
+qsizetype FrameReader::settledSize() const
+{
+    qsizetype undecided = partialMatch(m_buffer, m_format.end);
+    for (const QByteArray &restart : m_restarts)
+        undecided = std::max(undecided, partialMatch(m_buffer, restart));
+    return m_buffer.size() - undecided;
+}
 
 void FrameReader::feed(QByteArrayView bytes)
 {
@@ -44,14 +88,21 @@ std::optional<QByteArray> FrameReader::takeFrame()
         beginFrame();
     if (!m_inFrame || m_tooLong)
         return std::nullopt;
-    const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, m_scanned);
+    qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, m_scanned);
+    for (qsizetype at = findRestart(m_scanned, end); at >= 0; at = findRestart(0, end)) {
+        const qsizetype dropped = at + m_format.start.size();
+        m_buffer.remove(0, dropped);
+        if (end >= 0)
+            end -= dropped;
+        ++m_abandonedCount;
+    }
     if ((end < 0 ? m_buffer.size() - m_format.end.size() : end) > m_maxContentBytes) {
         m_tooLong = true;
         m_buffer = QByteArray();
         return std::nullopt;
     }
     if (end < 0) {
-        m_scanned = std::max<qsizetype>(0, m_buffer.size() - m_format.end.size() + 1);
+        m_scanned = settledSize();
         return std::nullopt;
     }
     m_inFrame = false;
@@ -77,11 +128,13 @@ bool FrameReader::findFrame()
 FrameReader::Part FrameReader::takePart()
 {
     const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, 0);
-    // Hold back only a tail that may be a prefix of the end bytes.
-    qsizetype kept = std::min(m_buffer.size(), std::max<qsizetype>(0, m_format.end.size() - 1));
-    while (kept > 0 && !m_format.end.startsWith(QByteArrayView(m_buffer).last(kept)))
-        --kept;
-    Part part{m_buffer.first(end >= 0 ? end : m_buffer.size() - kept), end >= 0};
+    if (const qsizetype restart = findRestart(0, end); restart >= 0) {
+        Part abandoned{.content = m_buffer.first(restart), .isAbandoned = true};
+        m_buffer.remove(0, restart);
+        m_inFrame = false;
+        return abandoned;
+    }
+    Part part{m_buffer.first(end >= 0 ? end : settledSize()), end >= 0};
     m_buffer.remove(0, part.content.size() + (end >= 0 ? m_format.end.size() : 0));
     m_scanned = 0;
     m_inFrame = end < 0;

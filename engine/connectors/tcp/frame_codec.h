@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
+#include <utility>
 
 namespace millrace {
 
@@ -18,12 +19,13 @@ struct FrameFormat
 
 /// Splits a byte stream into frames, without doing any I/O. Bytes outside a frame are dropped and
 /// counted. The only failure is an oversized frame; see isTooLong(). Not thread-safe.
+///
+/// Start bytes inside a frame are content, unless an HL7 v2 header follows them: then the sender
+/// has abandoned the frame and begun another.
 class FrameReader
 {
 public:
-    FrameReader(FrameFormat format, qint64 maxContentBytes)
-        : m_format(std::move(format)), m_maxContentBytes(maxContentBytes)
-    {}
+    FrameReader(FrameFormat format, qint64 maxContentBytes);
 
     /// Appends received bytes. Does nothing once isTooLong() is true.
     void feed(QByteArrayView bytes);
@@ -36,6 +38,7 @@ public:
     {
         QByteArray content;
         bool isLast = false; ///< Whether the frame ends here.
+        bool isAbandoned = false; ///< Whether another frame begins here instead.
     };
     /// Removes and returns the content received so far. The size limit does not apply.
     Part takePart();
@@ -56,17 +59,23 @@ public:
     qint64 pendingBytes() const { return m_inFrame ? m_buffer.size() : 0; }
     /// Returns the total number of bytes dropped outside frames.
     qint64 ignoredBytes() const { return m_ignoredBytes; }
+    /// Returns how many abandoned frames takeFrame() has dropped since the last call.
+    qint64 takeAbandonedCount() { return std::exchange(m_abandonedCount, 0); }
 
 private:
     void beginFrame();
+    qsizetype findRestart(qsizetype from, qsizetype end) const;
+    qsizetype settledSize() const;
 
     const FrameFormat m_format;
     const qint64 m_maxContentBytes;
+    QByteArrayList m_restarts; ///< The start bytes followed by each kind of header.
     QByteArray m_buffer; ///< Frame content, or possibly a prefix of the start bytes.
-    qsizetype m_scanned = 0; ///< The end bytes do not begin before this offset.
+    qsizetype m_scanned = 0; ///< No end or restart begins before this offset.
     bool m_inFrame = false;
     bool m_tooLong = false;
     qint64 m_ignoredBytes = 0;
+    qint64 m_abandonedCount = 0;
 };
 
 } // namespace millrace

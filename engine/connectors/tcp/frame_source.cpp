@@ -20,6 +20,8 @@ Result<qsizetype> FrameSource::read(char *buffer, qsizetype size)
 std::optional<Error> FrameSource::fill()
 {
     FrameReader::Part part = m_reader.takePart();
+    if (part.isAbandoned)
+        return Error{ErrorCode::Io, u"a new frame began in the middle of a frame"_s};
     m_part = std::move(part.content);
     m_at = 0;
     m_ended = part.isLast;

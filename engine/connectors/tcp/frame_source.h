@@ -10,8 +10,9 @@
 namespace millrace {
 
 /// Streams the content of one frame, so that a batch can be split while it is still arriving. If
-/// the connection ends or times out inside the frame, read() fails with Io, Timeout or Stopped,
-/// except that a close or timeout ends a frame whose format has no end bytes. Not thread-safe.
+/// the frame is abandoned, or the connection ends or times out inside it, read() fails with Io,
+/// Timeout or Stopped, except that a close or timeout ends a frame whose format has no end bytes.
+/// Not thread-safe.
 class FrameSource final : public ByteSource
 {
 public:

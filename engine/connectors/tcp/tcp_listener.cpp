@@ -478,6 +478,11 @@ SocketOutcome TcpListener::receiveInBatch(Connection &connection)
 
 void TcpListener::warnOfIgnoredBytes(Connection &connection)
 {
+    if (const qint64 count = connection.reader.takeAbandonedCount(); count > 0) {
+        failed(connection.peer.text(),
+               u"a new frame began in the middle of a frame; incomplete frames dropped: %1"_s.arg(
+                   count));
+    }
     if (connection.reader.ignoredBytes() == 0 || connection.warnedOfIgnoredBytes)
         return;
     connection.warnedOfIgnoredBytes = true;
