@@ -76,16 +76,19 @@ FileDescriptor newSocket(const addrinfo &address)
                                    address.ai_protocol));
 }
 
-void turnOn(const FileDescriptor &fd, int level, int option)
+void setSocketOption(const FileDescriptor &fd, int level, int option, int value)
 {
-    const int on = 1;
-    setsockopt(fd.get(), level, option, &on, sizeof on);
+    setsockopt(fd.get(), level, option, &value, sizeof value);
 }
 
 void configureStream(const FileDescriptor &fd)
 {
-    turnOn(fd, IPPROTO_TCP, TCP_NODELAY); // Replies are small and latency matters.
-    turnOn(fd, SOL_SOCKET, SO_KEEPALIVE); // Eventually detects a vanished peer.
+    setSocketOption(fd, IPPROTO_TCP, TCP_NODELAY, 1); // Replies are small and latency matters.
+    // Detect a vanished peer within two minutes. The system's default is over two hours.
+    setSocketOption(fd, SOL_SOCKET, SO_KEEPALIVE, 1);
+    setSocketOption(fd, IPPROTO_TCP, TCP_KEEPIDLE, 60);
+    setSocketOption(fd, IPPROTO_TCP, TCP_KEEPINTVL, 10);
+    setSocketOption(fd, IPPROTO_TCP, TCP_KEEPCNT, 6);
 }
 
 Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port)
@@ -93,7 +96,7 @@ Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port)
     const Result<AddressList> local = resolve(host, port, AI_PASSIVE);
     if (!local)
         return local.error();
-    turnOn(fd, SOL_SOCKET, SO_REUSEADDR);
+    setSocketOption(fd, SOL_SOCKET, SO_REUSEADDR, 1);
     if (::bind(fd.get(), (*local)->ai_addr, (*local)->ai_addrlen) != 0)
         return Error{
             ErrorCode::Io,
@@ -172,7 +175,7 @@ Result<Socket> Socket::listenOn(const QString &host, quint16 port)
     if (!fd.isOpen())
         return listenError(host, port, errno);
     // Allow a restart while old connections are in TIME_WAIT.
-    turnOn(fd, SOL_SOCKET, SO_REUSEADDR);
+    setSocketOption(fd, SOL_SOCKET, SO_REUSEADDR, 1);
     if (::bind(fd.get(), address.ai_addr, address.ai_addrlen) != 0
         || ::listen(fd.get(), backlog) != 0)
         return listenError(host, port, errno);
@@ -318,6 +321,11 @@ void Socket::finishSending()
     // Closing with unread data sends a reset, which can discard the last reply.
     ::shutdown(m_fd.get(), SHUT_WR);
     discardInput();
+}
+
+void Socket::finishReceiving()
+{
+    ::shutdown(m_fd.get(), SHUT_RD);
 }
 
 SocketAddress Socket::localAddress() const

@@ -91,6 +91,9 @@ public:
     SocketOutcome discardInput();
     /// Shuts down the sending side so that the peer can read everything before the socket closes.
     void finishSending();
+    /// Makes receive() return Closed once the pending input has been read. May be called from any
+    /// thread.
+    void finishReceiving();
 
     SocketAddress localAddress() const;
     SocketAddress peerAddress() const;

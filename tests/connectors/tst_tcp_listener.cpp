@@ -339,7 +339,9 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArray, sent);
         QFETCH(const QString, event);
-        Listener listener({"receiveTimeout=50"});
+        Listener listener(
+            {"receiveTimeout=50",
+             sent.isEmpty() ? "keepConnectionOpen=false" : "keepConnectionOpen=true"});
         MllpClient client(listener.port);
         client.sendRaw(sent);
         QVERIFY(client.waitForClose());
@@ -391,7 +393,31 @@ private Q_SLOTS:
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("\013one"));
         QCOMPARE(client.receive(), QByteArray("one"));
-        QVERIFY(client.waitForClose()); // silent again, and no message begun
+        QVERIFY(client.sendRaw("\013two"));
+        QCOMPARE(client.receive(), QByteArray("two"));
+    }
+
+    void keepsAnIdleConnectionOpenBeyondTheTimeout()
+    {
+        Listener listener({"receiveTimeout=50"});
+        MllpClient client(listener.port);
+        QCOMPARE(client.ask("one"), QByteArray("one"));
+        // Two timeouts pass on other connections.
+        for (int i = 0; i < 2; ++i) {
+            MllpClient stalled(listener.port);
+            QVERIFY(stalled.sendRaw("\013x"));
+            QVERIFY(stalled.waitForClose());
+        }
+        QCOMPARE(client.ask("two"), QByteArray("two"));
+    }
+
+    void aSilentConnectionMakesRoomForASender()
+    {
+        Listener listener({"maxConnections=1"});
+        MllpClient silent(listener.port);
+        QVERIFY(listener.host.waitFor(ConnectionState::Connected, decimal(silent.localPort())));
+        QCOMPARE(MllpClient(listener.port).ask("x"), QByteArray("x"));
+        QVERIFY(silent.waitForClose());
     }
 
     void oneMessageAConnection()
@@ -402,6 +428,7 @@ private Q_SLOTS:
         QCOMPARE(client.receive(), QByteArray("a"));
         QVERIFY(client.waitForClose());
         QCOMPARE(listener.received().size(), 1u);
+        QVERIFY(listener.host.hasEvent(ConnectionState::Failure, u"further message"_s));
     }
 
     void otherCharacterSets()

@@ -9,6 +9,8 @@
 #include "engine/connectors/tcp/frame_source.h"
 #include "engine/connectors/tcp/tcp_settings.h"
 
+#include <QScopeGuard>
+
 #include <limits>
 
 namespace millrace {
@@ -18,7 +20,7 @@ namespace {
 constexpr char logger[] = "connector.tcp";
 // A stalled peer must not block a thread, or stop(), forever.
 constexpr Socket::Timeout replyStall{30000};
-constexpr Socket::Timeout batchStall{30000};
+constexpr Socket::Timeout frameStall{30000};
 constexpr Socket::Timeout acceptPause{100};
 
 } // namespace
@@ -172,8 +174,8 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
          .label = SpecText::tr("Receive timeout"),
-         .help = SpecText::tr("Closes a connection that receives no data for this many "
-                              "milliseconds. 0 means no timeout."),
+         .help = SpecText::tr("Milliseconds to wait for data. A connection that is kept open may "
+                              "be idle for longer between messages. 0 means no timeout."),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
@@ -186,7 +188,8 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .kind = PropertyKind::Number,
          .defaultValue = "10",
          .label = SpecText::tr("Max connections"),
-         .help = SpecText::tr("Connections beyond this limit are closed immediately."),
+         .help = SpecText::tr("At this limit, a new connection replaces one that has never sent "
+                              "data, or else is closed."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -284,6 +287,7 @@ public:
     FrameReader reader;
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
+    std::atomic<bool> isSilent = true; // Also used by the acceptor thread.
 };
 
 TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
@@ -360,7 +364,7 @@ void TcpListener::acceptConnections()
             }
             continue;
         }
-        if (m_connections >= m_settings.maxConnections) {
+        if (m_connections >= m_settings.maxConnections && !evictSilentConnection()) {
             failed(accepted->peerAddress().text(),
                    u"the limit of %1 connections was reached; closed"_s.arg(
                        m_settings.maxConnections));
@@ -379,6 +383,20 @@ void TcpListener::acceptConnections()
             failed(socket->peerAddress().text(), u"no thread could be started for it; closed"_s);
         }
     }
+}
+
+// Ends the oldest connection that has never sent a byte, so that such peers cannot lock senders
+// out.
+bool TcpListener::evictSilentConnection()
+{
+    const std::lock_guard lock(m_openMutex);
+    for (Connection *connection : m_open) {
+        if (connection->isSilent.exchange(false)) {
+            connection->socket.finishReceiving();
+            return true;
+        }
+    }
+    return false;
 }
 
 // The receiving thread, client mode.
@@ -404,6 +422,14 @@ void TcpListener::keepConnected()
 void TcpListener::serve(Socket socket)
 {
     Connection connection(std::move(socket), m_settings);
+    {
+        const std::lock_guard lock(m_openMutex);
+        m_open.push_back(&connection);
+    }
+    const auto unregister = qScopeGuard([&] {
+        const std::lock_guard lock(m_openMutex);
+        std::erase(m_open, &connection);
+    });
     context().connectionChanged(ConnectionState::Connected, connection.peer.text());
     closed(connection,
            context().splitting() == Splitting::Connections ? readBatches(connection)
@@ -425,7 +451,11 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
         warnOfIgnoredBytes(connection);
         if (reader.isTooLong())
             return SocketOutcome::Failed;
-        const SocketOutcome outcome = receive(connection);
+        // A message that only waits for its timeout is complete, so stopping must not drop it.
+        const bool endsWithTimeout = reader.isInFrame() && reader.endsWithConnection()
+            && m_settings.receiveTimeout.count() > 0;
+        const SocketOutcome outcome = endsWithTimeout ? receiveDespiteStop(connection)
+                                                      : receive(connection);
         if (outcome == SocketOutcome::Done)
             continue;
         if (outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) {
@@ -458,20 +488,27 @@ SocketOutcome TcpListener::readBatches(Connection &connection)
 SocketOutcome TcpListener::receive(Connection &connection)
 {
     QByteArrayView received;
-    const SocketOutcome outcome = connection.socket.receive(connection.buffer, received,
-                                                            m_settings.receiveTimeout, m_stop);
+    const bool mayIdle = m_settings.keepConnectionOpen && !connection.reader.isInFrame();
+    const SocketOutcome outcome = connection.socket.receive(
+        connection.buffer, received, mayIdle ? Socket::Timeout::zero() : m_settings.receiveTimeout,
+        m_stop);
+    if (!received.isEmpty())
+        connection.isSilent = false;
     connection.reader.feed(received);
     return outcome;
 }
 
-// Stopping waits for a batch in progress, unless the peer stops sending.
-SocketOutcome TcpListener::receiveInBatch(Connection &connection)
+// Stopping waits for the frame in progress, unless the peer stops sending.
+SocketOutcome TcpListener::receiveDespiteStop(Connection &connection)
 {
     SocketOutcome outcome = receive(connection);
     if (outcome != SocketOutcome::Stopped)
         return outcome;
     QByteArrayView received;
-    outcome = connection.socket.receive(connection.buffer, received, batchStall, m_abort);
+    const Socket::Timeout stall = m_settings.receiveTimeout.count() > 0
+        ? std::min(m_settings.receiveTimeout, frameStall)
+        : frameStall;
+    outcome = connection.socket.receive(connection.buffer, received, stall, m_abort);
     connection.reader.feed(received);
     return outcome;
 }
@@ -519,7 +556,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 
 TcpListener::Next TcpListener::handleBatch(Connection &connection)
 {
-    FrameSource frame(connection.reader, [&] { return receiveInBatch(connection); });
+    FrameSource frame(connection.reader, [&] { return receiveDespiteStop(connection); });
     Utf8Source text(frame, m_charset);
     Next next = Next::Read;
     StreamOptions options;
@@ -611,7 +648,7 @@ QString TcpListener::send(Socket &socket, const QByteArray &message, const StopS
 
 void TcpListener::closed(Connection &connection, SocketOutcome outcome)
 {
-    const FrameReader &reader = connection.reader;
+    FrameReader &reader = connection.reader;
     const QString peer = connection.peer.text();
     const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
         reader.pendingBytes());
@@ -627,6 +664,8 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
                    + unfinished);
     else if (outcome == SocketOutcome::Closed && reader.isInFrame())
         failed(peer, u"the peer closed the connection "_s + unfinished);
+    else if (outcome == SocketOutcome::Done && !m_settings.keepConnectionOpen && reader.findFrame())
+        failed(peer, u"a further message was not read, because Keep Connection Open is off"_s);
     context().connectionChanged(ConnectionState::Disconnected, peer);
 }
 

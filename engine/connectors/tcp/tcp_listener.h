@@ -77,12 +77,13 @@ private:
     enum class Next { Read, Close };
 
     void acceptConnections();
+    bool evictSilentConnection();
     void keepConnected();
     void serve(Socket socket);
     SocketOutcome readFrames(Connection &connection);
     SocketOutcome readBatches(Connection &connection);
     SocketOutcome receive(Connection &connection);
-    SocketOutcome receiveInBatch(Connection &connection);
+    SocketOutcome receiveDespiteStop(Connection &connection);
     void warnOfIgnoredBytes(Connection &connection);
     Next handleFrame(Connection &connection, QByteArray content);
     Next handleBatch(Connection &connection);
@@ -108,6 +109,8 @@ private:
     StopSignal m_stop; ///< Stops reading new messages.
     StopSignal m_abort; ///< Also aborts replies and batches in progress.
     std::atomic<int> m_connections = 0;
+    std::mutex m_openMutex;
+    std::vector<Connection *> m_open; ///< Oldest first. Guarded by m_openMutex.
 };
 
 } // namespace millrace
