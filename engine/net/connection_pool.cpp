@@ -37,18 +37,20 @@ void ConnectionPool::stop()
     close(std::move(all));
 }
 
-std::optional<Socket> ConnectionPool::take(const ConnectionKey &key, ConnectionOwner owner)
+std::optional<PooledConnection> ConnectionPool::take(const ConnectionKey &key,
+                                                     ConnectionOwner owner)
 {
-    while (std::optional<Socket> socket = pick(key, owner)) {
-        if (socket->discardInput() == SocketOutcome::Done)
-            return socket;
+    while (std::optional<PooledConnection> connection = pick(key, owner)) {
+        if (connection->socket.discardInput() == SocketOutcome::Done)
+            return connection;
         if (m_closed)
             m_closed(key);
     }
     return std::nullopt;
 }
 
-std::optional<Socket> ConnectionPool::pick(const ConnectionKey &key, ConnectionOwner owner)
+std::optional<PooledConnection> ConnectionPool::pick(const ConnectionKey &key,
+                                                     ConnectionOwner owner)
 {
     const std::thread::id own = std::this_thread::get_id();
     const std::lock_guard lock(m_mutex);
@@ -60,16 +62,16 @@ std::optional<Socket> ConnectionPool::pick(const ConnectionKey &key, ConnectionO
                              [&](const Idle &idle) { return idle.key == key; });
     if (found == m_idle.end())
         return std::nullopt;
-    Socket socket = std::move(found->socket);
+    PooledConnection connection = std::move(found->connection);
     m_idle.erase(found);
-    return socket;
+    return connection;
 }
 
-void ConnectionPool::put(const ConnectionKey &key, Socket socket)
+void ConnectionPool::put(const ConnectionKey &key, PooledConnection connection)
 {
     std::list<Idle> unwanted;
     std::list<Idle> wanted;
-    wanted.push_back({key, std::move(socket), std::this_thread::get_id(), Clock::now()});
+    wanted.push_back({key, std::move(connection), std::this_thread::get_id(), Clock::now()});
     {
         const std::lock_guard lock(m_mutex);
         if (!m_isStarted)
@@ -104,7 +106,7 @@ void ConnectionPool::closeExpired(std::stop_token stop)
 void ConnectionPool::close(std::list<Idle> connections)
 {
     for (Idle &idle : connections) {
-        idle.socket.finishSending();
+        idle.connection.socket.finishSending();
         if (m_closed)
             m_closed(idle.key);
     }

@@ -3,6 +3,8 @@
 
 #include "engine/net/socket.h"
 
+#include <QByteArrayList>
+
 #include <condition_variable>
 #include <functional>
 #include <list>
@@ -18,6 +20,13 @@ struct ConnectionKey
     SocketAddress local; ///< An empty host and port 0 mean any.
 
     bool operator==(const ConnectionKey &) const = default;
+};
+
+/// A connection and what its user needs to remember about it.
+struct PooledConnection
+{
+    Socket socket;
+    QByteArrayList requestIds = {}; ///< Recent requests, to which late replies may still arrive.
 };
 
 /// Which connections take() may return. Own allows only those that the calling thread put back,
@@ -41,21 +50,21 @@ public:
 
     /// Removes and returns a live connection, with unread input discarded, or nothing if there is
     /// none.
-    std::optional<Socket> take(const ConnectionKey &key, ConnectionOwner owner);
+    std::optional<PooledConnection> take(const ConnectionKey &key, ConnectionOwner owner);
     /// Adds an idle connection, closing the oldest if the pool is full.
-    void put(const ConnectionKey &key, Socket socket);
+    void put(const ConnectionKey &key, PooledConnection connection);
 
 private:
     using Clock = std::chrono::steady_clock;
     struct Idle
     {
         ConnectionKey key;
-        Socket socket;
+        PooledConnection connection;
         std::thread::id thread;
         Clock::time_point since;
     };
     void closeExpired(std::stop_token stop);
-    std::optional<Socket> pick(const ConnectionKey &key, ConnectionOwner owner);
+    std::optional<PooledConnection> pick(const ConnectionKey &key, ConnectionOwner owner);
     // Call without m_mutex.
     void close(std::list<Idle> connections);
 

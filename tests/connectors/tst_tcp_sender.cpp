@@ -302,6 +302,20 @@ private Q_SLOTS:
         QCOMPARE(peer.connectionCount(), 1);
     }
 
+    void skipsLateAcknowledgments()
+    {
+        QByteArray late;
+        MllpResponder peer([&late](const QByteArray &message) {
+            const QByteArray id = message.split('|').value(9);
+            return Answer{std::exchange(late, mllpFrame("MSA|AA|" + id))
+                          + mllpFrame("MSA|CA|" + id)};
+        });
+        use(peer.port(), {"keepConnectionOpen=true", "sendTimeout=0"});
+        for (const QByteArray &id : QByteArrayList{"1", "2", "3", "1", "5"})
+            QCOMPARE(send("MSH|^~\\&|A|B|C|D|2026||ADT|" + id + "|P").message, "MSA|CA|" + id);
+        QCOMPARE(peer.connectionCount(), 1);
+    }
+
     void idleConnectionsAreClosed()
     {
         MllpResponder peer(MllpResponder::always("ok"));

@@ -7,6 +7,8 @@
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
+#include "engine/datatype/hl7v2/hl7v2_header.h"
+#include "engine/datatype/hl7v2/response_validator.h"
 
 #include <algorithm>
 #include <limits>
@@ -16,6 +18,7 @@ namespace millrace {
 namespace {
 
 constexpr qint64 maxInt = std::numeric_limits<qint32>::max();
+constexpr qsizetype maxRememberedIds = 1000;
 
 QString transport()
 {
@@ -29,6 +32,7 @@ public:
     explicit Deadline(Socket::Timeout timeout)
         : m_isSet(timeout.count() > 0), m_end(std::chrono::steady_clock::now() + timeout)
     {}
+    bool hasPassed() const { return m_isSet && std::chrono::steady_clock::now() > m_end; }
     Socket::Timeout remaining() const
     {
         if (!m_isSet)
@@ -298,28 +302,37 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
 
     StopSignal stopSignal;
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });
-    std::optional<Socket> socket;
+    std::optional<PooledConnection> connection;
     if (m_settings.keepConnectionOpen)
-        socket = m_connections.take(
+        connection = m_connections.take(
             *key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
-    if (!socket) {
+    if (!connection) {
         Result<Socket> connected = connect(*key, stopSignal);
         if (!connected)
             return failure(MessageStatus::Queued, key->remote.text(),
                            u"Error connecting to "_s + key->remote.text(),
                            connected.error().message);
-        socket = std::move(connected).value();
+        connection = PooledConnection{std::move(connected).value()};
     }
 
+    const QByteArray controlId = m_settings.keepConnectionOpen ? controlIdOf(text, {})
+                                                               : QByteArray();
+    QByteArrayList &earlierIds = connection->requestIds;
+    earlierIds.removeOne(controlId);
     bool isReusable = false;
-    Response response = exchange(*socket, m_settings.frame.frame(*content), stopSignal, isReusable);
+    Response response = exchange(*connection, m_settings.frame.frame(*content), stopSignal,
+                                 isReusable);
     if (response.status == MessageStatus::Sent && !m_settings.ignoreResponse
         && message.properties->flag("destinationConnectorProperties/validateResponse", true))
         response.check = ResponseCheck::Validate;
     if (isReusable && m_settings.keepConnectionOpen) {
-        m_connections.put(*key, *std::move(socket));
+        if (!controlId.isEmpty())
+            earlierIds.append(controlId);
+        if (earlierIds.size() > maxRememberedIds)
+            earlierIds.removeFirst();
+        m_connections.put(*key, *std::move(connection));
     } else {
-        socket->finishSending();
+        connection->socket.finishSending();
         context().connectionChanged(ConnectionState::Disconnected, key->remote.text());
     }
     return response;
@@ -334,10 +347,11 @@ Result<Socket> TcpSender::connect(const ConnectionKey &key, const StopSignal &st
     return socket;
 }
 
-Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop,
-                             bool &isReusable)
+Response TcpSender::exchange(PooledConnection &connection, const QByteArray &frame,
+                             const StopSignal &stop, bool &isReusable)
 {
     const QString what = u"Error sending message"_s;
+    Socket &socket = connection.socket;
     const QString peer = socket.peerAddress().text();
     switch (socket.send(frame, m_settings.responseTimeout, stop)) {
     case SocketOutcome::Done: break;
@@ -352,16 +366,18 @@ Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const Stop
         return failure(MessageStatus::Queued, peer, what, socket.errorText());
     }
     if (!m_settings.ignoreResponse)
-        return receiveReply(socket, stop, isReusable);
+        return receiveReply(connection, stop, isReusable);
     isReusable = true;
     Response response;
     response.statusMessage = u"Message successfully sent."_s;
     return response;
 }
 
-Response TcpSender::receiveReply(Socket &socket, const StopSignal &stop, bool &isReusable)
+Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal &stop,
+                                 bool &isReusable)
 {
     const QString what = u"Error receiving response"_s;
+    Socket &socket = connection.socket;
     const QString peer = socket.peerAddress().text();
     FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
@@ -379,6 +395,13 @@ Response TcpSender::receiveReply(Socket &socket, const StopSignal &stop, bool &i
         content = outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut
             ? reader.takeUnterminated()
             : reader.takeFrame();
+        // In HL7's enhanced mode, a peer acknowledges each message twice.
+        while (content && !connection.requestIds.isEmpty()
+               && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content))))
+            content = reader.takeFrame();
+        if (!content && outcome == SocketOutcome::Done && !reader.isInFrame()
+            && deadline.hasPassed())
+            outcome = SocketOutcome::TimedOut;
     }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;

@@ -53,9 +53,9 @@ private:
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
     Result<Socket> connect(const ConnectionKey &key, const StopSignal &stop);
-    Response exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop,
+    Response exchange(PooledConnection &connection, const QByteArray &frame, const StopSignal &stop,
                       bool &isReusable);
-    Response receiveReply(Socket &socket, const StopSignal &stop, bool &isReusable);
+    Response receiveReply(PooledConnection &connection, const StopSignal &stop, bool &isReusable);
     Response failure(MessageStatus status, const QString &peer, const QString &what,
                      const QString &detail = {});
 

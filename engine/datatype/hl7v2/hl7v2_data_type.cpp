@@ -154,8 +154,7 @@ Response Hl7v2DataType::validateResponse(Response response, const QByteArray &en
             const Value value = mapValue(properties.controlIdVariable);
             return value.isNull() ? QString() : value.toText();
         }
-        const QByteArray header = looksLikeXml(encoded) ? headerOfXml(encoded) : encoded;
-        return QString::fromUtf8(readHeader(header, m_properties.reading).field(10));
+        return QString::fromUtf8(controlIdOf(encoded, m_properties.reading));
     };
     return validateHl7v2Response(std::move(response), m_properties.reading, properties, controlId,
                                  replace);

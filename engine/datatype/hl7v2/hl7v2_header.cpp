@@ -83,6 +83,12 @@ QByteArray headerOfXml(QByteArrayView xml)
     return header;
 }
 
+QByteArray controlIdOf(const QByteArray &message, const Er7ReadOptions &options)
+{
+    const QByteArray header = looksLikeXml(message) ? headerOfXml(message) : message;
+    return readHeader(header, options).field(10).toByteArray();
+}
+
 QByteArray xmlValue(QByteArrayView xml, QByteArrayView elementName)
 {
     using Token = XmlReader::Token;

@@ -38,6 +38,9 @@ bool looksLikeXml(QByteArrayView content);
 /// standard delimiters. Stops reading at the first XML error.
 QByteArray headerOfXml(QByteArrayView xml);
 
+/// Returns MSH-10 of an ER7 or XML message.
+QByteArray controlIdOf(const QByteArray &message, const Er7ReadOptions &options);
+
 /// Returns the text of the first element named `elementName`, or an empty array.
 QByteArray xmlValue(QByteArrayView xml, QByteArrayView elementName);
 

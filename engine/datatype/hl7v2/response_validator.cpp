@@ -54,6 +54,11 @@ Acknowledgement readEr7(const QByteArray &reply, const Er7ReadOptions &reading)
     return {msa.value(0), msa.value(1), msa.value(2), err.value(0)};
 }
 
+Acknowledgement readAcknowledgement(const QByteArray &reply, const Er7ReadOptions &reading)
+{
+    return looksLikeXml(reply) ? readXml(reply) : readEr7(withoutByteOrderMark(reply), reading);
+}
+
 // An empty list entry matches nothing.
 bool matches(const QByteArray &code, const QString &codes, const TemplateReplacer &replace)
 {
@@ -81,9 +86,7 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
         return refused(std::move(response), MessageStatus::Queued,
                        u"Empty or blank response received."_s);
 
-    const Acknowledgement ack = looksLikeXml(response.message)
-        ? readXml(response.message)
-        : readEr7(withoutByteOrderMark(response.message), reading);
+    const Acknowledgement ack = readAcknowledgement(response.message, reading);
     const bool rejected = matches(ack.code, properties.rejectedCodes, replace);
     if (rejected || matches(ack.code, properties.errorCodes, replace)) {
         QString statusText = rejected ? u"NACK sent from receiver. (Rejected)"_s
@@ -106,6 +109,11 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
     return refused(
         std::move(response), MessageStatus::Error,
         u"Message control Ids do not match. Expected: %1 Actual: %2"_s.arg(expected, actual));
+}
+
+QByteArray acknowledgedControlId(const QByteArray &reply)
+{
+    return readAcknowledgement(reply, {}).controlId;
 }
 
 } // namespace millrace

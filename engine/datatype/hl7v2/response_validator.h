@@ -17,4 +17,7 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
                                const std::function<QString()> &controlId,
                                const TemplateReplacer &replace);
 
+/// Returns MSA-2 of an ER7 or XML acknowledgment, or an empty array if it has none.
+QByteArray acknowledgedControlId(const QByteArray &reply);
+
 } // namespace millrace
