@@ -149,6 +149,13 @@ Result<void> MessageProcessor::create(RawMessage raw)
             return others.error();
         m_attachments = std::move(*others);
     }
+    // Decoders turn malformed bytes into U+FFFD. Malformed UTF-8 does so once a script reads it.
+    if (raw.form == ContentForm::Text
+        && (!raw.content.isValidUtf8()
+            || (raw.content.contains('\xef') && raw.content.contains("\ufffd")))) {
+        Log::warning("channel", u"A message has bytes that are invalid in the source's encoding"_s,
+                     {{"channel", m_source.channelName}, {"message", QString::number(*id)}});
+    }
     return extractAttachments(raw);
 }
 

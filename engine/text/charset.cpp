@@ -30,11 +30,13 @@ UConverter *openConverter(const QByteArray &name)
 }
 
 // ICU's default callback drops invisible characters instead of replacing them.
-void writeSubstitute(const void *, UConverterFromUnicodeArgs *arguments, const UChar *, int32_t,
-                     UChar32, UConverterCallbackReason reason, UErrorCode *status)
+void writeSubstitute(const void *count, UConverterFromUnicodeArgs *arguments, const UChar *,
+                     int32_t, UChar32, UConverterCallbackReason reason, UErrorCode *status)
 {
     if (reason > UCNV_IRREGULAR)
         return;
+    if (count)
+        ++*static_cast<qsizetype *>(const_cast<void *>(count));
     *status = U_ZERO_ERROR;
     ucnv_cbFromUWriteSub(arguments, 0, status);
 }
@@ -141,7 +143,7 @@ QByteArray Charset::toUtf8(const QByteArray &bytes) const
     return isUtf8() ? bytes : CharsetDecoder(*this).decode(bytes, CharsetDecoder::Chunk::Last);
 }
 
-QByteArray Charset::fromUtf8(const QByteArray &utf8) const
+QByteArray Charset::fromUtf8(const QByteArray &utf8, qsizetype *replacedCount) const
 {
     if (isUtf8() || utf8.isEmpty())
         return utf8;
@@ -151,7 +153,7 @@ QByteArray Charset::fromUtf8(const QByteArray &utf8) const
         openConverter(m_converterName + (needsByteOrder ? "BE" : "")));
     UConverter *converter = owner.getAlias();
     UErrorCode status = U_ZERO_ERROR;
-    ucnv_setFromUCallBack(converter, writeSubstitute, nullptr, nullptr, nullptr, &status);
+    ucnv_setFromUCallBack(converter, writeSubstitute, replacedCount, nullptr, nullptr, &status);
     // Java writes the byte 0x3F even in EBCDIC. The wider Unicode encodings need no substitute.
     if (ucnv_getMinCharSize(converter) == 1)
         ucnv_setSubstChars(converter, "?", 1, &status);

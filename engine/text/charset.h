@@ -36,8 +36,9 @@ public:
 
     /// Decodes `bytes`. UTF-8 is passed through unchanged, even if it is malformed.
     QByteArray toUtf8(const QByteArray &bytes) const;
-    /// Encodes `utf8`. UTF-8 is passed through unchanged, even if it is malformed.
-    QByteArray fromUtf8(const QByteArray &utf8) const;
+    /// Encodes `utf8`. UTF-8 is passed through unchanged, even if it is malformed. Adds the number
+    /// of unmappable characters to `replacedCount`, unless that is null.
+    QByteArray fromUtf8(const QByteArray &utf8, qsizetype *replacedCount = nullptr) const;
 
 private:
     friend class CharsetDecoder;

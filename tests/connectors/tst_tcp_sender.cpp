@@ -405,6 +405,17 @@ private Q_SLOTS:
         QVERIFY(send("?!").status == MessageStatus::Error);
     }
 
+    void warnsOfReplacedCharacters()
+    {
+        MllpResponder peer(MllpResponder::always("x"));
+        use(peer.port(), {"charsetEncoding=ISO-8859-1"});
+        send("5 \u03bcg \u22653?");
+        QCOMPARE(peer.received(), std::vector<QByteArray>{"5 ?g ?3?"});
+        const std::vector<LogEntry> log = Log::after(0);
+        QVERIFY(!log.empty());
+        QCOMPARE(log.back().field(u"count"), u"2"_s);
+    }
+
     void customFraming()
     {
         MllpResponder peer([](const QByteArray &asked) {
@@ -466,4 +477,5 @@ MILLRACE_TEST(tst_TcpSender)
 
 } // namespace tst_tcp_sender
 
+#include "engine/base/log.h"
 #include "tst_tcp_sender.moc"

@@ -310,6 +310,12 @@ def frame_empty(folder):
         expect([source_of(m)["status"] for m in stored] == ["ERROR", "ERROR", "TRANSFORMED"], "the statuses are wrong")
 
 
+def frame_in_another_encoding(folder):
+    with folder.engine(folder.channel_file) as engine:
+        expect(accepted(Mllp(folder.port).send(adt(b"LATIN", b"M\xfcller")), b"LATIN"), "it is not acknowledged")
+    expect("invalid in the source's encoding" in pathlib.Path(engine.log.name).read_text(), "there is no warning")
+
+
 def frame_of_50_mb(folder):
     """One observation of 50 MB, as an embedded document is."""
     with beside_a_bystander(folder):
@@ -424,7 +430,7 @@ CHECKS = [
     script_syntax_in_preprocessor, script_unclosed_xml, bad_channel_beside_a_good_one, port_in_use,
     folder_not_writable, folder_in_use, folder_from_newer_version, folder_with_a_broken_database, command_line,
     frame_not_hl7, frame_empty, frame_of_50_mb, frame_of_many_segments, script_over_its_memory_limit, frame_that_never_ends, frame_over_the_limit,
-    frame_cut_off, frame_amid_noise,
+    frame_cut_off, frame_amid_noise, frame_in_another_encoding,
 ]
 
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/connector_context.h"
 
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
 namespace millrace {
 
 ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig config,
@@ -26,6 +29,22 @@ QByteArray ConnectorContext::render(const TemplateText &text, const ValueMap &so
     message.channelName = m_channelName;
     message.sourceMap = sourceMap;
     return text.render({&message, sharedMaps()});
+}
+
+QByteArray ConnectorContext::encode(const QByteArray &text, const Charset &charset,
+                                    const ConnectorMessage *message) const
+{
+    qsizetype replacedCount = 0;
+    QByteArray bytes = charset.fromUtf8(text, &replacedCount);
+    if (replacedCount > 0) {
+        Log::warning("connector", u"Characters that the encoding lacks were replaced by \"?\""_s,
+                     {{"channel", m_channelName},
+                      {"connector", QString::number(m_config.metaDataId)},
+                      {"message", message ? QString::number(message->messageId) : QString()},
+                      {"encoding", QString::fromLatin1(charset.name())},
+                      {"count", QString::number(replacedCount)}});
+    }
+    return bytes;
 }
 
 } // namespace millrace

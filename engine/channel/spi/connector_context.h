@@ -7,6 +7,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
+#include "engine/text/charset.h"
 
 namespace millrace {
 
@@ -80,6 +81,13 @@ public:
     Value variable(const ConnectorMessage &message, const QString &name) const;
     /// Renders a source's template with `sourceMap` and the shared maps.
     QByteArray render(const TemplateText &text, const ValueMap &sourceMap = {}) const;
+
+    // Content
+
+    /// Encodes outgoing `text` and logs a warning if `charset` lacks some of its characters, which
+    /// become '?'. The warning links to `message`, which may be null.
+    QByteArray encode(const QByteArray &text, const Charset &charset,
+                      const ConnectorMessage *message) const;
 
     // Other channels and events
 

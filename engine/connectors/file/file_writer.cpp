@@ -213,7 +213,7 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
                                u"the template is not base64"_s);
         content = *decoded;
     } else {
-        content = m_charset.fromUtf8(content);
+        content = context().encode(content, m_charset, message.message);
     }
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name

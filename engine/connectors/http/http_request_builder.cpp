@@ -96,9 +96,9 @@ QByteArray withQuery(const QByteArray &url, const QByteArray &query)
 }
 
 // Sets the body and Content-Type if the method has a body. Fails with Invalid.
-Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
-                     const HttpHeaders &parameters, const Charset &charset,
-                     const QByteArray &charsetName)
+Result<void> addBody(HttpRequest &request, const ConnectorContext &context,
+                     const OutgoingMessage &message, const HttpHeaders &parameters,
+                     const Charset &charset, const QByteArray &charsetName)
 {
     QByteArray contentType = message.value("contentType").trimmed();
     if (contentType.isEmpty())
@@ -121,7 +121,7 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
         if (!request.body)
             return Error{ErrorCode::Invalid, u"the content is not base64"_s};
     } else {
-        request.body = textCharset.fromUtf8(text);
+        request.body = context.encode(text, textCharset, message.message);
     }
     if (!isForm)
         request.url = withQuery(request.url, encodedForm(parameters, textCharset));
@@ -188,7 +188,7 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
-        if (const Result<void> added = addBody(request, message, parameters, textCharset,
+        if (const Result<void> added = addBody(request, context, message, parameters, textCharset,
                                                charsetName);
             !added)
             return added.error();

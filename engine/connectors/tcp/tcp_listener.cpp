@@ -631,8 +631,9 @@ QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopS
 QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal)
 {
     const bool isBinary = m_settings.contentForm == ContentForm::Binary;
-    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message)
-                                                       : m_charset.fromUtf8(message);
+    const std::optional<QByteArray> content = isBinary
+        ? bytesFromBase64(message)
+        : context().encode(message, m_charset, nullptr);
     if (!content)
         return u"the reply is not base64, as binary data has to be"_s;
     switch (socket.send(m_settings.frame.frame(*content), replyStall, abortSignal)) {

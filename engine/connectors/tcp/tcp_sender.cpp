@@ -294,8 +294,9 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
                        key.error().message);
     const QByteArray text = message.value("template");
-    const std::optional<QByteArray> content = m_settings.dataTypeBinary ? bytesFromBase64(text)
-                                                                        : m_charset.fromUtf8(text);
+    const std::optional<QByteArray> content = m_settings.dataTypeBinary
+        ? bytesFromBase64(text)
+        : context().encode(text, m_charset, message.message);
     if (!content)
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
                        u"the template is not base64"_s);
