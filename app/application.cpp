@@ -4,6 +4,7 @@
 #include "app/commands/console.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "ui/shell/main_window.h"
 
@@ -11,8 +12,10 @@
 #include <QDir>
 #include <QEventLoop>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QSettings>
 #include <QTimer>
 
 namespace millrace {
@@ -80,6 +83,7 @@ Result<void> Application::openWorkspace(const QString &folder)
     close();
     m_engine = std::move(*opened);
     Log::toFile(folder);
+    warnIfWorkspaceIsShared(folder);
     m_control = std::make_unique<ControlServer>(m_engine->services());
     if (const auto listening = m_control->listen(); !listening)
         Log::warning("app", listening.error().message); // Only the command line needs the socket.
@@ -117,6 +121,10 @@ int runUi(int argc, char **argv, const CommandLine &line)
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.
     QCoreApplication::setOrganizationName(u"Millrace"_s);
+    // Saved searches may name patients. QSettings keeps the mode of an existing file.
+    const QString preferences = QSettings().fileName();
+    if (preparePrivateFolder(QFileInfo(preferences).path()))
+        preparePrivateFile(preferences);
     Application application;
     QString folder = line.dataDir;
     for (;;) {

@@ -161,6 +161,7 @@ CommandParser::CommandParser()
 
     add("serve", "Run the engine without the UI")
         .option("--deploy", "FILE", "Import this file first (repeatable)")
+        .flag("--log-confidential", "Also log error details, which may contain patient data")
         .flag("--keep-going", "Keep running if an import or deployment fails")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
         .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");

@@ -4,6 +4,7 @@
 #include "app/control_server.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/engine.h"
 
@@ -153,6 +154,9 @@ ExitCode serve(const CommandLine &line)
     }
     const std::unique_ptr<Engine> engine = std::move(*opened);
     Log::toFile(line.dataDir);
+    if (line.has(u"--log-confidential"_s))
+        Log::setConfidentialFields(Log::ConfidentialFields::Written);
+    warnIfWorkspaceIsShared(line.dataDir);
     QCoreApplication &application = *QCoreApplication::instance();
     stopOnSignals(*engine, application);
     ControlServer control(engine->services());

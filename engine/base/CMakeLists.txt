@@ -12,6 +12,7 @@ millrace_add_module(millrace_base
         folder_lock.cpp
         log.cpp
         ordered_tasks.cpp
+        private_files.cpp
         thread_name.cpp
         worker_pool.cpp
 )

@@ -2,8 +2,8 @@
 #include "engine/base/folder_lock.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/private_files.h"
 
-#include <QDir>
 #include <QFile>
 
 #include <cerrno>
@@ -21,9 +21,10 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
                      u"The data folder %1 can't be used: %2"_s.arg(
                          folder, QString::fromLocal8Bit(std::strerror(error)))};
     };
-    errno = 0;
-    if (!QDir().mkpath(folder))
-        return refused(errno ? errno : ENOTDIR);
+    if (const Result<void> created = preparePrivateFolder(folder); !created)
+        return Error{
+            ErrorCode::Io,
+            u"The data folder %1 can't be used: %2"_s.arg(folder, created.error().message)};
     const QByteArray path = QFile::encodeName(folder + QLatin1String("/millrace.lock"));
     const int descriptor = ::open(path.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (descriptor < 0)

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/log.h"
 
+#include "engine/base/literals.h"
+#include "engine/base/private_files.h"
 #include "engine/base/thread_name.h"
 
 #include <QDateTime>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/rotating_file_sink.h>
@@ -20,9 +23,9 @@ namespace millrace {
 
 QString LogEntry::field(QStringView key) const
 {
-    for (const auto &[name, value] : fields) {
-        if (name == key)
-            return value;
+    for (const LogField &each : fields) {
+        if (key == QLatin1String(each.key))
+            return each.value;
     }
     return {};
 }
@@ -47,11 +50,42 @@ std::unique_ptr<spdlog::formatter> utcFormat(const char *pattern)
     return std::make_unique<spdlog::pattern_formatter>(pattern, spdlog::pattern_time_type::utc);
 }
 
+// Keeps a logged value from starting a line of its own or controlling a terminal.
+QString withControlsEscaped(const QString &text)
+{
+    QString line;
+    line.reserve(text.size());
+    for (const QChar c : text) {
+        const bool isControl = c.category() == QChar::Other_Control
+            || c.category() == QChar::Separator_Line || c.category() == QChar::Separator_Paragraph;
+        if (!isControl || c == u'\t')
+            line += c;
+        else if (c == u'\n')
+            line += QLatin1String("\\n");
+        else if (c == u'\r')
+            line += QLatin1String("\\r");
+        else
+            line += QLatin1String("\\u")
+                + QString::number(int(c.unicode()), 16).rightJustified(4, u'0');
+    }
+    return line;
+}
+
+spdlog::file_event_handlers privateLogFiles()
+{
+    spdlog::file_event_handlers handlers;
+    handlers.before_open = [](const spdlog::filename_t &name) {
+        preparePrivateFile(QFile::decodeName(name.c_str()));
+    };
+    return handlers;
+}
+
 // Never destroyed, so that threads can log during shutdown.
 struct Sinks
 {
     std::mutex mutex;
     std::atomic<LogLevel> level = LogLevel::Info;
+    std::atomic<Log::ConfidentialFields> confidentialFields = Log::ConfidentialFields::Withheld;
     std::shared_ptr<spdlog::sinks::stderr_sink_mt> console =
         std::make_shared<spdlog::sinks::stderr_sink_mt>();
     std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> file; // guarded by mutex
@@ -86,12 +120,14 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     entry.thread = ThreadName::current();
     entry.text = text;
     QString line = QLatin1Char('[') + entry.thread + QLatin1String("] ") + text;
+    entry.fields = fields;
     for (const Field &field : fields) {
-        entry.fields.emplace_back(QString::fromLatin1(field.first), field.second);
-        line += QLatin1Char(' ') + QString::fromLatin1(field.first) + QLatin1Char('=')
-            + field.second;
+        const bool isWithheld = field.isConfidential
+            && s.confidentialFields == ConfidentialFields::Withheld;
+        line += QLatin1Char(' ') + QString::fromLatin1(field.key) + QLatin1Char('=')
+            + (isWithheld ? u"(withheld)"_s : field.value);
     }
-    const QByteArray bytes = line.toUtf8();
+    const QByteArray bytes = withControlsEscaped(withoutPasswords(line)).toUtf8();
     const spdlog::details::log_msg message(
         logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
     if (s.console->should_log(message.level)) {
@@ -117,6 +153,36 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
         s.ring.pop_front();
 }
 
+LogField Log::confidential(const char *key, const QString &value)
+{
+    return {key, value, true};
+}
+
+LogField Log::reason(const Error &error)
+{
+    const bool isSystemError = error.code == ErrorCode::Io || error.code == ErrorCode::Busy
+        || error.code == ErrorCode::Timeout || error.code == ErrorCode::Stopped
+        || error.code == ErrorCode::NotFound || error.code == ErrorCode::Corrupt;
+    return {"reason", error.message, !isSystemError};
+}
+
+QString Log::withoutPasswords(QString text)
+{
+    // Never destroyed, like the sinks.
+    static const auto *const password = new QRegularExpression(
+        uR"(://[^\s/:]*:\K[^\s/]+(?=@)|(?:password|pwd|secret|token|api_?key)=\K[^\s&;]+)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    // QRegularExpression finds nothing in text with an unpaired surrogate.
+    if (!text.isValidUtf16())
+        text = QString::fromUtf8(text.toUtf8());
+    return text.replace(*password, u"***"_s);
+}
+
+void Log::setConfidentialFields(ConfidentialFields fields)
+{
+    sinks().confidentialFields = fields;
+}
+
 void Log::setLevel(LogLevel level)
 {
     sinks().level = level;
@@ -132,7 +198,7 @@ bool Log::toFile(const QString &folder)
     try {
         auto file = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
             QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(),
-            5 * 1024 * 1024, 2);
+            5 * 1024 * 1024, 2, false, privateLogFiles());
         file->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
         const std::lock_guard lock(sinks().mutex);
         sinks().file = std::move(file);

@@ -5,11 +5,15 @@
 /// The process-wide log. All functions are thread-safe.
 ///
 /// An entry is a fixed sentence followed by key=value fields; IDs use the keys `channel`, `message`
-/// and `connector`. Loggers are named after modules ("store", "connector.tcp"). Never log message
-/// content or passwords.
+/// and `connector`. Loggers are named after modules ("store", "connector.tcp"). Text that may quote
+/// a message goes into a confidential() or reason() field; tests/rules/tst_privacy_rules.cpp checks
+/// this. In the file and on stderr, control characters are escaped and passwords in URLs are
+/// removed.
 ///
 /// Entries go to stderr, to an in-memory ring buffer and optionally to a file. Logging never fails:
 /// a file that cannot be written is reported on stderr and closed.
+
+#include "engine/base/result.h"
 
 #include <QString>
 
@@ -24,6 +28,15 @@ namespace millrace {
 /// Error when the user must act.
 enum class LogLevel { Debug, Info, Warning, Error };
 
+/// A named value of a log entry.
+struct LogField
+{
+    const char *key = ""; ///< A string literal.
+    QString value = {};
+    /// Whether the value may contain patient data. It is then kept only in the ring buffer.
+    bool isConfidential = false;
+};
+
 /// One entry of the ring buffer.
 struct LogEntry
 {
@@ -33,7 +46,7 @@ struct LogEntry
     QString logger;
     QString thread;
     QString text; ///< The message without its fields.
-    std::vector<std::pair<QString, QString>> fields;
+    std::vector<LogField> fields;
 
     /// Returns the value of the field `key`, or an empty string if there is none.
     QString field(QStringView key) const;
@@ -41,7 +54,15 @@ struct LogEntry
 
 namespace Log {
 
-using Field = std::pair<const char *, QString>;
+using Field = LogField;
+
+/// Returns a field that the UI shows, but that is withheld from the file and from stderr.
+Field confidential(const char *key, const QString &value);
+/// Returns the field `reason`. It is confidential unless the error is one of the system: errors
+/// about input and those of scripts often quote the message.
+Field reason(const Error &error);
+/// Returns `text` without the passwords of the URLs and connection strings in it.
+QString withoutPasswords(QString text);
 
 void write(LogLevel level, const char *logger, const QString &text,
            std::initializer_list<Field> fields = {});
@@ -63,6 +84,10 @@ inline void error(const char *logger, const QString &text, std::initializer_list
     write(LogLevel::Error, logger, text, fields);
 }
 
+/// Whether confidential fields reach the file and stderr.
+enum class ConfidentialFields { Withheld, Written };
+/// Applies to future entries. The default is Withheld.
+void setConfidentialFields(ConfidentialFields fields);
 /// Discards future entries below `level`. The default is Info.
 void setLevel(LogLevel level);
 /// Sets an additional minimum level for stderr. The default is Warning.

@@ -30,7 +30,8 @@ void logLine(LogLevel level, const QString &text, const CompiledChannel &parts,
                {{"channel", parts.config.name},
                 {"message", QString::number(message.messageId)},
                 {"connector", message.connectorName},
-                {"reason", errorSummary(error)}});
+                {"category", errorCategory(errorSummary(error))},
+                Log::confidential("reason", errorSummary(error))});
 }
 
 } // namespace

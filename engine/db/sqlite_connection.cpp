@@ -2,6 +2,7 @@
 #include "engine/db/sqlite_connection.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/private_files.h"
 
 #include <QFileInfo>
 #include <QSqlDriver>
@@ -114,6 +115,10 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
     const bool readOnly = access == DatabaseAccess::ReadOnly;
     if (readOnly && !QFileInfo::exists(path))
         return Error{ErrorCode::NotFound, u"%1: there is no such database"_s.arg(path)};
+
+    // SQLite gives the write-ahead log and its index the mode of the database.
+    if (!QFileInfo::exists(path))
+        preparePrivateFile(path);
 
     // Memory statistics take a global lock and are not needed. This has no effect once SQLite is
     // initialized.

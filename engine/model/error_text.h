@@ -9,4 +9,8 @@ namespace millrace {
 /// for this patient". Text without an "ERROR MESSAGE:" label yields its first line. Thread-safe.
 QString errorSummary(const QString &error);
 
+/// Returns the start of an errorSummary() that names the stage and the exception class and quotes
+/// nothing, such as "Transformer error: TypeError". It may be empty. Thread-safe.
+QString errorCategory(const QString &summary);
+
 } // namespace millrace

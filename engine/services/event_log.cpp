@@ -2,6 +2,8 @@
 #include "engine/services/event_log.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/model/error_text.h"
 
 #include <QDateTime>
 
@@ -27,7 +29,10 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
     event.outcome = EventOutcome::Failure;
     event.attributes.insert(u"channel"_s, error.channelName);
     event.attributes.insert(u"channelId"_s, error.channelId);
-    event.attributes.insert(u"error"_s, error.error);
+    // An error about a message may quote it, and events outlive messages.
+    event.attributes.insert(u"error"_s,
+                            error.messageId ? errorCategory(errorSummary(error.error))
+                                            : Log::withoutPasswords(error.error));
     if (error.messageId)
         event.attributes.insert(u"messageId"_s, QString::number(*error.messageId));
     return event;
@@ -70,7 +75,7 @@ ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
     if (!outcome) {
         event.level = EventLevel::Error;
         event.outcome = EventOutcome::Failure;
-        event.attributes.insert(u"error"_s, outcome.error().message);
+        event.attributes.insert(u"error"_s, Log::withoutPasswords(outcome.error().message));
     }
     return event;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/message_files.h"
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
@@ -11,7 +12,6 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <deque>
@@ -21,11 +21,6 @@ namespace millrace {
 namespace {
 
 constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
-
-Error ioError(const QFileDevice &file, const QString &what)
-{
-    return {ErrorCode::Io, u"%1 can't be %2: %3"_s.arg(file.fileName(), what, file.errorString())};
-}
 
 // Returns nothing if the content is not stored.
 std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
@@ -90,23 +85,23 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
         : contentOf(*row, request.content->type);
     if (!content)
         return false;
-    QSaveFile file(QDir(request.path).filePath(fileNameFor(*request.content, channel, messageId)));
-    if (!file.open(QIODevice::WriteOnly) || file.write(*content) != content->size()
-        || !file.commit())
-        return ioError(file, u"written"_s);
+    const QString path =
+        QDir(request.path).filePath(fileNameFor(*request.content, channel, messageId));
+    if (const auto written = writeFileAtomically(path, *content, FileAccess::OwnerOnly); !written)
+        return written.error();
     return true;
 }
 
 // Writes a complete message as one line.
 Result<bool> exportDocument(MessageReader &reader, const ChannelId &channelId, MessageId id,
-                            QSaveFile &file)
+                            AtomicFile &file)
 {
     const Result<MessageDocument> document = loadDocument(reader, channelId, id);
     if (!document)
         return document.error();
     const QByteArray line = messageToDocument(*document) + '\n';
-    if (file.write(line) != line.size())
-        return ioError(file, u"written"_s);
+    if (const Result<void> written = file.write(line); !written)
+        return written.error();
     return true;
 }
 
@@ -138,11 +133,11 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
-    QSaveFile file(request.path); // Replaces an existing file only on success.
-    if (request.content && !QDir().mkpath(request.path))
-        return Error{ErrorCode::Io, u"The folder %1 can't be created"_s.arg(request.path)};
-    if (!request.content && !file.open(QIODevice::WriteOnly))
-        return ioError(file, u"written"_s);
+    AtomicFile file(request.path, FileAccess::OwnerOnly);
+    const Result<void> opened = request.content ? createFolders(request.path, FileAccess::OwnerOnly)
+                                                : file.open();
+    if (!opened)
+        return opened.error();
 
     qint64 written = 0;
     qint64 looked = 0;
@@ -158,8 +153,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         else if (exported.error().code != ErrorCode::NotFound)
             return exported.error();
     }
-    if (!request.content && !file.commit())
-        return ioError(file, u"written"_s);
+    if (const auto committed = request.content ? Result<void>() : file.commit(); !committed)
+        return committed.error();
     return written;
 }
 
@@ -193,7 +188,7 @@ Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QStrin
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return ioError(file, u"read"_s);
+        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(path, file.errorString())};
     const StorageSettings storage = StorageSettings::forMode(channel.storageMode);
     const auto failed = [&](qint64 line, const QString &reason) {
         outcome.addFailure(0, u"%1, line %2: %3"_s.arg(path).arg(line).arg(reason));

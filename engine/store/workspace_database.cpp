@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/workspace_database.h"
 
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 
 #include <QDir>
+#include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 namespace millrace {
 
@@ -61,11 +62,8 @@ Result<void> saveWorkspaceDatabase(const QString &folder, const QString &databas
 {
     if (!SqlConnection::isAddress(database) || QFileInfo::exists(fileOf(folder)))
         return {};
-    QSaveFile file(fileOf(folder));
-    if (!file.open(QIODevice::WriteOnly)
-        || file.write(SqlConnection::nameOf(database).toUtf8() + '\n') < 0 || !file.commit())
-        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
-    return {};
+    const QByteArray line = SqlConnection::nameOf(database).toUtf8() + '\n';
+    return writeFileAtomically(fileOf(folder), line, FileAccess::OwnerOnly);
 }
 
 } // namespace millrace

@@ -6,8 +6,9 @@
 
 namespace millrace::ui {
 
-/// Replaces the file atomically. Returns an empty string on success. On failure, returns a
-/// translated message naming the file and leaves an existing file unchanged. Thread-safe.
+/// Replaces the file atomically with one that only its owner can read. Returns an empty string on
+/// success. On failure, returns a translated message naming the file and leaves an existing file
+/// unchanged. Thread-safe.
 QString writeFile(const QString &fileName, const QByteArray &content);
 
 } // namespace millrace::ui

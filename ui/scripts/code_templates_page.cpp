@@ -6,6 +6,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/write_file.h"
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
 #include "ui/scripts/code_template_tree.h"
@@ -22,7 +23,6 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QLabel>
-#include <QSaveFile>
 #include <QSettings>
 #include <QShortcut>
 #include <QSplitter>
@@ -430,9 +430,8 @@ void CodeTemplatesPage::writeExport(const QString &path, const Result<QByteArray
 {
     if (!xml)
         return failed(tr("The library was not exported."), xml.error().message);
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(*xml) != xml->size() || !file.commit())
-        return failed(tr("The library was not exported."), file.errorString());
+    if (const QString problem = writeFile(path, *xml); !problem.isEmpty())
+        return failed(tr("The library was not exported."), problem);
     m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
 }
 

@@ -353,9 +353,10 @@ void LogPanel::addEntries(const std::vector<LogEntry> &entries)
                     name.isEmpty() ? m_channels.idOf(channel) : channel,
                     entry.field(u"message").toLongLong()};
         QString text = entry.text;
-        for (const auto &[key, value] : entry.fields) {
+        for (const LogField &field : entry.fields) {
+            const QString key = QString::fromLatin1(field.key);
             if (key != u"channel"_s && key != u"message"_s && key != u"connector"_s)
-                text += u"  %1=%2"_s.arg(key, value);
+                text += u"  %1=%2"_s.arg(key, field.value);
         }
         row.cells = {levelWord(entry.level), name.isEmpty() ? channel : name,
                      entry.field(u"connector"), row.message > 0 ? grouped(row.message) : QString(),

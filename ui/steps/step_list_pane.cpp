@@ -3,6 +3,7 @@
 
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "ui/core/write_file.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -22,7 +23,6 @@
 #include <QMenu>
 #include <QMimeData>
 #include <QPainter>
-#include <QSaveFile>
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -477,10 +477,8 @@ void StepListPane::exportFile(const QString &fileName)
     PropertyTree element = holder ? *holder : PropertyTree();
     // Also for response transformers.
     element.name = m_list.part == StepPart::Filter ? "filter" : "transformer";
-    QSaveFile file(fileName);
-    if (!file.open(QIODevice::WriteOnly) || file.write(writeProperties(element)) < 0
-        || !file.commit())
-        m_notice->show(MessageBar::Kind::Error, tr("Not exported."), file.errorString());
+    if (const QString problem = writeFile(fileName, writeProperties(element)); !problem.isEmpty())
+        m_notice->show(MessageBar::Kind::Error, tr("Not exported."), problem);
     else
         m_notice->show(MessageBar::Kind::Good,
                        tr("Exported to %1.").arg(QFileInfo(fileName).fileName()));
