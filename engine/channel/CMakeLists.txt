@@ -46,4 +46,5 @@ millrace_add_module(millrace_channel
         validation/channel_check.cpp
         validation/name_check.cpp
         validation/problem_report.cpp
+        validation/setting_check.cpp
 )

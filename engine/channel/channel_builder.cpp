@@ -6,6 +6,7 @@
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/channel/validation/setting_check.h"
 
 #include <cassert>
 #include <set>
@@ -104,6 +105,8 @@ public:
         attachments();
         source();
         destinations();
+        m_report.merge(
+            checkChannelSettings(m_parts.config, m_services.connectors, m_services.dataTypes));
         return {std::move(m_parts), m_report.take()};
     }
 

@@ -378,7 +378,7 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     if (const auto storageMode = storageModeFromName(mode))
         m_channel.storageMode = *storageMode;
     else
-        warn(u"the message storage mode \"%1\" is unknown; using DEVELOPMENT"_s.arg(mode));
+        warn(u"the message storage mode \"%1\" is unknown"_s.arg(mode));
 
     const QString state = properties.trimmed("initialState", u"STARTED"_s);
     if (state == QLatin1String("PAUSED"))
@@ -386,15 +386,14 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     else if (state == QLatin1String("STOPPED"))
         m_channel.initialState = InitialState::Stopped;
     else if (state != QLatin1String("STARTED"))
-        warn(u"the initial state \"%1\" is unknown; using STARTED"_s.arg(state));
+        warn(u"the initial state \"%1\" is unknown"_s.arg(state));
 
     const PropertyTree *columns = properties.child("metaDataColumns");
     for (const PropertyTree &tree : columns ? columns->children : std::vector<PropertyTree>()) {
         MetaDataColumn column = readMetaDataColumn(tree);
         const QString type = tree.trimmed("type", u"STRING"_s);
         if (!metaDataColumnTypeFromName(type.toLatin1()))
-            warn(u"the type \"%1\" of metadata column %2 is unknown; using STRING"_s.arg(
-                type, column.name));
+            warn(u"the type \"%1\" of metadata column %2 is unknown"_s.arg(type, column.name));
         m_channel.metaDataColumns.push_back(std::move(column));
     }
 }

@@ -2,6 +2,7 @@
 #include "engine/connectors/shared_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/channel_config.h"
 
 #include <limits>
 
@@ -148,7 +149,7 @@ std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
          .label = SpecText::tr("Max processing threads"),
          .help = SpecText::tr("The number of messages processed concurrently. Above 1, message "
                               "order is not guaranteed."),
-         .validate = numberBetween(1, maxInt)},
+         .validate = numberBetween(1, maxConnectorThreads)},
         {.key = "sourceConnectorProperties/queueBufferSize",
          .kind = PropertyKind::Number,
          .defaultValue = "0",
@@ -188,7 +189,8 @@ std::vector<PropertySpec> pollConnectorSpecs()
          .help = SpecText::tr("When to poll for messages. Polls never overlap."),
          .choices = {{"INTERVAL", SpecText::tr("Interval")},
                      {"TIME", SpecText::tr("Once a day")},
-                     {"CRON", SpecText::tr("Cron")}}},
+                     {"CRON", SpecText::tr("Cron")}},
+         .choiceCase = Qt::CaseInsensitive},
         {.key = poll + "pollOnStart",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -334,7 +336,7 @@ std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &d
          .help = SpecText::tr("The number of queued messages sent concurrently."),
          .shownWhenKey = queueKey,
          .shownWhenValues = {"true"},
-         .validate = numberBetween(1, maxInt),
+         .validate = numberBetween(1, maxConnectorThreads),
          .rank = PropertyRank::Rare},
         {.key = "destinationConnectorProperties/threadAssignmentVariable",
          .defaultValue = "",

@@ -7,6 +7,7 @@
 #include "engine/model/outline.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/setting_schema.h"
 
 #include <QByteArray>
 #include <QString>
@@ -125,6 +126,8 @@ struct DataTypeInfo
     /// Reads the batch properties. Fails with Invalid, naming the property. Null if the data type
     /// does not support batches.
     std::function<Result<BatchFormat>(const PropertyTree &properties)> batchFormat = {};
+    /// The elements that channel files may have besides `properties`. Any others are reported.
+    SettingSchema otherSettings = {};
 };
 
 /// The list of all built-in data types. Immutable and thread-safe.

@@ -22,6 +22,7 @@ millrace_add_module(millrace_model
         response.cpp
         script_elements.cpp
         script_text.cpp
+        setting_schema.cpp
         source_location.cpp
         storage_settings.cpp
         value.cpp

@@ -13,8 +13,6 @@ int bounded(qint64 number, int minValue, int maxValue = std::numeric_limits<int>
     return int(std::clamp<qint64>(number, minValue, maxValue));
 }
 
-constexpr int maxThreads = 1000;
-
 constexpr std::pair<const char *, MetaDataColumnType> columnTypeNames[] = {
     {"STRING", MetaDataColumnType::String},
     {"NUMBER", MetaDataColumnType::Number},
@@ -62,7 +60,7 @@ SourceSettings SourceSettings::from(const PropertyTree &connectorProperties)
     s.processBatch = p->flag("processBatch", s.processBatch);
     s.firstResponse = p->flag("firstResponse", s.firstResponse);
     s.processingThreads = bounded(p->number("processingThreads", s.processingThreads), 1,
-                                  maxThreads);
+                                  maxConnectorThreads);
     s.queueBufferSize = bounded(p->number("queueBufferSize", s.queueBufferSize), 0);
     return s;
 }
@@ -80,7 +78,7 @@ DestinationSettings DestinationSettings::from(const PropertyTree &connectorPrope
     s.retryCount = bounded(p->number("retryCount", s.retryCount), 0);
     s.rotate = p->flag("rotate", s.rotate);
     s.includeFilterTransformer = p->flag("includeFilterTransformer", s.includeFilterTransformer);
-    s.threadCount = bounded(p->number("threadCount", s.threadCount), 1, maxThreads);
+    s.threadCount = bounded(p->number("threadCount", s.threadCount), 1, maxConnectorThreads);
     s.threadAssignmentVariable = p->string("threadAssignmentVariable");
     s.validateResponse = p->flag("validateResponse", s.validateResponse);
     s.queueBufferSize = bounded(p->number("queueBufferSize", s.queueBufferSize), 0);

@@ -96,6 +96,9 @@ struct ConnectorConfig
     bool isSource() const { return mode == ConnectorMode::Source; }
 };
 
+/// The limit for the processing threads of a source and the queue threads of a destination.
+constexpr int maxConnectorThreads = 1000;
+
 /// The settings common to all sources (`<sourceConnectorProperties>`).
 struct SourceSettings
 {

@@ -42,6 +42,7 @@ enum class ProblemKind {
     Word, ///< An undefined identifier, probably text without quotes.
     Function, ///< A call to an undefined function.
     Unreachable, ///< A destination's peer accepts no connection.
+    Setting, ///< An unknown, malformed or unsupported element of the channel file.
 };
 
 /// The part of the channel editor that shows a problem.

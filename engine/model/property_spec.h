@@ -79,6 +79,7 @@ struct PropertySpec
     QString help; ///< One or two sentences.
     PropertyUse use = PropertyUse::Literal;
     std::vector<PropertyChoice> choices = {};
+    Qt::CaseSensitivity choiceCase = Qt::CaseSensitive; ///< How a value is matched to `choices`.
     /// If set, the setting is shown only while this other setting has one of `shownWhenValues`.
     QByteArray shownWhenKey = {};
     std::vector<QByteArray> shownWhenValues = {};

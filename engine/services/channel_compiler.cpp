@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_compiler.h"
 
+#include "engine/channel/validation/setting_check.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
@@ -69,6 +70,11 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
 std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
 {
     return checkChannel(config, servicesFor(config), contextFor(config.id));
+}
+
+std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &config) const
+{
+    return checkChannelSettings(config, m_services.connectors, m_services.dataTypes);
 }
 
 std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(

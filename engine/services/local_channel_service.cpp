@@ -40,6 +40,21 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     return names;
 }
 
+void addSettingWarnings(ImportOutcome &outcome, const ChannelRepository &repository,
+                        const ChannelCompiler &compiler)
+{
+    for (const ChannelId &id : outcome.channels) {
+        const auto config = repository.find(id);
+        if (!config)
+            continue;
+        for (const ChannelProblem &problem : compiler.checkSettings(*config)) {
+            const QString format = problem.isError() ? u"Channel \"%1\" can't be deployed. %2"_s
+                                                     : u"Channel \"%1\": %2"_s;
+            outcome.warnings << format.arg(config->name, problem.sentence());
+        }
+    }
+}
+
 } // namespace
 
 LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
@@ -125,6 +140,8 @@ QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &
 {
     return m_runner.run([this, xml] {
         Result<ImportOutcome> outcome = m_files.importXml(xml);
+        if (outcome)
+            addSettingWarnings(*outcome, m_repository, m_compiler);
         m_deployer.compareSharedCode();
         m_runner.record({u"Import"_s, importedNames(outcome ? *outcome : ImportOutcome())},
                         outcome);

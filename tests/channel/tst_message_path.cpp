@@ -161,16 +161,16 @@ void TestMessagePath::tablesOfSettingsAreTemplates() // the headers of an HTTP S
     PropertyTree values = leaf("list", ""), row = leaf("entry", "");
     values.children = {leaf("string", "plain"), leaf("string", "<$message.messageId>")};
     row.children = {leaf("string", "X-${message.encodedData}"), values};
-    one.properties.child("template")->text.clear();
-    one.properties.child("template")->children = {row, row};
+    one.properties.set("table", {});
+    one.properties.child("table")->children = {row, row};
     QVERIFY(h.deploy().ok());
     h.process("hello");
-    for (const PropertyTree &entry : sent.child("template")->children) {
+    for (const PropertyTree &entry : sent.child("table")->children) {
         QCOMPARE(entry.children[0].text, QByteArray("X-hello"));
         QCOMPARE(entry.children[1].children[0].text, QByteArray("plain"));
         QCOMPARE(entry.children[1].children[1].text, QByteArray("<1>"));
     }
-    QCOMPARE(sent.child("template")->children.size(), size_t(2));
+    QCOMPARE(sent.child("table")->children.size(), size_t(2));
 }
 
 void TestMessagePath::filteredAtTheSource()

@@ -117,7 +117,7 @@ QByteArray written(const ChannelProblem &problem)
         "Name",        "Storage",   "Encryption",  "ConnectorType", "DataType", "Property",
         "Attachments", "Batch",     "Step",        "Script",        "File",     "Folder",
         "Dependency",  "PortClash", "Destination", "TargetChannel", "Response", "Variable",
-        "Word",        "Function",  "Unreachable"};
+        "Word",        "Function",  "Unreachable", "Setting"};
     static const QByteArrayList parts{
         "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
         "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
@@ -660,6 +660,7 @@ void TestChannelCheck::triesDestinationsWhenAsked()
         connector.set("transportName", "TCP Sender");
         connector.child("properties")->attributes = {
             {"class", "com.mirth.connect.connectors.tcp.TcpDispatcherProperties"}};
+        connector.child("properties")->children.clear();
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", QByteArray::number(port));
     };
@@ -703,7 +704,10 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         m_engine->channels().removeChannel(config->id).waitForFinished();
         for (const ChannelProblem &problem : problems) {
             const bool isAlarm = problem.kind == ProblemKind::Variable
-                || problem.kind == ProblemKind::Function || problem.isError();
+                || problem.kind == ProblemKind::Function
+                || (problem.kind == ProblemKind::Setting
+                    && problem.location.field != "useCustomFactory")
+                || problem.isError();
             const bool isMatch = problem.text.contains(
                 QLatin1String("\"nope\"")); // what a variable is that nobody sets
             if (isAlarm && !isMatch

@@ -73,6 +73,7 @@ std::vector<ConnectorType> testConnectors(PipelineHarness &harness,
     source.transportName = u"Test Source"_s;
     source.mode = ConnectorMode::Source;
     source.propertiesClass = "test.Source";
+    source.otherSettings.opaque({"sourceConnectorProperties"});
     source.createSource =
         [&harness](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
         return std::unique_ptr<SourceConnector>(std::make_unique<TestSource>(context, harness));
@@ -81,10 +82,15 @@ std::vector<ConnectorType> testConnectors(PipelineHarness &harness,
     destination.transportName = u"Test Destination"_s;
     destination.mode = ConnectorMode::Destination;
     destination.propertiesClass = "test.Destination";
+    destination.otherSettings.opaque({"destinationConnectorProperties"});
     PropertySpec text;
     text.key = "template";
     text.use = PropertyUse::Template;
     destination.properties.push_back(text);
+    PropertySpec table = text;
+    table.key = "table";
+    table.kind = PropertyKind::NameValues;
+    destination.properties.push_back(table);
     destination.createDestination =
         [&sends](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         return std::unique_ptr<DestinationConnector>(

@@ -402,6 +402,7 @@ void tst_Problems::destinationsAreTriedOnRequest()
         connector.set("transportName", "TCP Sender");
         connector.child("properties")->attributes = {
             {"class", "com.mirth.connect.connectors.tcp.TcpDispatcherProperties"}};
+        connector.child("properties")->children.clear();
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", "1"); // nobody listens there
     });

@@ -24,13 +24,6 @@ struct PropertyCheckTr
     Q_DECLARE_TR_FUNCTIONS(PropertyCheck)
 };
 
-const PropertySpec *findSpec(const std::vector<PropertySpec> &specs, const QByteArray &key)
-{
-    const auto found = std::find_if(specs.begin(), specs.end(),
-                                    [&](const PropertySpec &spec) { return spec.key == key; });
-    return found == specs.end() ? nullptr : &*found;
-}
-
 bool isTemplate(const PropertySpec &spec, const QByteArray &value)
 {
     return spec.use == PropertyUse::Template && value.contains("${");
@@ -70,8 +63,9 @@ std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray 
 std::optional<QString> choiceProblem(const PropertySpec &spec, const QByteArray &value)
 {
     const QByteArray chosen = value.trimmed();
-    if (std::any_of(spec.choices.begin(), spec.choices.end(),
-                    [&](const PropertyChoice &choice) { return choice.value == chosen; }))
+    if (std::any_of(spec.choices.begin(), spec.choices.end(), [&](const PropertyChoice &choice) {
+            return choice.value.compare(chosen, spec.choiceCase) == 0;
+        }))
         return std::nullopt;
     QStringList labels;
     for (const PropertyChoice &choice : spec.choices)
@@ -129,19 +123,6 @@ QString specText(const QString &text)
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties)
 {
     return properties.value(spec.key, spec.defaultValue);
-}
-
-bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
-             const PropertyTree &properties)
-{
-    if (spec.shownWhenKey.isEmpty())
-        return true;
-    const PropertySpec *other = findSpec(specs, spec.shownWhenKey);
-    const QByteArray value =
-        (other ? propertyValue(*other, properties) : properties.value(spec.shownWhenKey)).trimmed();
-    const bool fits = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value)
-        != spec.shownWhenValues.end();
-    return fits && (!other || isShown(*other, specs, properties));
 }
 
 std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyTree &properties)

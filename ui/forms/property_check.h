@@ -7,6 +7,7 @@
 
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/setting_schema.h"
 
 namespace millrace::ui {
 
@@ -23,10 +24,6 @@ QString specText(const QString &text);
 
 /// Returns the property's value, or its default if it is missing.
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties);
-/// Returns whether the property applies: the one it depends on, if any, is shown and has a matching
-/// value.
-bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
-             const PropertyTree &properties);
 /// Returns an error message if the property's value is invalid. Ports must be 1 to 65535 (or 0 if
 /// that is the default), numbers must be integers, and choices must be listed in `spec`. Cron lists
 /// must be non-empty and parse, and at least one weekday must be active. Values other than lists

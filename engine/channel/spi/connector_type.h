@@ -4,6 +4,7 @@
 #include "engine/channel/spi/connector.h"
 #include "engine/channel/spi/external_resource.h"
 #include "engine/model/connector_type_info.h"
+#include "engine/model/setting_schema.h"
 
 #include <QStringList>
 
@@ -25,6 +26,8 @@ struct ConnectorType : ConnectorTypeInfo
     /// The source map keys that a source sets, if they are always the same. Validation then warns
     /// about scripts that read undefined variables.
     std::optional<QStringList> sourceMapKeys;
+    /// The elements that channel files may have besides `properties`. Any others are reported.
+    SettingSchema otherSettings = {};
 };
 
 } // namespace millrace

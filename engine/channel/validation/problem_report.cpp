@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/model/setting_schema.h"
 #include "engine/script/script_check.h"
 
 namespace millrace {
@@ -17,27 +18,6 @@ ProblemKind kindOf(ElementProblem::Kind kind)
     case ElementProblem::Kind::File: return ProblemKind::File;
     }
     return ProblemKind::Step;
-}
-
-const PropertySpec *specOf(const ConnectorType &type, const QByteArray &key)
-{
-    const auto found = std::find_if(type.properties.begin(), type.properties.end(),
-                                    [&](const PropertySpec &spec) { return spec.key == key; });
-    return found == type.properties.end() ? nullptr : &*found;
-}
-
-// Hidden settings have no effect.
-bool isShown(const ConnectorType &type, const PropertySpec &spec, const PropertyTree &properties)
-{
-    if (spec.shownWhenKey.isEmpty())
-        return true;
-    const PropertySpec *const switchSpec = specOf(type, spec.shownWhenKey);
-    const QByteArray value =
-        properties.value(spec.shownWhenKey, switchSpec ? switchSpec->defaultValue : QByteArray())
-            .trimmed();
-    const bool isOn = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value)
-        != spec.shownWhenValues.end();
-    return isOn && (!switchSpec || isShown(type, *switchSpec, properties));
 }
 
 // An empty number means the default, whereas empty text is a value.
@@ -72,6 +52,16 @@ void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, ProblemLocat
                         const QString &where, const QString &text)
 {
     m_problems.push_back({severity, kind, std::move(location), where, text});
+}
+
+void ProblemReport::merge(std::vector<ChannelProblem> problems)
+{
+    std::erase_if(problems, [this](const ChannelProblem &problem) {
+        return std::any_of(m_problems.begin(), m_problems.end(), [&](const ChannelProblem &known) {
+            return known.isError() && known.location == problem.location;
+        });
+    });
+    m_problems.insert(m_problems.end(), problems.begin(), problems.end());
 }
 
 void ProblemReport::script(ProblemLocation location, const QString &where, const QString &script,
@@ -133,7 +123,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             reported.insert(problem.location.item);
     }
     for (const PropertySpec &spec : type.properties) {
-        if (!isShown(type, spec, config.properties))
+        if (!isShown(spec, type.properties, config.properties))
             continue;
         const PropertyTree *setting = config.properties.find(spec.key);
         const QString key = QString::fromUtf8(spec.key);

@@ -26,6 +26,8 @@ public:
         add(ProblemSeverity::Warning, kind, std::move(location), where, text);
     }
 
+    /// Adds `problems`, except those whose location already has an error.
+    void merge(std::vector<ChannelProblem> problems);
     /// Adds the compile error of `script`, with a line number if the error is in the script itself.
     void script(ProblemLocation location, const QString &where, const QString &script,
                 const CompileError &error);

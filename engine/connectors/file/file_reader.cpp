@@ -206,6 +206,7 @@ ConnectorType FileReader::descriptor()
     type.mode = ConnectorMode::Source;
     type.propertiesClass = "com.mirth.connect.connectors.file.FileReceiverProperties";
     type.properties = propertySpecs();
+    type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "fileFilter");

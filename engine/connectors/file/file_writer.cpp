@@ -80,6 +80,7 @@ ConnectorType FileWriter::descriptor()
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "com.mirth.connect.connectors.file.FileDispatcherProperties";
     type.properties = propertySpecs();
+    type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "outputPattern");

@@ -102,6 +102,7 @@ ConnectorType TcpListener::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.tcp.TcpReceiverProperties";
     type.properties = propertySpecs();
     type.elementClasses = frameElementClasses();
+    type.otherSettings = mllpV2Settings();
     type.summary = [](const PropertyTree &properties) {
         if (!properties.flag("serverMode", true))
             return hostAndPort(properties, "remoteAddress", "remotePort");

@@ -110,6 +110,7 @@ ConnectorType TcpSender::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.tcp.TcpDispatcherProperties";
     type.properties = propertySpecs();
     type.elementClasses = frameElementClasses();
+    type.otherSettings = mllpV2Settings();
     type.summary = [](const PropertyTree &properties) {
         return hostAndPort(properties, "remoteAddress", "remotePort");
     };

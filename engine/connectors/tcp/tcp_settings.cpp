@@ -98,4 +98,12 @@ std::map<QByteArray, QByteArray> frameElementClasses()
              "com.mirth.connect.model.transmission.framemode.FrameModeProperties"}};
 }
 
+SettingSchema mllpV2Settings()
+{
+    const QByteArray mode = "transmissionModeProperties/";
+    return SettingSchema()
+        .flags({mode + "useMLLPv2"})
+        .texts({mode + "ackBytes", mode + "nackBytes", mode + "maxRetries"});
+}
+
 } // namespace millrace

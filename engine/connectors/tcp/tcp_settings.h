@@ -9,6 +9,7 @@
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/setting_schema.h"
 
 #include <map>
 
@@ -24,5 +25,8 @@ Result<qint64> readBufferSize(const PropertyTree &properties);
 
 /// Returns the ConnectorTypeInfo::elementClasses that frameSpecs() needs.
 std::map<QByteArray, QByteArray> frameElementClasses();
+
+/// Returns the settings of MLLP release 2, which readFrameFormat() requires to be off.
+SettingSchema mllpV2Settings();
 
 } // namespace millrace

@@ -16,6 +16,9 @@ DataTypeInfo DelimitedDataType::info()
     info.propertiesClass =
         "com.mirth.connect.plugins.datatypes.delimited.DelimitedDataTypeProperties";
     info.properties = DelimitedProperties::specs();
+    info.otherSettings.texts(
+        {"serializationProperties/quoteChar", "serializationProperties/quoteEscapeChar",
+         "deserializationProperties/quoteChar", "deserializationProperties/quoteEscapeChar"});
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         Result<DelimitedProperties> properties = DelimitedProperties::from(tree);
         if (!properties)

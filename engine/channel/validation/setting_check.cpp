@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/validation/setting_check.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/validation/channel_check.h"
+#include "engine/datatype/data_type.h"
+#include "engine/model/setting_schema.h"
+#include "engine/script/step_generator.h"
+
+#include <QRegularExpression>
+
+#include <map>
+
+namespace millrace {
+
+namespace {
+
+SettingSchema channelSchema()
+{
+    const QByteArray metadata = "exportData/metadata/";
+    const QByteArray pruning = metadata + "pruningSettings/";
+    const QByteArray column = "properties/metaDataColumns/*/";
+    const QByteArray attachments = "properties/attachmentProperties/";
+    QByteArrayList modes;
+    for (const StorageMode mode : allStorageModes)
+        modes.append(storageModeName(mode).toLatin1());
+    return SettingSchema()
+        .texts({"id", "name", "description", "revision", "version"})
+        .texts({"preprocessingScript", "postprocessingScript", "deployScript", "undeployScript"})
+        .numbers({"nextMetaDataId"})
+        .opaque({"sourceConnector", "destinationConnectors"})
+        .flags({"properties/clearGlobalChannelMap", "properties/storeAttachments",
+                "properties/encryptData", "properties/encryptAttachments",
+                "properties/encryptCustomMetaData", "properties/removeContentOnCompletion",
+                "properties/removeOnlyFilteredOnCompletion",
+                "properties/removeAttachmentsOnCompletion"})
+        .choice("properties/messageStorageMode", modes)
+        .choice("properties/initialState", {"STARTED", "PAUSED", "STOPPED"})
+        .texts({column + "name", column + "mappingName"})
+        .choice(column + "type", {"STRING", "NUMBER", "BOOLEAN", "TIMESTAMP"})
+        .texts({attachments + "type", attachments + "className", attachments + "properties/*/*"})
+        .flags({metadata + "enabled", pruning + "archiveEnabled", pruning + "pruneErroredMessages"})
+        .numbers({pruning + "pruneMetaDataDays", pruning + "pruneContentDays"})
+        .texts({"exportData/dependencyIds/*", "exportData/dependentIds/*"})
+        .opaque({metadata + "lastModified", metadata + "userId", "exportData/channelTags",
+                 "exportData/codeTemplateLibraries"});
+}
+
+SettingSchema connectorSchema(ConnectorMode mode)
+{
+    SettingSchema schema;
+    schema.texts({"name", "transportName"})
+        .numbers({"metaDataId"})
+        .flags({"enabled", "waitForPrevious"})
+        .choice("mode", {mode == ConnectorMode::Source ? "SOURCE" : "DESTINATION"})
+        .opaque({"properties", "filter/elements/*"});
+    QByteArrayList transformers{"transformer/"};
+    if (mode == ConnectorMode::Destination)
+        transformers.append("responseTransformer/");
+    for (const QByteArray &transformer : std::as_const(transformers)) {
+        schema.opaque({transformer + "elements/*"});
+        for (const char *side : {"inbound", "outbound"}) {
+            schema.texts({transformer + side + "DataType", transformer + side + "Template"})
+                .opaque({transformer + side + "Properties"});
+        }
+    }
+    return schema;
+}
+
+// Keyed by elementKind(). The script generator rejects unknown scopes, conditions and behaviors.
+std::map<QByteArray, SettingSchema> elementSchemas()
+{
+    const auto step = [] {
+        return SettingSchema().texts({"name", "sequenceNumber"}).flags({"enabled"});
+    };
+    const auto rule = [&] { return step().choice("operator", {"AND", "OR", "NONE"}); };
+    const QByteArrayList mapping{"mapping", "defaultValue", "replacements/*/left",
+                                 "replacements/*/right"};
+    const QByteArrayList condition{"field", "condition", "values/*"};
+    const QByteArrayList loop{"properties/target", "properties/indexVariable",
+                              "properties/prefixSubstitutions/*"};
+    return {
+        {"JavaScriptStep", step().texts({"script"})},
+        {"ExternalScriptStep", step().texts({"scriptPath"})},
+        {"MapperStep", step().texts(mapping).texts({"variable", "scope"})},
+        {"MessageBuilderStep", step().texts(mapping).texts({"messageSegment"})},
+        {"XsltStep",
+         step()
+             .texts({"sourceXml", "resultVariable", "template", "customFactory"})
+             .flags({"useCustomFactory"})},
+        {"DestinationSetFilterStep",
+         step().texts(condition).texts({"behavior"}).numbers({"metaDataIds/*"})},
+        {"IteratorStep", step().texts(loop).opaque({"properties/children/*"})},
+        {"JavaScriptRule", rule().texts({"script"})},
+        {"ExternalScriptRule", rule().texts({"scriptPath"})},
+        {"RuleBuilderRule", rule().texts(condition)},
+        {"IteratorRule",
+         rule()
+             .texts(loop)
+             .opaque({"properties/children/*"})
+             .flags({"properties/intersectIterations", "properties/breakEarly"})},
+    };
+}
+
+// The properties of an attachment handler are map entries. They are checked as if their keys were
+// element names.
+std::vector<SettingProblem> attachmentSettingProblems(const ChannelConfig &channel)
+{
+    static const std::map<QString, QRegularExpression> keysByType{
+        {u"Entire Message"_s, QRegularExpression(uR"(^identity\.mimetype$)"_s)},
+        {u"JavaScript"_s, QRegularExpression(uR"(^javascript\.script$)"_s)},
+        {u"Regex"_s,
+         QRegularExpression(
+             uR"(^(regex\.(pattern|mimetype)|(outbound\.)?regex\.replace(Key|Value))\d*$)"_s)}};
+    const PropertyTree *entries = channel.document.find(
+        "properties/attachmentProperties/properties");
+    if (!entries)
+        return {};
+    const auto keys = keysByType.find(channel.attachmentHandler.type);
+    SettingSchema schema;
+    PropertyTree settings;
+    for (const PropertyTree &entry : entries->children) {
+        if (entry.children.size() != 2)
+            return {SettingProblem{ProblemSeverity::Error, entry.name,
+                                   u"this must have a key and a value."_s}};
+        const QByteArray key = entry.children[0].text.trimmed();
+        settings.children.push_back({key, {}, entry.children[1].text, {}});
+        if (keys != keysByType.end() && keys->second.match(QString::fromUtf8(key)).hasMatch())
+            schema.texts({key});
+    }
+    return schema.check(settings);
+}
+
+class SettingReport
+{
+public:
+    void add(const std::vector<SettingProblem> &problems, const ProblemLocation &owner,
+             const QString &where)
+    {
+        for (const SettingProblem &problem : problems) {
+            const QString path = QString::fromUtf8(problem.path);
+            ProblemLocation location = owner;
+            if (location.item.isEmpty())
+                location.item = path;
+            else
+                location.field = problem.path;
+            m_problems.push_back({problem.severity, ProblemKind::Setting, location,
+                                  u"%1, %2"_s.arg(where, path), problem.text});
+        }
+    }
+
+    void connector(const ConnectorConfig &config, const PropertyTree &element)
+    {
+        add(connectorSchema(config.mode).check(element),
+            {config.metaDataId, ProblemPart::Properties}, describeConnector(config));
+    }
+
+    void properties(const ConnectorConfig &config, const ConnectorType &type)
+    {
+        SettingSchema schema = type.otherSettings;
+        schema.properties(type.properties, config.properties);
+        add(schema.check(config.properties), {config.metaDataId, ProblemPart::Properties},
+            u"%1 (%2)"_s.arg(describeConnector(config), config.transportName));
+    }
+
+    void dataTypes(const ConnectorConfig &config, const TransformerConfig &transformer,
+                   const DataTypeRegistry &registry, const QString &where)
+    {
+        for (const DataTypeConfig *side : {&transformer.inbound, &transformer.outbound}) {
+            const DataTypeInfo *type = registry.find(side->name);
+            if (!type)
+                continue;
+            const bool isInbound = side == &transformer.inbound;
+            SettingSchema schema = type->otherSettings;
+            // Types that only a script can split have no spec for this.
+            schema.choice("batchProperties/splitType", {"JavaScript"});
+            schema.properties(type->properties, side->properties);
+            if (!isInbound || !SourceSettings::from(config.properties).processBatch)
+                schema.texts({"batchProperties/splitType"});
+            add(schema.check(side->properties), {config.metaDataId, ProblemPart::DataTypes},
+                where + (isInbound ? u", inbound data type"_s : u", outbound data type"_s));
+        }
+    }
+
+    void elements(const std::vector<ScriptElement> &list, ProblemLocation location,
+                  const QString &owner)
+    {
+        static const std::map<QByteArray, SettingSchema> schemas = elementSchemas();
+        const QString noun = location.part == ProblemPart::Filter ? u"rule"_s : u"step"_s;
+        int number = 0;
+        for (const ScriptElement &element : list) {
+            const QString where = u"%1, %2 %3 '%4'"_s.arg(owner, noun, QString::number(++number),
+                                                          element.name);
+            location.item = element.sequenceNumber;
+            const auto schema = schemas.find(elementKind(element));
+            if (!element.enabled || schema == schemas.end()) {
+                // A malformed value reads as false, which would silently skip the element.
+                PropertyTree switches = element.properties;
+                std::erase_if(switches.children,
+                              [](const PropertyTree &child) { return child.name != "enabled"; });
+                add(SettingSchema().flags({"enabled"}).check(switches), location, where);
+                continue;
+            }
+            std::vector<SettingProblem> problems = schema->second.check(element.properties);
+            if (element.properties.flag("useCustomFactory", false)) {
+                problems.push_back({ProblemSeverity::Warning, "useCustomFactory",
+                                    u"the built-in XSLT 1.0 processor is used instead."_s});
+            }
+            add(problems, location, where);
+            elements(childElements(element), location, where);
+        }
+    }
+
+    std::vector<ChannelProblem> take() { return std::move(m_problems); }
+
+private:
+    std::vector<ChannelProblem> m_problems;
+};
+
+} // namespace
+
+std::vector<ChannelProblem> checkConnectorSettings(const ConnectorConfig &connector,
+                                                   const ConnectorType &type)
+{
+    SettingReport report;
+    report.properties(connector, type);
+    return report.take();
+}
+
+std::vector<ChannelProblem> checkChannelSettings(const ChannelConfig &channel,
+                                                 const ConnectorRegistry &connectors,
+                                                 const DataTypeRegistry &dataTypes)
+{
+    SettingReport report;
+    report.add(channelSchema().check(channel.document), {{}, ProblemPart::Summary}, u"Channel"_s);
+    report.add(attachmentSettingProblems(channel), {{}, ProblemPart::Attachments},
+               u"Attachment handler"_s);
+    if (const PropertyTree *source = channel.document.child("sourceConnector"))
+        report.connector(channel.source, *source);
+    // This includes disabled destinations, because a malformed <enabled> reads as false.
+    if (const PropertyTree *list = channel.document.child("destinationConnectors")) {
+        for (size_t i = 0; i < std::min(list->children.size(), channel.destinations.size()); ++i)
+            report.connector(channel.destinations[i], list->children[i]);
+    }
+
+    for (const ConnectorConfig *connector : runningConnectors(channel)) {
+        const MetaDataId id = connector->metaDataId;
+        const QString where = describeConnector(*connector);
+        if (const ConnectorType *type = connectors.find(connector->transportName, connector->mode))
+            report.properties(*connector, *type);
+        report.dataTypes(*connector, connector->transformer, dataTypes, where);
+        report.elements(connector->filter.rules, {id, ProblemPart::Filter}, where);
+        report.elements(connector->transformer.steps, {id, ProblemPart::Transformer}, where);
+        if (const auto &response = connector->responseTransformer) {
+            const QString responseWhere = u"Response of "_s + where;
+            report.dataTypes(*connector, *response, dataTypes, responseWhere);
+            report.elements(response->steps, {id, ProblemPart::ResponseTransformer}, responseWhere);
+        }
+    }
+    return report.take();
+}
+
+} // namespace millrace
