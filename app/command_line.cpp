@@ -236,6 +236,7 @@ void CommandParser::addMessageCommands()
         .flag("--clear-statistics", "With --all: reset the statistics too");
     add("export-messages", "Export messages to a file, or content to a folder", {" PATH", 1, 1})
         .selection()
+        .flag("--include-credentials", "Do not mask headers such as Authorization")
         .option("--content", "TYPE", "Export only this content, such as raw or encoded")
         .option("--name", "PATTERN", "With --content: the file name pattern");
     add("import-messages", "Import exported messages", fileList).channel();

@@ -4,6 +4,7 @@
 #include "app/control_protocol.h"
 #include "app/message_selection.h"
 #include "app/workspace_actions.h"
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
@@ -118,7 +119,13 @@ void ControlServer::accept()
 {
     while (QLocalSocket *socket = m_server.nextPendingConnection()) {
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
-        connect(socket, &QLocalSocket::readyRead, this, [this, socket] {
+        const std::optional<Actor> peer = Actor::ofPeer(int(socket->socketDescriptor()));
+        if (!peer) {
+            socket->abort();
+            continue;
+        }
+        connect(socket, &QLocalSocket::readyRead, this, [this, socket, peer] {
+            const ActorScope scope(*peer);
             while (socket->canReadLine()) {
                 const QJsonDocument request = QJsonDocument::fromJson(socket->readLine());
                 const Reply reply = [socket = QPointer(socket)](const QJsonObject &object) {
@@ -172,6 +179,14 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
     } else if (command == QLatin1String("settings")) {
         replyWhenDone(changeSettings(m_services.configuration,
                                      request.value(QLatin1String("values")).toObject()),
+                      reply);
+    } else if (command == QLatin1String("record-event")) {
+        const QJsonObject given = request.value(QLatin1String("attributes")).toObject();
+        QMap<QString, QString> attributes;
+        for (auto it = given.begin(); it != given.end(); ++it)
+            attributes.insert(it.key(), it.value().toString());
+        replyWhenDone(m_services.monitor.recordEvent(
+                          request.value(QLatin1String("name")).toString(), attributes),
                       reply);
     } else if (command == QLatin1String("redeploy")) {
         whenReady(this, m_services.deployment.redeployAll(),
@@ -308,7 +323,8 @@ void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &repl
 {
     whenReady(
         this, m_services.messages.prunerSettings(),
-        [this, changes, reply](const Result<PrunerSettings> &now) {
+        [this, changes, reply, actor = Actor::current()](const Result<PrunerSettings> &now) {
+            const ActorScope scope(actor);
             if (!now) {
                 reply(errorResponse(now.error()));
                 return;

@@ -131,6 +131,8 @@ ExitCode exportMessages(const CommandLine &line)
     if (!content)
         return wrongUsage(content.error());
     request.content = *content;
+    if (line.has(u"--include-credentials"_s))
+        request.credentials = ExportRequest::Credentials::Included;
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/open_workspace.h"
 
+#include "app/control_protocol.h"
+#include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 
 namespace millrace::commands {
@@ -10,6 +12,16 @@ Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOpt
     EngineOptions options;
     options.dataDir = line.dataDir;
     options.access = access;
+    options.forwardEvent = [dataDir = line.dataDir](const ServerEvent &event) -> Result<void> {
+        const auto asked = sendControlRequest(
+            dataDir,
+            {{u"command"_s, u"record-event"_s},
+             {u"name"_s, event.name},
+             {u"attributes"_s, serverEventJson(event).value(u"attributes"_s)}});
+        if (!asked)
+            return asked.error();
+        return *asked ? Result<void>() : Result<void>(asked->error());
+    };
     return Engine::open(options);
 }
 

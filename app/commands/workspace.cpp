@@ -16,6 +16,7 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
     const auto message = engine.messages().loadMessage(channel, id).result();
     if (!message)
         return message.error();
+    engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     printJsonLine(messageToJson(*message));
     return {};
 }
@@ -90,6 +91,7 @@ ExitCode attachment(const CommandLine &line)
         (*engine)->messages().attachment(*channel, *id, line.value(u"--attachment"_s)).result();
     if (!read)
         return failed(read.error());
+    (*engine)->flushEvents();
     const auto written = writeOut(read->content);
     return written ? ExitCode::Done : failed(written.error());
 }
@@ -105,6 +107,7 @@ ExitCode exportChannel(const CommandLine &line)
     const auto xml = (*engine)->channels().exportChannel(*channel).result();
     if (!xml)
         return failed(xml.error());
+    (*engine)->flushEvents();
     printOut(xml->trimmed());
     return ExitCode::Done;
 }

@@ -45,7 +45,8 @@ public:
     /// Returns an attachment with its content.
     virtual QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
                                                    const QString &attachmentId) = 0;
-    /// Returns up to `limit` message IDs in ascending order, starting at `since`.
+    /// Returns up to `limit` message IDs in ascending order, starting at `since`. The event log
+    /// records them as viewed, so that loading them adds no event for each.
     virtual QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
                                                                int limit) = 0;
 

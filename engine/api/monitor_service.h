@@ -30,6 +30,10 @@ public:
 
     /// Returns the matching entries of the persistent event log, oldest first.
     virtual QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) = 0;
+    /// Stores an event for a client that has read the workspace directly. The engine supplies the
+    /// time and the user. The attribute `error` marks a failure.
+    virtual QFuture<Result<void>> recordEvent(const QString &name,
+                                              const QMap<QString, QString> &attributes) = 0;
     /// Returns the connection events numbered above `after`, oldest first. The last 1000 are kept.
     virtual QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) = 0;
     /// Returns the log entries numbered above `after`, oldest first. The last 2000 are kept.

@@ -11,6 +11,7 @@ millrace_add_module(millrace_model
         channel_state.cpp
         code_template.cpp
         configuration_file.cpp
+        credential_mask.cpp
         error_text.cpp
         event.cpp
         message.cpp

@@ -93,7 +93,7 @@ struct ServerEvent
     EventLevel level = EventLevel::Information;
     EventOutcome outcome = EventOutcome::Success;
     QMap<QString, QString> attributes;
-    int userId = 0; ///< Zero means the engine itself.
+    int userId = 0; ///< The system's ID of the user that the attribute `user` names.
     QString ipAddress;
     QString serverId; ///< Assigned by the store.
 };

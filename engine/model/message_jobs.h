@@ -56,6 +56,9 @@ struct ExportRequest
         QString fileName = u"${messageId}.txt"_s;
     };
     std::optional<SingleContent> content = {};
+    /// Whether headers such as Authorization are exported; see maskCredentials().
+    enum class Credentials { Masked, Included };
+    Credentials credentials = Credentials::Masked;
 };
 
 /// A message that a job could not handle.

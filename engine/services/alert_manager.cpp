@@ -186,9 +186,8 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
     const ConnectorMessage scope = variables(alert, error, m_serverId);
     for (const AlertActionGroup &group : alert.actionGroups) {
         // The event gets the subject as written, because its variables may quote the message.
-        const QString subject = group.subject.trimmed().isEmpty()
-            ? u"Millrace Alert"_s
-            : QString::fromUtf8(group.subject);
+        const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
+                                                                  : group.subject;
         const QByteArray text = renderTemplate(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {
             const auto sent = send(alert, action, text);

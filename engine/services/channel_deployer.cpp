@@ -145,7 +145,9 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
 {
     if (task == Task::Halt)
         interrupt(id);
-    const auto work = [this, task, scope, connector](const ChannelConfig &config) {
+    const auto work = [this, task, scope, connector,
+                       actor = Actor::current()](const ChannelConfig &config) {
+        const ActorScope requester(actor);
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         Result<void> outcome = run(config, task, scope, connector);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);

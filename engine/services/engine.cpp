@@ -2,6 +2,7 @@
 #include "engine/services/engine.h"
 
 #include "engine/base/folder_lock.h"
+#include "engine/base/literals.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/script_database/sql_script_databases.h"
@@ -20,6 +21,7 @@
 #include "engine/services/local_deployment_service.h"
 #include "engine/services/local_message_service.h"
 #include "engine/services/local_monitor_service.h"
+#include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_router.h"
 #include "engine/services/prune_scheduler.h"
@@ -55,6 +57,24 @@ struct Engine::Components
         return alerts.load();
     }
 
+    void recordEventsWhileReadOnly(const QString &database)
+    {
+        const auto record = [this, database](const EventBus::Events &published) -> Result<void> {
+            for (const auto &each : published) {
+                const auto &event = std::get<ServerEvent>(*each);
+                Result<void> stored = Error{ErrorCode::Stopped, {}};
+                if (options.forwardEvent)
+                    stored = options.forwardEvent(event);
+                if (!stored && stored.error().code == ErrorCode::Stopped)
+                    stored = appendEventTo(database, event);
+                if (!stored)
+                    return stored;
+            }
+            return {};
+        };
+        readOnlyEventLog = events.listen(u"Event Log Thread"_s, {EventKind::Server}, record);
+    }
+
     ChannelServices commonChannelServices()
     {
         return {
@@ -74,6 +94,7 @@ struct Engine::Components
     const std::unique_ptr<SqlMessageStore> store;
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
+    std::unique_ptr<EventListener> readOnlyEventLog;
     const ConnectorRegistry connectors = builtinConnectors(
         {.maxFrameBytes = options.maxFrameBytes});
     const DataTypeRegistry dataTypes;
@@ -104,6 +125,7 @@ struct Engine::Components
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
     MessageFiles messageFiles{repository, deployments, *store};
+    MessageAudit audit{events};
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
@@ -111,8 +133,8 @@ struct Engine::Components
         runner,   repository,     status,     compiler,
         deployer, workspaceFiles, connectors, options.lowestSuggestedPort};
     LocalDeploymentService deploymentService{deployer, operations, workspace};
-    LocalMessageService messageService{runner, reader,       repository, router,
-                                       jobs,   messageFiles, pruner,     *store};
+    LocalMessageService messageService{runner, reader,       audit,  repository, router,
+                                       jobs,   messageFiles, pruner, *store};
     LocalConfigurationService configurationService{runner, workspace, globalScripts, alerts,
                                                    workspaceFiles};
     LocalMonitorService monitorService{
@@ -154,6 +176,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->alerts.start();
         components->pruner.start();
         components->notifier.start();
+    } else {
+        components->recordEventsWhileReadOnly(*database);
     }
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
 }

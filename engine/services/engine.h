@@ -4,6 +4,7 @@
 #include "engine/api/engine_services.h"
 #include "engine/base/result.h"
 
+#include <functional>
 #include <memory>
 
 namespace millrace {
@@ -12,7 +13,7 @@ namespace millrace {
 struct EngineOptions
 {
     /// ReadOnly takes no lock and sends no notifications, so it can inspect a workspace that
-    /// another engine is running.
+    /// another engine is running. It writes nothing but audit events.
     enum class Access { Run, ReadOnly };
 
     QString dataDir;
@@ -23,6 +24,10 @@ struct EngineOptions
     int maxFrameBytes = 128 << 20; ///< The size limit of a TCP frame or HTTP response.
     /// ChannelService::findFreePort() suggests no port below this one.
     int lowestSuggestedPort = 0;
+    /// With ReadOnly, passes an audit event to the running engine, whose writes could otherwise
+    /// keep the database locked. If it is unset or fails with Stopped, the event is written
+    /// directly. Called on a background thread.
+    std::function<Result<void>(const ServerEvent &)> forwardEvent = {};
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.

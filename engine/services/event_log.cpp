@@ -11,6 +11,9 @@ namespace millrace {
 
 namespace {
 
+// Large enough that a burst of failing messages does not displace audit events.
+constexpr size_t maxWaitingEvents = 100'000;
+
 // Only channel and global script errors are logged. Other errors are stored with their message.
 std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
 {
@@ -54,8 +57,9 @@ Result<void> storeEvents(EventStore &store, const EventBus::Events &events)
 
 EventLog::EventLog(EventBus &bus, EventStore &store)
     : m_bus(bus),
-      m_listener(bus.listen(u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
-                            [&store](const auto &events) { return storeEvents(store, events); }))
+      m_listener(bus.listen(
+          u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
+          [&store](const auto &events) { return storeEvents(store, events); }, maxWaitingEvents))
 {
     m_bus.publish(auditEvent(u"Server startup"_s, {}, {}));
 }
@@ -66,18 +70,37 @@ EventLog::~EventLog()
 }
 
 ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
-                       const QMap<QString, QString> &attributes)
+                       const QMap<QString, QString> &attributes, const Actor &actor)
 {
     ServerEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
     event.name = name;
     event.attributes = attributes;
+    event.userId = int(actor.userId);
+    event.attributes.insert(u"user"_s, actor.user);
+    event.attributes.insert(u"process"_s, QString::number(actor.processId));
+    if (!actor.loginUser.isEmpty())
+        event.attributes.insert(u"loginUser"_s, actor.loginUser);
     if (!outcome) {
         event.level = EventLevel::Error;
         event.outcome = EventOutcome::Failure;
         event.attributes.insert(u"error"_s, Log::withoutPasswords(outcome.error().message));
     }
     return event;
+}
+
+QStringList describeChanges(std::map<QString, QString> before, std::map<QString, QString> after,
+                            ChangedValues values)
+{
+    for (const auto &entry : before)
+        after.try_emplace(entry.first);
+    QStringList changes;
+    for (const auto &[name, value] : after) {
+        if (const QString &old = before[name]; old != value)
+            changes += values == ChangedValues::Quoted ? u"%1: %2 -> %3"_s.arg(name, old, value)
+                                                       : name;
+    }
+    return changes;
 }
 
 } // namespace millrace

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/actor.h"
 #include "engine/events/event_bus.h"
 #include "engine/store/event_store.h"
+
+#include <QStringList>
+
+#include <map>
 
 namespace millrace {
 
@@ -21,8 +26,16 @@ private:
     std::unique_ptr<EventListener> m_listener;
 };
 
-/// Returns an event with the current time that records the outcome of the action `name`.
+/// Returns an event with the current time that records the outcome of the action `name`, and who
+/// requested it.
 ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
-                       const QMap<QString, QString> &attributes);
+                       const QMap<QString, QString> &attributes,
+                       const Actor &actor = Actor::current());
+
+/// Whether describeChanges() may quote values.
+enum class ChangedValues { Quoted, Secret };
+/// Returns "name: old -> new", or only the name, for each entry that was changed, added or removed.
+QStringList describeChanges(std::map<QString, QString> before, std::map<QString, QString> after,
+                            ChangedValues values);
 
 } // namespace millrace

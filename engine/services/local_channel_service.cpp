@@ -151,12 +151,14 @@ QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &
 
 QFuture<Result<QByteArray>> LocalChannelService::exportChannel(const ChannelId &id)
 {
-    return m_runner.run([this, id] { return m_files.exportChannel(id); });
+    return m_runner.runAudited({u"Export channel"_s, {{u"channelId"_s, id}}},
+                               [this, id] { return m_files.exportChannel(id); });
 }
 
 QFuture<Result<QByteArray>> LocalChannelService::exportChannelGroup(const QString &id)
 {
-    return m_runner.run([this, id] { return m_files.exportGroup(id); });
+    return m_runner.runAudited({u"Export channel group"_s, {{u"groupId"_s, id}}},
+                               [this, id] { return m_files.exportGroup(id); });
 }
 
 } // namespace millrace

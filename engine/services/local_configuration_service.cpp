@@ -10,6 +10,26 @@
 
 namespace millrace {
 
+namespace {
+
+std::map<QString, QString> valuesByName(const WorkspaceSettings &settings)
+{
+    std::map<QString, QString> values;
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        values[setting.name] = setting.text(settings);
+    return values;
+}
+
+std::map<QString, QString> valuesByName(const ConfigurationMap &map)
+{
+    std::map<QString, QString> values;
+    for (const ConfigurationEntry &entry : map)
+        values[entry.key] = entry.value;
+    return values;
+}
+
+} // namespace
+
 LocalConfigurationService::LocalConfigurationService(RequestRunner &runner,
                                                      WorkspaceRepository &workspace,
                                                      GlobalScripts &globalScripts,
@@ -67,7 +87,11 @@ ConfigurationMap LocalConfigurationService::configurationMap() const
 
 QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(const ConfigurationMap &map)
 {
-    return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s},
+    const auto changes = [this, map] {
+        return describeChanges(valuesByName(m_workspace.configurationMap()), valuesByName(map),
+                               ChangedValues::Secret);
+    };
+    return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s, {}, changes},
                            [this, map] { return m_workspace.saveConfigurationMap(map); });
 }
 
@@ -114,13 +138,18 @@ WorkspaceSettings LocalConfigurationService::workspaceSettings() const
 QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
     const WorkspaceSettings &settings)
 {
-    return m_runner.change(u"settings"_s, {u"Save settings"_s},
+    const auto changes = [this, settings] {
+        return describeChanges(valuesByName(m_workspace.settings()), valuesByName(settings),
+                               ChangedValues::Quoted);
+    };
+    return m_runner.change(u"settings"_s, {u"Save settings"_s, {}, changes},
                            [this, settings] { return m_workspace.saveSettings(settings); });
 }
 
 QFuture<Result<QByteArray>> LocalConfigurationService::exportWorkspace()
 {
-    return m_runner.run([this] { return m_files.exportWorkspace(); });
+    return m_runner.runAudited({u"Export workspace"_s},
+                               [this] { return m_files.exportWorkspace(); });
 }
 
 int LocalConfigurationService::version() const

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_jobs.h"
 #include "engine/services/message_router.h"
@@ -22,11 +23,12 @@ RequestRunner::Audit channelAudit(const QString &name, const ChannelId &id)
 } // namespace
 
 LocalMessageService::LocalMessageService(RequestRunner &runner, ReaderThread &reader,
-                                         const ChannelRepository &repository, MessageRouter &router,
-                                         MessageJobs &jobs, MessageFiles &files,
-                                         PruneScheduler &pruner, MessageStore &store)
-    : m_runner(runner), m_reader(reader), m_repository(repository), m_router(router), m_jobs(jobs),
-      m_files(files), m_pruner(pruner), m_store(store)
+                                         MessageAudit &audit, const ChannelRepository &repository,
+                                         MessageRouter &router, MessageJobs &jobs,
+                                         MessageFiles &files, PruneScheduler &pruner,
+                                         MessageStore &store)
+    : m_runner(runner), m_reader(reader), m_audit(audit), m_repository(repository),
+      m_router(router), m_jobs(jobs), m_files(files), m_pruner(pruner), m_store(store)
 {}
 
 QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawMessage message)
@@ -44,32 +46,49 @@ QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawM
 QFuture<Result<MessagePage>> LocalMessageService::findMessages(const MessageQuery &query)
 {
     // The reader thread outlives this service, so the query must not capture `this`.
-    return m_reader.read([&repository = m_repository, query](MessageReader &reader) {
+    return m_reader.read([&repository = m_repository, &audit = m_audit, actor = Actor::current(),
+                          query](MessageReader &reader) {
         Result<MessagePage> page = reader.find(query);
         // A channel that was never deployed has no tables yet.
         if (!page && page.error().code == ErrorCode::NotFound && repository.find(query.channelId))
             page = MessagePage();
+        if (page)
+            audit.searched(actor, query, *page);
         return page;
     });
 }
 
 QFuture<Result<Message>> LocalMessageService::loadMessage(const ChannelId &id, MessageId messageId)
 {
-    return m_reader.read([=](MessageReader &reader) { return reader.load(id, messageId); });
+    return m_reader.read([=, &audit = m_audit, actor = Actor::current()](MessageReader &reader) {
+        Result<Message> message = reader.load(id, messageId);
+        if (message)
+            audit.viewed(actor, id, {messageId});
+        return message;
+    });
 }
 
 QFuture<Result<Attachment>> LocalMessageService::attachment(const ChannelId &id,
                                                             MessageId messageId,
                                                             const QString &attachmentId)
 {
-    return m_reader.read(
-        [=](MessageReader &reader) { return reader.attachment(id, messageId, attachmentId); });
+    return m_reader.read([=, &audit = m_audit, actor = Actor::current()](MessageReader &reader) {
+        Result<Attachment> found = reader.attachment(id, messageId, attachmentId);
+        if (found)
+            audit.viewedAttachment(actor, id, messageId, attachmentId);
+        return found;
+    });
 }
 
 QFuture<Result<std::vector<MessageId>>> LocalMessageService::messageIds(const ChannelId &id,
                                                                         MessageId since, int limit)
 {
-    return m_reader.read([=](MessageReader &reader) { return reader.ids(id, since, limit); });
+    return m_reader.read([=, &audit = m_audit, actor = Actor::current()](MessageReader &reader) {
+        Result<std::vector<MessageId>> ids = reader.ids(id, since, limit);
+        if (ids)
+            audit.viewed(actor, id, *ids);
+        return ids;
+    });
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)
@@ -96,14 +115,17 @@ QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest 
 
 QFuture<Result<void>> LocalMessageService::deleteAllMessages(const DeleteAllRequest &request)
 {
-    return m_runner.job(u"Message Delete Thread"_s,
-                        channelAudit(u"Remove all messages"_s, request.channelId),
-                        [this, request](const JobControl &) { return m_jobs.deleteAll(request); });
+    return m_runner.job(
+        u"Message Delete Thread"_s, channelAudit(u"Remove all messages"_s, request.channelId),
+        [this, request](const JobControl &control) { return m_jobs.deleteAll(request, control); });
 }
 
 QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest &request)
 {
     const auto work = [this, request](const JobControl &control) {
+        control.annotate(u"path"_s, request.path);
+        if (request.credentials == ExportRequest::Credentials::Included)
+            control.annotate(u"credentials"_s, u"included"_s);
         return m_files.exportMessages(request, control);
     };
     return m_runner.job(u"Message Export Thread"_s,
@@ -132,7 +154,8 @@ QFuture<Result<PrunerSettings>> LocalMessageService::prunerSettings()
 
 QFuture<Result<void>> LocalMessageService::setPrunerSettings(const PrunerSettings &settings)
 {
-    return m_runner.change(u"pruner"_s, {u"Set Data Pruner settings"_s},
+    const auto changes = [this, settings] { return m_pruner.changesTo(settings); };
+    return m_runner.change(u"pruner"_s, {u"Set Data Pruner settings"_s, {}, changes},
                            [this, settings] { return m_pruner.setSettings(settings); });
 }
 

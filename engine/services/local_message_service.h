@@ -6,6 +6,7 @@
 namespace millrace {
 
 class ChannelRepository;
+class MessageAudit;
 class MessageFiles;
 class MessageJobs;
 class MessageRouter;
@@ -21,7 +22,7 @@ class LocalMessageService final : public MessageService
 {
 public:
     /// The arguments must outlive this object.
-    LocalMessageService(RequestRunner &runner, ReaderThread &reader,
+    LocalMessageService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
                         const ChannelRepository &repository, MessageRouter &router,
                         MessageJobs &jobs, MessageFiles &files, PruneScheduler &pruner,
                         MessageStore &store);
@@ -48,6 +49,7 @@ public:
 private:
     RequestRunner &m_runner;
     ReaderThread &m_reader;
+    MessageAudit &m_audit;
     const ChannelRepository &m_repository;
     MessageRouter &m_router;
     MessageJobs &m_jobs;

@@ -5,6 +5,7 @@
 #include "engine/script/script_context.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/connection_log.h"
+#include "engine/services/event_log.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/status_reporter.h"
@@ -107,6 +108,16 @@ QFuture<Result<std::vector<QString>>> LocalMonitorService::threadNames()
 QFuture<Result<std::vector<ServerEvent>>> LocalMonitorService::serverEvents(const EventQuery &query)
 {
     return m_runner.run([this, query] { return m_events.events(query); });
+}
+
+QFuture<Result<void>> LocalMonitorService::recordEvent(const QString &name,
+                                                       const QMap<QString, QString> &attributes)
+{
+    Result<void> outcome;
+    if (attributes.contains(u"error"_s))
+        outcome = Error{ErrorCode::Io, attributes.value(u"error"_s)};
+    const std::vector<ServerEvent> rows{auditEvent(name, outcome, attributes)};
+    return m_runner.run([this, rows] { return m_events.appendEvents(rows); });
 }
 
 QFuture<Result<std::vector<ConnectionEvent>>> LocalMonitorService::connectionEvents(qint64 after)

@@ -28,6 +28,8 @@ public:
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
     QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override;
+    QFuture<Result<void>> recordEvent(const QString &name,
+                                      const QMap<QString, QString> &attributes) override;
     QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override;
     QFuture<Result<std::vector<LogEntry>>> logEntries(qint64 after) override;
     void setLogLevel(LogLevel level) override;

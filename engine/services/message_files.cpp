@@ -2,6 +2,7 @@
 #include "engine/services/message_files.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
 
@@ -70,12 +71,21 @@ QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelCo
     return name == QLatin1String(".") || name == QLatin1String("..") ? u"_"_s : name;
 }
 
+void maskForExport(Message &message, const ExportRequest &request)
+{
+    if (request.credentials == ExportRequest::Credentials::Included)
+        return;
+    for (ConnectorMessage &row : message.connectorMessages)
+        maskCredentials(row);
+}
+
 Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
                            const ChannelConfig &channel, MessageId messageId)
 {
-    const Result<Message> message = reader.load(channel.id, messageId);
+    Result<Message> message = reader.load(channel.id, messageId);
     if (!message)
         return message.error();
+    maskForExport(*message, request);
     const auto &rows = message->connectorMessages;
     const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) {
         return m.metaDataId == request.content->connector;
@@ -93,12 +103,13 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
 }
 
 // Writes a complete message as one line.
-Result<bool> exportDocument(MessageReader &reader, const ChannelId &channelId, MessageId id,
-                            AtomicFile &file)
+Result<bool> exportDocument(MessageReader &reader, const ExportRequest &request,
+                            const ChannelId &channelId, MessageId id, AtomicFile &file)
 {
-    const Result<MessageDocument> document = loadDocument(reader, channelId, id);
+    Result<MessageDocument> document = loadDocument(reader, channelId, id);
     if (!document)
         return document.error();
+    maskForExport(document->message, request);
     const QByteArray line = messageToDocument(*document) + '\n';
     if (const Result<void> written = file.write(line); !written)
         return written.error();
@@ -146,7 +157,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
             return Error{ErrorCode::Stopped, JobControl::reason()};
         const Result<bool> exported = request.content
             ? exportContent(*reader, request, *channel, id)
-            : exportDocument(*reader, channel->id, id, file);
+            : exportDocument(*reader, request, channel->id, id, file);
         if (exported)
             written += *exported ? 1 : 0;
         // Skip messages deleted in the meantime.
@@ -155,6 +166,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     }
     if (const auto committed = request.content ? Result<void>() : file.commit(); !committed)
         return committed.error();
+    control.setCount(written);
     return written;
 }
 
@@ -179,6 +191,7 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
         if (const Result<void> imported = importFile(*channel, path, outcome, ofFile); !imported)
             return imported.error();
         before += QFileInfo(path).size();
+        control.setCount(outcome.done);
     }
     return outcome;
 }

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/message_audit.h"
 #include "engine/services/message_router.h"
 
 #include <algorithm>
@@ -33,8 +34,10 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
         ids = *selection.ids;
         std::sort(ids.begin(), ids.end());
         ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+        control.annotate(u"messageIds"_s, messageIdRanges(ids));
         return ids;
     }
+    control.annotate(u"criteria"_s, searchCriteria(selection.query));
     MessageQuery query = selection.query;
     query.before.reset();
     query.limit = idsPerPage;
@@ -48,6 +51,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
         query.before = page->back();
     }
     std::reverse(ids.begin(), ids.end());
+    control.annotate(u"messageIds"_s, messageIdRanges(ids));
     return ids;
 }
 
@@ -81,6 +85,7 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
                    {{"channel", config->name}, {"message", QString::number(id)}});
         outcome.addFailure(id, ran.error().message);
     }
+    control.setCount(outcome.done);
     if (outcome.done == 0 && outcome.failed == 0 && !outcome.abortReason.isEmpty())
         return Error{ErrorCode::Stopped, outcome.abortReason};
     return outcome;
@@ -137,6 +142,7 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
     if (!permit)
         return Error{ErrorCode::Stopped, JobControl::reason()};
     RemovalCounts counts;
+    control.setCount(0);
     for (size_t start = 0;
          start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size()));
          start += deletedPerTask) {
@@ -157,16 +163,17 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
             });
         if (!removed)
             return removed.error();
+        control.setCount(counts.messages);
     }
     return counts;
 }
 
-Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request)
+Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request, const JobControl &control)
 {
     const auto permit = m_deletions.acquire();
     return m_deployer.runJob(
         request.channelId, u"RemoveAllMessages"_s,
-        [this, &request](Channel *channel) -> Result<void> {
+        [this, &request, &control](Channel *channel) -> Result<void> {
             const bool restarts = runs(channel);
             if (restarts && request.whenRunning == DeleteAllRequest::WhenRunning::Refuse)
                 return Error{
@@ -176,7 +183,10 @@ Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request)
             const bool wasPaused = restarts && channel->state() == ChannelState::Paused;
             if (restarts)
                 channel->stop();
+            const Result<qint64> count = m_store.openReader()->count(request.channelId);
             Result<void> removed = m_store.removeAllMessages(request.channelId);
+            if (removed && count)
+                control.setCount(*count);
             if (removed && request.clearStatistics)
                 removed = m_store.clearStatistics({.channelId = request.channelId});
             if (channel)

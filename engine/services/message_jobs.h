@@ -22,6 +22,9 @@ struct JobControl
     std::stop_token stop; ///< Requested when the user cancels the job or the engine closes.
     /// Receives the progress. `total` is zero while it is unknown.
     std::function<void(qint64 done, qint64 total)> report = [](qint64, qint64) {};
+    /// Adds an attribute to the job's entry in the event log.
+    std::function<void(const QString &key, const QString &value)> annotate = [](const QString &,
+                                                                                const QString &) {};
 
     bool isStopped() const { return stop.stop_requested(); }
     /// Reports progress, which also polls for cancellation. Returns false if the job must end.
@@ -30,12 +33,14 @@ struct JobControl
         report(done, total);
         return !isStopped();
     }
+    /// Records in the event log how many messages the job has affected.
+    void setCount(qint64 count) const { annotate(u"count"_s, QString::number(count)); }
     /// Returns the error message of a stopped job.
     static QString reason() { return u"The job was canceled, or the engine is closing"_s; }
 };
 
 /// Returns the selected message IDs in ascending order, or the reader's error. The list is
-/// incomplete if the job is stopped.
+/// incomplete if the job is stopped. Adds the selection to the job's event.
 Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
                                               const MessageSelection &selection,
                                               const JobControl &control);
@@ -60,7 +65,7 @@ public:
     Result<RemovalCounts> deleteMessages(const DeleteRequest &request, const JobControl &control);
     /// Deletes all messages of a channel. If it is running, fails with Invalid or restarts it, as
     /// the request says; a failed restart is returned too.
-    Result<void> deleteAll(const DeleteAllRequest &request);
+    Result<void> deleteAll(const DeleteAllRequest &request, const JobControl &control);
 
 private:
     Result<void> reprocessOne(MessageReader &reader, const ReprocessRequest &request,

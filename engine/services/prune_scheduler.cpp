@@ -33,6 +33,17 @@ QString flagText(bool flag)
     return flag ? u"true"_s : u"false"_s;
 }
 
+std::map<QString, QString> prunerValues(const PrunerSettings &settings)
+{
+    return {
+        {u"enabled"_s, flagText(settings.enabled)},
+        {u"schedule"_s, settings.schedule},
+        {u"blockSize"_s, QString::number(settings.blockSize)},
+        {u"archives"_s, flagText(settings.archives)},
+        {u"archiveFolder"_s, settings.archiveFolder},
+        {u"eventDays"_s, settings.eventDays ? QString::number(*settings.eventDays) : QString()}};
+}
+
 Result<void> check(const PrunerSettings &settings)
 {
     if (const auto schedule = CronSchedule::parse(settings.schedule); !schedule)
@@ -116,20 +127,21 @@ Result<PrunerSettings> PruneScheduler::settings() const
     return settings;
 }
 
+QStringList PruneScheduler::changesTo(const PrunerSettings &wanted) const
+{
+    const Result<PrunerSettings> current = settings();
+    return describeChanges(prunerValues(current ? *current : PrunerSettings()),
+                           prunerValues(wanted), ChangedValues::Quoted);
+}
+
 Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 {
     if (const Result<void> valid = check(settings); !valid)
         return valid;
-    const std::pair<const char *, QString> values[] = {
-        {"enabled", flagText(settings.enabled)},
-        {"schedule", settings.schedule},
-        {"blockSize", QString::number(settings.blockSize)},
-        {"archives", flagText(settings.archives)},
-        {"archiveFolder", settings.archiveFolder},
-        {"eventDays", settings.eventDays ? QString::number(*settings.eventDays) : QString()}};
-    for (const auto &[name, value] : values) {
-        if (const Result<void> saved = m_stores.configuration.saveSetting(
-                prunerCategory, QString::fromLatin1(name), value);
+
+    for (const auto &[name, value] : prunerValues(settings)) {
+        if (const Result<void> saved = m_stores.configuration.saveSetting(prunerCategory, name,
+                                                                          value);
             !saved)
             return saved;
     }

@@ -40,6 +40,8 @@ public:
 
     /// Reads the settings from the store. Fails with Io.
     Result<PrunerSettings> settings() const;
+    /// Describes how `wanted` differs from the stored settings, for the event log.
+    QStringList changesTo(const PrunerSettings &wanted) const;
     /// Saves the settings and reschedules. Fails with Invalid or Io.
     Result<void> setSettings(const PrunerSettings &settings);
 

@@ -25,6 +25,9 @@ public:
     {
         QString name;
         QMap<QString, QString> attributes = {};
+        /// If set, change() calls it just before the work, and records the result as `changes`.
+        std::function<QStringList()> changes = {};
+        Actor actor = Actor::current();
     };
 
     /// `afterChange` runs after each change() and before its future finishes, to update derived
@@ -38,9 +41,24 @@ public:
     QFuture<T> run(Work work, std::type_identity_t<T> rejected = noThread())
     {
         const SharedPromise<T> promise;
-        if (!m_pool.run([work, promise] { promise(work()); }).valid())
+        const auto task = [work, promise, actor = Actor::current()] {
+            const ActorScope scope(actor);
+            promise(work());
+        };
+        if (!m_pool.run(task).valid())
             promise(std::move(rejected));
         return promise.future();
+    }
+
+    /// Like run(), and logs the outcome.
+    template<typename Work, typename T = std::invoke_result_t<Work>>
+    QFuture<T> runAudited(const Audit &audit, Work work)
+    {
+        return run([this, audit, work] {
+            T outcome = work();
+            record(audit, outcome);
+            return outcome;
+        });
     }
 
     /// Runs `work` after all earlier changes with the same `key`, and logs its outcome.
@@ -49,9 +67,12 @@ public:
     {
         const SharedPromise<T> promise;
         const auto task = [this, audit, work, promise] {
+            Audit entry = audit;
+            if (audit.changes)
+                entry.attributes.insert(u"changes"_s, audit.changes().join(u", "_s));
             T outcome = work();
             m_afterChange();
-            record(audit, outcome);
+            record(entry, outcome);
             promise(std::move(outcome));
         };
         m_changes.run(key, task, [promise] { promise(noThread()); });
@@ -72,8 +93,13 @@ public:
                 if (promise.isCanceled())
                     stop.request_stop();
             };
-            T outcome = work(JobControl{stop.get_token(), report});
-            record(audit, outcome);
+            const ActorScope scope(audit.actor);
+            Audit entry = audit;
+            const auto annotate = [&entry](const QString &key, const QString &value) {
+                entry.attributes.insert(key, value);
+            };
+            T outcome = work(JobControl{stop.get_token(), report, annotate});
+            record(entry, outcome);
             promise(std::move(outcome));
         };
         if (!m_pool.run(task).valid())
@@ -85,8 +111,8 @@ public:
     template<typename T>
     void record(const Audit &audit, const Result<T> &outcome)
     {
-        m_events.publish(
-            auditEvent(audit.name, outcome ? Result<void>() : outcome.error(), audit.attributes));
+        m_events.publish(auditEvent(audit.name, outcome ? Result<void>() : outcome.error(),
+                                    audit.attributes, audit.actor));
     }
 
     /// Returns a token that shutDown() triggers.

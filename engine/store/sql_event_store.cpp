@@ -4,6 +4,7 @@
 
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
+#include "engine/store/sql_configuration_store.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -51,6 +52,28 @@ Result<void> insertEvent(SqlConnection &connection, qint64 id, const ServerEvent
     return insert ? Result<void>() : Result<void>(insert.error());
 }
 
+Result<void> insertEvents(SqlConnection &connection, const std::vector<ServerEvent> &events,
+                          const QByteArray &serverId)
+{
+    SqlTransaction transaction(connection);
+    if (const Result<void> begun = transaction.begin(); !begun)
+        return begun;
+    // Another process may be choosing an ID too. On SQLite the transaction already excludes it.
+    if (SqlConnection::isAddress(connection.name())) {
+        if (const auto locked = connection.execute("LOCK TABLE event IN EXCLUSIVE MODE"); !locked)
+            return locked;
+    }
+    const Result<qint64> highest = highestEventId(connection);
+    if (!highest)
+        return highest.error();
+    qint64 id = *highest;
+    for (const ServerEvent &event : events) {
+        if (const Result<void> inserted = insertEvent(connection, ++id, event, serverId); !inserted)
+            return inserted;
+    }
+    return transaction.commit();
+}
+
 ServerEvent eventFromRow(const QSqlQuery &row)
 {
     ServerEvent event;
@@ -85,19 +108,7 @@ QString levelsFrom(EventLevel minValue)
 Result<void> SqlEventStore::appendEvents(const std::vector<ServerEvent> &events)
 {
     return m_writers.write([this, &events](SqlConnection &connection) -> Result<void> {
-        SqlTransaction transaction(connection);
-        if (const Result<void> begun = transaction.begin(); !begun)
-            return begun;
-        const Result<qint64> highest = highestEventId(connection);
-        if (!highest)
-            return highest.error();
-        qint64 id = *highest;
-        for (const ServerEvent &event : events) {
-            if (const Result<void> inserted = insertEvent(connection, ++id, event, m_serverId);
-                !inserted)
-                return inserted;
-        }
-        return transaction.commit();
+        return insertEvents(connection, events, m_serverId);
     });
 }
 
@@ -140,6 +151,17 @@ Result<int> SqlEventStore::pruneEvents(Timestamp before)
     if (!pruned)
         return pruned.error();
     return count;
+}
+
+Result<void> appendEventTo(const QString &database, const ServerEvent &event)
+{
+    const auto connection = SqlConnection::open(database, DatabaseAccess::ReadWrite);
+    if (!connection)
+        return connection.error();
+    const auto serverId = selectSetting(**connection, u"core"_s, u"server.id"_s);
+    if (!serverId)
+        return serverId.error();
+    return insertEvents(**connection, {event}, serverId->value_or(QString()).toUtf8());
 }
 
 } // namespace millrace

@@ -26,4 +26,8 @@ private:
     const QByteArray m_serverId;
 };
 
+/// Appends one event to an existing workspace `database` over a connection of its own, without
+/// claiming the workspace. Blocks, and fails with Io, Busy or Corrupt.
+Result<void> appendEventTo(const QString &database, const ServerEvent &event);
+
 } // namespace millrace

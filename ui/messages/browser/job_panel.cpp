@@ -81,7 +81,7 @@ void JobPanel::clear()
     m_body = nullptr;
     m_which = m_how = nullptr;
     m_destinations.clear();
-    m_clearCounters = nullptr;
+    m_clearCounters = m_includeCredentials = nullptr;
     m_content = nullptr;
     m_fileName = m_path = nullptr;
     m_meaning = nullptr;
@@ -287,6 +287,10 @@ void JobPanel::addExport()
     layout->addWidget(m_fileName, 1);
     one->hide();
     addRow({}, one);
+    m_includeCredentials = new QCheckBox(tr("Include credentials from HTTP headers"));
+    m_includeCredentials->setObjectName(u"includeCredentials"_s);
+    m_includeCredentials->setAccessibleName(m_includeCredentials->text());
+    addRow({}, m_includeCredentials);
     addPath(tr("To"));
     m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + u".messages"_s));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
@@ -496,6 +500,8 @@ void JobPanel::start()
     }
     case Job::Export: {
         ExportRequest request{messages, path};
+        if (m_includeCredentials->isChecked())
+            request.credentials = ExportRequest::Credentials::Included;
         if (m_how->checkedId() == SingleContent) {
             const auto [connector, type] = m_content->currentData().value<QPair<int, int>>();
             request.content = ExportRequest::SingleContent{ContentType(type), connector,

@@ -100,6 +100,7 @@ private:
     QButtonGroup *m_how = nullptr;
     std::vector<std::pair<MetaDataId, QCheckBox *>> m_destinations;
     QCheckBox *m_clearCounters = nullptr;
+    QCheckBox *m_includeCredentials = nullptr;
     QComboBox *m_content = nullptr;
     QLineEdit *m_fileName = nullptr;
     QLineEdit *m_path = nullptr;

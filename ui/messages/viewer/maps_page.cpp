@@ -2,6 +2,7 @@
 #include "ui/messages/viewer/maps_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/credential_mask.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/value_text.h"
 #include "ui/messages/viewer/content_text.h"
@@ -11,6 +12,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/widgets/filter_edit.h"
 
+#include <QCheckBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QSplitter>
@@ -27,7 +29,7 @@ constexpr qsizetype maxShownCharacters = 1 << 20; // characters of a value
 MapsPage::MapsPage(QWidget *parent)
     : QWidget(parent), m_filter(new FilterEdit(u"search"_s, tr("Name or value"))),
       m_tree(createNameValueTree(3, tr("Maps"), this)), m_valueBox(new QWidget), m_cut(new QLabel),
-      m_value(new ContentText)
+      m_value(new ContentText), m_showCredentials(new QCheckBox(tr("Show credentials")))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -61,6 +63,10 @@ MapsPage::MapsPage(QWidget *parent)
     row->setContentsMargins(scaled(8, this), 0, scaled(8, this), 0);
     row->addWidget(m_filter);
     layout->addLayout(row);
+    m_showCredentials->setObjectName(u"showCredentials"_s);
+    m_showCredentials->hide();
+    row->addWidget(m_showCredentials);
+    connect(m_showCredentials, &QCheckBox::clicked, this, &MapsPage::fill);
     auto *splitter = new QSplitter(Qt::Vertical);
     splitter->addWidget(m_tree);
     splitter->addWidget(m_valueBox);
@@ -72,10 +78,23 @@ MapsPage::MapsPage(QWidget *parent)
     connect(m_tree, &QTreeWidget::currentItemChanged, this, &MapsPage::showValue);
 }
 
-void MapsPage::setConnector(const ConnectorMessage *connector, const PatientMask *mask)
+void MapsPage::setConnector(const ConnectorMessage *connector,
+                            std::shared_ptr<const PatientMask> mask)
+{
+    if (!connector || !m_connector || connector->messageId != m_connector->messageId)
+        m_showCredentials->setChecked(false);
+    m_connector = connector ? std::optional(*connector) : std::nullopt;
+    m_mask = std::move(mask);
+    fill();
+}
+
+void MapsPage::fill()
 {
     m_tree->clear();
     m_valueBox->hide();
+    std::optional<ConnectorMessage> connector = m_connector;
+    m_showCredentials->setVisible(
+        connector && (m_showCredentials->isChecked() || maskCredentials(*connector)));
     if (!connector)
         return;
     const std::pair<QString, const ValueMap *> maps[] = {
@@ -93,11 +112,16 @@ void MapsPage::setConnector(const ConnectorMessage *connector, const PatientMask
         group->setForeground(2, tokens[Token::Text2]);
         group->setFirstColumnSpanned(!map->isEmpty());
         for (auto entry = map->cbegin(); entry != map->cend(); ++entry) {
-            auto *item = new QTreeWidgetItem(group, {entry.key(), valueTypeLabel(entry.value())});
-            item->setToolTip(0, entry.key());
+            const QString key = m_mask ? m_mask->hidden(entry.key()) : entry.key();
+            auto *item = new QTreeWidgetItem(group, {key, valueTypeLabel(entry.value())});
+            item->setToolTip(0, key);
             item->setForeground(1, tokens[Token::Text2]);
-            const QString text = valueText(entry.value());
-            setFullValue(item, 2, mask ? mask->hidden(text) : text);
+            QString text = valueText(entry.value());
+            // Dates and bytes are displayed in forms in which the mask would recognize nothing.
+            if (m_mask)
+                text = entry->get<DateValue>() || entry->get<QByteArray>() ? masked(text)
+                                                                           : m_mask->hidden(text);
+            setFullValue(item, 2, text);
         }
         group->setExpanded(true);
     }

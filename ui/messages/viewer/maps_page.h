@@ -5,6 +5,10 @@
 
 #include <QWidget>
 
+#include <memory>
+#include <optional>
+
+class QCheckBox;
 class QLabel;
 class QTreeWidget;
 
@@ -26,12 +30,14 @@ public:
     explicit MapsPage(QWidget *parent = nullptr);
 
     /// Shows the maps of `connector`, or nothing if it is null. Patient data is hidden if `mask` is
-    /// not null. Neither pointer is kept.
-    void setConnector(const ConnectorMessage *connector, const PatientMask *mask = nullptr);
+    /// not null. Credentials are hidden until the user asks for them.
+    void setConnector(const ConnectorMessage *connector,
+                      std::shared_ptr<const PatientMask> mask = {});
     QTreeWidget *tree() const { return m_tree; }
     ContentText *value() const { return m_value; }
 
 private:
+    void fill();
     void filter(const QString &text);
     void showValue();
 
@@ -40,6 +46,9 @@ private:
     QWidget *m_valueBox; ///< Holds m_value and the truncation note.
     QLabel *m_cut;
     ContentText *m_value;
+    QCheckBox *m_showCredentials;
+    std::optional<ConnectorMessage> m_connector;
+    std::shared_ptr<const PatientMask> m_mask;
     int m_generation = 0; ///< Identifies stale background results.
 };
 

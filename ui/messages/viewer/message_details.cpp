@@ -164,8 +164,7 @@ QTreeWidget *MessageDetails::maps() const
 
 void MessageDetails::fillMaps()
 {
-    m_maps->setConnector(m_message ? findConnector(*m_message, m_connector) : nullptr,
-                         m_mask.get());
+    m_maps->setConnector(m_message ? findConnector(*m_message, m_connector) : nullptr, m_mask);
 }
 
 void MessageDetails::fillErrors()
