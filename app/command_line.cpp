@@ -191,7 +191,11 @@ void CommandParser::addChannelCommands()
     add("status", "Print channel states and lifetime statistics")
         .flag("--threads", "Print the engine's threads instead");
     add("import", "Import channels, alerts, scripts or code templates", fileList)
-        .flag("--replace", "Replace channels that have the same ID");
+        .flag("--replace", "Replace channels that have the same ID")
+        .option("--accept", "PART",
+                "Apply changes that affect other channels: code-templates, global-scripts, "
+                "configuration-map, alerts, settings, pruner, all of these, or "
+                "script-permissions (repeatable)");
     add("export", "Print a channel as XML").channel();
     add("deploy", "Deploy a channel").channel();
     add("undeploy", "Undeploy a channel").channel();

@@ -157,9 +157,13 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
     } else if (command == QLatin1String("send")) {
         send(request, reply);
     } else if (command == QLatin1String("import")) {
-        whenReady(this,
-                  m_services.channels.importXml(QByteArray::fromBase64(
-                      request.value(QLatin1String("xml")).toString().toLatin1())),
+        const auto accepted = importPartsFromNames(
+            request.value(QLatin1String("accept")).toVariant().toStringList());
+        if (!accepted)
+            return reply(errorResponse(accepted.error()));
+        const QByteArray xml = QByteArray::fromBase64(
+            request.value(QLatin1String("xml")).toString().toLatin1());
+        whenReady(this, m_services.channels.importUntrusted(xml, *accepted),
                   [reply](const Result<ImportOutcome> &outcome) {
                       if (!outcome) {
                           reply(errorResponse(outcome.error()));
@@ -169,7 +173,7 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                           {u"channels"_s,
                            QJsonArray::fromStringList(
                                QStringList(outcome->channels.begin(), outcome->channels.end()))},
-                          {u"warnings"_s, QJsonArray::fromStringList(outcome->warnings)}}));
+                          {u"warnings"_s, QJsonArray::fromStringList(importWarnings(*outcome))}}));
                   });
     } else if (command == QLatin1String("alert")) {
         replyWhenDone(changeAlert(m_services.configuration,

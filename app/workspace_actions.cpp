@@ -97,4 +97,17 @@ QJsonObject serverEventJson(const ServerEvent &event)
             {u"serverId"_s, event.serverId}};
 }
 
+QStringList importWarnings(const ImportOutcome &outcome)
+{
+    QStringList warnings = outcome.warnings;
+    const QString command = outcome.channels.empty() ? u"import"_s : u"import --replace"_s;
+    for (const HeldChange &change : outcome.held) {
+        warnings << u"held back %1 \"%2\", which can affect other channels. "
+                    "To apply it, use: %3 --accept %1"_s.arg(importPartName(change.part),
+                                                             change.name.simplified(), command);
+    }
+    warnings.removeDuplicates();
+    return warnings;
+}
+
 } // namespace millrace

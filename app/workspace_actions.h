@@ -5,6 +5,7 @@
 /// Changes to alerts and settings, shared by the control server and by commands that open the
 /// workspace themselves. Main thread only.
 
+#include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 
 #include <QJsonObject>
@@ -23,5 +24,9 @@ QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
 QJsonObject settingsJson(const WorkspaceSettings &settings);
 QJsonObject alertJson(const Alert &alert);
 QJsonObject serverEventJson(const ServerEvent &event);
+
+/// Returns an import's warnings, and one for each change that it held back. Values are omitted
+/// because they may be secret.
+QStringList importWarnings(const ImportOutcome &outcome);
 
 } // namespace millrace

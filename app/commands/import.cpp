@@ -4,6 +4,7 @@
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
+#include "app/workspace_actions.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
@@ -28,10 +29,13 @@ struct Target
     std::function<Result<QStringList>(const QByteArray &xml)> import; // Returns warnings.
 };
 
-Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml)
+Result<QStringList> importByEngine(const CommandLine &line, const QByteArray &xml)
 {
     const auto asked = sendControlRequest(
-        dataDir, {{u"command"_s, u"import"_s}, {u"xml"_s, QString::fromLatin1(xml.toBase64())}});
+        line.dataDir,
+        {{u"command"_s, u"import"_s},
+         {u"accept"_s, QJsonArray::fromStringList(line.values(u"--accept"_s))},
+         {u"xml"_s, QString::fromLatin1(xml.toBase64())}});
     if (!asked || !*asked)
         return asked ? asked->error() : asked.error();
     QStringList warnings;
@@ -41,7 +45,7 @@ Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml
     return warnings;
 }
 
-Result<Target> openTarget(const CommandLine &line)
+Result<Target> openTarget(const CommandLine &line, const ImportParts &accepted)
 {
     Target target;
     // Check whether an engine is running.
@@ -52,9 +56,7 @@ Result<Target> openTarget(const CommandLine &line)
              (**asked).toObject().value(QLatin1String("channels")).toArray())
             target.channels.emplace(channel[QLatin1String("id")].toString(),
                                     channel[QLatin1String("name")].toString());
-        target.import = [dataDir = line.dataDir](const QByteArray &xml) {
-            return importByEngine(dataDir, xml);
-        };
+        target.import = [line](const QByteArray &xml) { return importByEngine(line, xml); };
         return target;
     }
     auto opened = openWorkspace(line, EngineOptions::Access::Run);
@@ -63,9 +65,9 @@ Result<Target> openTarget(const CommandLine &line)
     const std::shared_ptr<Engine> engine = std::move(*opened);
     for (const ChannelSnapshot &channel : engine->channels().snapshots())
         target.channels.emplace(channel.id, channel.name);
-    target.import = [engine](const QByteArray &xml) -> Result<QStringList> {
-        const auto outcome = engine->channels().importXml(xml).result();
-        return outcome ? Result<QStringList>(outcome->warnings) : outcome.error();
+    target.import = [engine, accepted](const QByteArray &xml) -> Result<QStringList> {
+        const auto outcome = engine->channels().importUntrusted(xml, accepted).result();
+        return outcome ? Result<QStringList>(importWarnings(*outcome)) : outcome.error();
     };
     return target;
 }
@@ -103,6 +105,11 @@ Result<void> checkNew(const std::vector<File> &files, const Target &target)
 
 ExitCode importFiles(const CommandLine &line)
 {
+    const auto accepted = importPartsFromNames(line.values(u"--accept"_s));
+    if (!accepted) {
+        printError(u"--accept: "_s + accepted.error().message);
+        return ExitCode::Usage;
+    }
     std::vector<File> files;
     for (const QString &name : line.files) {
         auto xml = readInput(name);
@@ -110,7 +117,7 @@ ExitCode importFiles(const CommandLine &line)
             return failed(xml.error());
         files.push_back({name, std::move(*xml)});
     }
-    const auto target = openTarget(line);
+    const auto target = openTarget(line, *accepted);
     if (!target)
         return failed(target.error());
     if (!line.has(u"--replace"_s)) {

@@ -5,6 +5,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_problem.h"
 #include "engine/model/channel_state.h"
+#include "engine/model/import_review.h"
 
 #include <QFuture>
 #include <QObject>
@@ -23,6 +24,7 @@ struct ImportOutcome
     int configurationEntries = 0;
     bool globalScripts = false;
     QStringList warnings; ///< Includes the reason for each item that was skipped.
+    std::vector<HeldChange> held = {}; ///< Import the file again, accepting these, to apply them.
 };
 
 /// Lists, saves, validates, imports and exports channels.
@@ -61,7 +63,14 @@ public:
     /// Imports an OIE export: channels, groups, alerts, code template libraries, a configuration
     /// map, global scripts or a backup. Items with the same ID are replaced. Fails with Invalid if
     /// the file is malformed (giving line and column) or all of its items are rejected.
+    ///
+    /// Use this only for XML that the user created or asked to deploy. It holds back nothing but
+    /// wider script permissions.
     virtual QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) = 0;
+    /// Like importXml(), for a file from elsewhere. Its channels do not run until the user deploys
+    /// them. Changes that affect other channels are held back unless their part is `accepted`.
+    virtual QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
+                                                           const ImportParts &accepted) = 0;
     /// Returns a channel as XML, with its tags and enabled code template libraries.
     virtual QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) = 0;
     /// Returns a group and its channels as XML.

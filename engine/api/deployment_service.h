@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_state.h"
+#include "engine/model/import_review.h"
 
 #include <QFuture>
 
@@ -18,6 +19,12 @@ class DeploymentService
 {
 public:
     virtual ~DeploymentService() = default;
+
+    /// Returns what each of these channels uses, if it was imported and has not been deployed
+    /// since.
+    /// Show this to the user first, because deploying a channel marks it as trusted.
+    virtual QFuture<Result<std::vector<ChannelReview>>> reviewImports(
+        const std::vector<ChannelId> &ids) = 0;
 
     /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
     /// channel and resumes a paused one. Halt interrupts processing without waiting for its turn.

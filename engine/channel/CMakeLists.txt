@@ -43,6 +43,7 @@ millrace_add_module(millrace_channel
         spi/polling_source.cpp
         spi/template_text.cpp
         spi/template_values.cpp
+        validation/channel_access.cpp
         validation/channel_check.cpp
         validation/name_check.cpp
         validation/problem_report.cpp

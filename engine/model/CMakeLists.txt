@@ -14,6 +14,7 @@ millrace_add_module(millrace_model
         credential_mask.cpp
         error_text.cpp
         event.cpp
+        import_review.cpp
         message.cpp
         message_document.cpp
         message_json.cpp

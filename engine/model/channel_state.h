@@ -102,6 +102,7 @@ struct ChannelSnapshot
     /// or "Global preprocessor".
     QStringList changedCode;
     bool enabled = true;
+    bool needsReview = false; ///< The saved version was imported and has not been deployed since.
     ChannelState state = ChannelState::Undeployed;
     StorageMode storageMode = StorageMode::Development;
     QString problem; ///< The error of the last lifecycle operation, if any.

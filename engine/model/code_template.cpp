@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 namespace millrace {
 
@@ -41,18 +42,13 @@ void appendRunnable(std::vector<CodeTemplate> &result, const CodeTemplateLibrary
     }
 }
 
-bool isOnlyNamed(const CodeTemplate &codeTemplate)
-{
-    return codeTemplate.name.isEmpty() && codeTemplate.code.isEmpty();
-}
-
 void mergeTemplates(std::vector<CodeTemplate> &templates, const std::vector<CodeTemplate> &others)
 {
     for (const CodeTemplate &other : others) {
         const auto known = std::find_if(
             templates.begin(), templates.end(),
             [&](const CodeTemplate &one) { return one.id == other.id; });
-        if (isOnlyNamed(other))
+        if (other.isReference())
             continue;
         if (known == templates.end())
             templates.push_back(other);
@@ -121,7 +117,7 @@ std::optional<QString> nameOfOtherCode(const CodeTemplateLibrary &library,
 {
     for (const CodeTemplate &codeTemplate : library.templates) {
         const CodeTemplate *const known = withId(ours.templates, codeTemplate.id);
-        if (known && !isOnlyNamed(codeTemplate) && codeTemplate.revision == known->revision
+        if (known && !codeTemplate.isReference() && codeTemplate.revision == known->revision
             && !runsTheSame(codeTemplate, *known))
             return codeTemplate.name;
     }
@@ -166,7 +162,7 @@ std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled,
     std::vector<CodeTemplate> all = known ? known->templates : std::vector<CodeTemplate>();
     std::vector<CodeTemplate> fitting;
     for (CodeTemplate codeTemplate : bundled.templates) {
-        if (isOnlyNamed(codeTemplate))
+        if (codeTemplate.isReference())
             continue;
         const CodeTemplate *const before = withId(all, codeTemplate.id);
         if (before && codeTemplate.revision < before->revision) {
@@ -276,7 +272,7 @@ void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries,
             [&](const CodeTemplateLibrary &one) { return one.id == other.id; });
         if (known == libraries.end()) {
             libraries.push_back(other);
-            std::erase_if(libraries.back().templates, isOnlyNamed);
+            std::erase_if(libraries.back().templates, std::mem_fn(&CodeTemplate::isReference));
             continue;
         }
         known->name = other.name;
@@ -335,6 +331,16 @@ QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries,
         mergeLibraries(libraries, {other});
     }
     return notes;
+}
+
+QStringList mergeReviewedLibrary(std::vector<CodeTemplateLibrary> &libraries,
+                                 const CodeTemplateLibrary &other)
+{
+    for (CodeTemplateLibrary &library : libraries) {
+        if (library.id == other.id && other.includeNewChannels)
+            library.includeNewChannels = true;
+    }
+    return mergeBundledLibraries(libraries, {other});
 }
 
 Result<void> checkLibraries(const std::vector<CodeTemplateLibrary> &libraries)

@@ -60,6 +60,8 @@ struct CodeTemplate
     int revision = 1;
     PropertyTree document = {}; ///< The original element; preserves unknown settings.
 
+    /// Returns whether the file gave only the template's ID.
+    bool isReference() const { return name.isEmpty() && code.isEmpty(); }
     bool operator==(const CodeTemplate &) const = default;
 };
 
@@ -98,6 +100,10 @@ void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries,
 /// ID. Returns warnings for the user.
 QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries,
                                   const std::vector<CodeTemplateLibrary> &others);
+
+/// Like mergeBundledLibraries(), but can also turn on `includeNewChannels` of an existing library.
+QStringList mergeReviewedLibrary(std::vector<CodeTemplateLibrary> &libraries,
+                                 const CodeTemplateLibrary &other);
 
 /// Fails with Invalid if an ID, a library name, or a template name within a library is empty or not
 /// unique.

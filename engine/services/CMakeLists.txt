@@ -25,6 +25,7 @@ millrace_add_module(millrace_services
         engine.cpp
         event_log.cpp
         global_scripts.cpp
+        import_screen.cpp
         local_channel_service.cpp
         local_configuration_service.cpp
         local_deployment_service.cpp

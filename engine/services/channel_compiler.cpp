@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_compiler.h"
 
+#include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/services/channel_repository.h"
@@ -93,6 +94,16 @@ std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
     const Output output = compile(config, map, context);
     const ChannelProblem *problem = firstError(output.build.problems);
     return problem ? std::optional(*problem) : std::nullopt;
+}
+
+std::vector<ChannelReview> ChannelCompiler::review(const std::vector<ChannelId> &ids) const
+{
+    std::vector<ChannelReview> reviews;
+    for (const ChannelId &id : ids) {
+        if (const auto config = m_repository.find(id); config && m_repository.needsReview(id))
+            reviews.push_back({config->name, findChannelAccesses(*config, servicesFor(*config))});
+    }
+    return reviews;
 }
 
 SharedCode ChannelCompiler::sharedCode(const ChannelConfig &config) const

@@ -3,6 +3,7 @@
 
 #include "engine/channel/channel.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/model/import_review.h"
 #include "engine/services/shared_code.h"
 
 namespace millrace {
@@ -43,6 +44,9 @@ public:
     std::optional<ChannelProblem> checkRedeploy(const ChannelConfig &config,
                                                 const std::vector<ChannelId> &undeployed,
                                                 const std::vector<ChannelId> &deployed) const;
+
+    /// Returns what each of these channels uses, omitting those that need no review.
+    std::vector<ChannelReview> review(const std::vector<ChannelId> &ids) const;
 
     /// Returns the shared code that the channel would be compiled with now.
     SharedCode sharedCode(const ChannelConfig &config) const;

@@ -13,6 +13,14 @@
 
 namespace millrace {
 
+namespace {
+
+// One setting per channel that needs review. The value is the XML of its trusted version.
+const QString unreviewedCategory = u"unreviewedChannels"_s;
+const QString noTrustedVersion = u"none"_s;
+
+} // namespace
+
 Error noSuchChannel(const ChannelId &id)
 {
     return {ErrorCode::NotFound, u"There is no channel with the id %1"_s.arg(id)};
@@ -42,6 +50,21 @@ Result<void> ChannelRepository::load()
             Log::warning("engine", warning, {{"channel", row.name}});
         const std::lock_guard lock(m_mutex);
         m_channels[row.id] = std::make_shared<const ChannelConfig>(std::move(config));
+    }
+    return loadReviewMarks();
+}
+
+Result<void> ChannelRepository::loadReviewMarks()
+{
+    const auto marks = m_store.settings(unreviewedCategory);
+    if (!marks)
+        return marks.error();
+    for (const auto &[id, xml] : *marks) {
+        ConfigPtr replaced;
+        if (auto file = readChannels(xml.toUtf8()); file && file->channels.size() == 1)
+            replaced = std::make_shared<const ChannelConfig>(std::move(file->channels.front()));
+        const std::lock_guard lock(m_mutex);
+        m_unreviewed[id] = replaced;
     }
     return {};
 }
@@ -138,7 +161,58 @@ ChannelDependencies ChannelRepository::dependencies() const
     return graph;
 }
 
-Result<QStringList> ChannelRepository::save(ChannelConfig config)
+bool ChannelRepository::needsReview(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_unreviewed.contains(id);
+}
+
+ChannelRepository::ConfigPtr ChannelRepository::trusted(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto &versions = m_unreviewed.contains(id) ? m_unreviewed : m_channels;
+    const auto found = versions.find(id);
+    return found == versions.end() ? nullptr : found->second;
+}
+
+Result<void> ChannelRepository::approve(const ChannelConfig &config)
+{
+    const std::lock_guard saving(m_saveMutex);
+    const ConfigPtr saved = find(config.id);
+    return saved && saved->document == config.document ? clearReviewMark(config.id)
+                                                       : Result<void>();
+}
+
+Result<void> ChannelRepository::distrust(const ChannelId &id)
+{
+    const std::lock_guard saving(m_saveMutex);
+    return markForReview(id, nullptr);
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::markForReview(const ChannelId &id, const ConfigPtr &replaced)
+{
+    const QString xml = replaced ? QString::fromUtf8(writeChannel(*replaced)) : noTrustedVersion;
+    if (auto saved = m_store.saveSetting(unreviewedCategory, id, xml); !saved)
+        return saved;
+    const std::lock_guard lock(m_mutex);
+    m_unreviewed[id] = replaced;
+    return {};
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::clearReviewMark(const ChannelId &id)
+{
+    if (!needsReview(id))
+        return {};
+    if (auto removed = m_store.removeSetting(unreviewedCategory, id); !removed)
+        return removed;
+    const std::lock_guard lock(m_mutex);
+    m_unreviewed.erase(id);
+    return {};
+}
+
+Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin)
 {
     const std::lock_guard saving(m_saveMutex);
     if (const ChannelId other = idByName(config.name); !other.isEmpty() && other != config.id)
@@ -157,6 +231,11 @@ Result<QStringList> ChannelRepository::save(ChannelConfig config)
         if (config.document == old->document)
             return warnings;
         setRevision(config, nextRevision(old->revision));
+    }
+    // The mark comes first, so that a crash cannot leave an imported channel trusted.
+    if (origin == Origin::UntrustedFile) {
+        if (auto marked = markForReview(config.id, trusted(config.id)); !marked)
+            return marked.error();
     }
     if (auto stored = store(std::move(config)); !stored)
         return stored.error();
@@ -195,9 +274,11 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
         return removed;
     if (auto removed = m_workspace.removeChannel(id); !removed)
         return removed;
-    const std::lock_guard lock(m_mutex);
-    m_channels.erase(id);
-    return {};
+    {
+        const std::lock_guard lock(m_mutex);
+        m_channels.erase(id);
+    }
+    return clearReviewMark(id);
 }
 
 } // namespace millrace

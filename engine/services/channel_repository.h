@@ -41,16 +41,31 @@ public:
     std::vector<ChannelId> enabledIds() const;
     ChannelDependencies dependencies() const;
 
+    /// Returns whether the saved version came from an untrusted file and has not been approved.
+    bool needsReview(const ChannelId &id) const;
+    /// Returns the version that the engine may act on unasked: the saved one or, while that needs
+    /// review, the one it replaced. Returns null if there is none.
+    ConfigPtr trusted(const ChannelId &id) const;
+    /// Ends the need for review, unless another version than `config` is saved by now.
+    Result<void> approve(const ChannelConfig &config);
+    /// Marks a saved channel as needing review, with no trusted version.
+    Result<void> distrust(const ChannelId &id);
+
+    /// Where a version comes from. After a change by an UntrustedFile, the channel needs review.
+    enum class Origin { User, UntrustedFile };
     /// Adds or replaces a channel, incrementing its revision if it changed and never lowering its
     /// nextMetaDataId. Moves bundled libraries and tags to the workspace and returns warnings about
     /// them. Fails with Invalid if the name is taken or the dependencies would form a cycle.
-    Result<QStringList> save(ChannelConfig config);
+    Result<QStringList> save(ChannelConfig config, Origin origin = Origin::User);
     /// Enables or disables a channel without changing its revision. Fails with NotFound.
     Result<void> setEnabled(const ChannelId &id, bool enabled);
     /// Deletes an undeployed channel and removes it from groups, tags and libraries.
     Result<void> remove(const ChannelId &id);
 
 private:
+    Result<void> loadReviewMarks();
+    Result<void> markForReview(const ChannelId &id, const ConfigPtr &replaced);
+    Result<void> clearReviewMark(const ChannelId &id);
     Result<void> store(ChannelConfig config);
     Result<QStringList> unbundle(ChannelConfig &config);
     Result<QStringList> migrate(ChannelConfig &config, const StoredChannel &row);
@@ -61,6 +76,8 @@ private:
     std::mutex m_saveMutex;
     mutable std::mutex m_mutex;
     std::map<ChannelId, ConfigPtr> m_channels; ///< Guarded by m_mutex.
+    /// The channels that need review, each with its trusted version or null. Guarded by m_mutex.
+    std::map<ChannelId, ConfigPtr> m_unreviewed;
 };
 
 /// Returns the NotFound error for an unknown channel.

@@ -132,7 +132,7 @@ struct Engine::Components
     LocalChannelService channelService{
         runner,   repository,     status,     compiler,
         deployer, workspaceFiles, connectors, options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{deployer, operations, workspace};
+    LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
     LocalConfigurationService configurationService{runner, workspace, globalScripts, alerts,

@@ -138,8 +138,21 @@ QFuture<int> LocalChannelService::findFreePort(int first)
 
 QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &xml)
 {
-    return m_runner.run([this, xml] {
-        Result<ImportOutcome> outcome = m_files.importXml(xml);
+    return runImport(xml, ChannelRepository::Origin::User, allPartsExceptPermissions());
+}
+
+QFuture<Result<ImportOutcome>> LocalChannelService::importUntrusted(const QByteArray &xml,
+                                                                    const ImportParts &accepted)
+{
+    return runImport(xml, ChannelRepository::Origin::UntrustedFile, accepted);
+}
+
+QFuture<Result<ImportOutcome>> LocalChannelService::runImport(const QByteArray &xml,
+                                                              ChannelRepository::Origin origin,
+                                                              const ImportParts &accepted)
+{
+    return m_runner.run([this, xml, origin, accepted] {
+        Result<ImportOutcome> outcome = m_files.importXml(xml, origin, accepted);
         if (outcome)
             addSettingWarnings(*outcome, m_repository, m_compiler);
         m_deployer.compareSharedCode();

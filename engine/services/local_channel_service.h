@@ -2,12 +2,12 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/services/channel_repository.h"
 
 namespace millrace {
 
 class ChannelCompiler;
 class ChannelDeployer;
-class ChannelRepository;
 class ConnectorRegistry;
 class RequestRunner;
 class StatusReporter;
@@ -35,10 +35,16 @@ public:
     QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override;
     QFuture<int> findFreePort(int first) override;
     QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override;
+    QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
+                                                   const ImportParts &accepted) override;
     QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override;
     QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) override;
 
 private:
+    QFuture<Result<ImportOutcome>> runImport(const QByteArray &xml,
+                                             ChannelRepository::Origin origin,
+                                             const ImportParts &accepted);
+
     RequestRunner &m_runner;
     ChannelRepository &m_repository;
     const StatusReporter &m_status;

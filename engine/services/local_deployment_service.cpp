@@ -2,8 +2,10 @@
 #include "engine/services/local_deployment_service.h"
 
 #include "engine/base/shared_promise.h"
+#include "engine/services/channel_compiler.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/channel_operations.h"
+#include "engine/services/request_runner.h"
 #include "engine/services/workspace_repository.h"
 
 namespace millrace {
@@ -22,9 +24,19 @@ QFuture<Result<void>> postTask(ChannelDeployer &deployer, const ChannelId &id,
 
 LocalDeploymentService::LocalDeploymentService(ChannelDeployer &deployer,
                                                ChannelOperations &operations,
-                                               const WorkspaceRepository &workspace)
-    : m_deployer(deployer), m_operations(operations), m_workspace(workspace)
+                                               const WorkspaceRepository &workspace,
+                                               const ChannelCompiler &compiler,
+                                               RequestRunner &runner)
+    : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
+      m_runner(runner)
 {}
+
+QFuture<Result<std::vector<ChannelReview>>> LocalDeploymentService::reviewImports(
+    const std::vector<ChannelId> &ids)
+{
+    return m_runner.run(
+        [this, ids]() -> Result<std::vector<ChannelReview>> { return m_compiler.review(ids); });
+}
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id)
 {

@@ -5,8 +5,10 @@
 
 namespace millrace {
 
+class ChannelCompiler;
 class ChannelDeployer;
 class ChannelOperations;
+class RequestRunner;
 class WorkspaceRepository;
 
 /// Implements DeploymentService for the engine in this process.
@@ -17,8 +19,11 @@ class LocalDeploymentService final : public DeploymentService
 public:
     /// The arguments must outlive this object.
     LocalDeploymentService(ChannelDeployer &deployer, ChannelOperations &operations,
-                           const WorkspaceRepository &workspace);
+                           const WorkspaceRepository &workspace, const ChannelCompiler &compiler,
+                           RequestRunner &runner);
 
+    QFuture<Result<std::vector<ChannelReview>>> reviewImports(
+        const std::vector<ChannelId> &ids) override;
     QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override;
     QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
                                                     const std::vector<ChannelId> &ids) override;
@@ -33,6 +38,8 @@ private:
     ChannelDeployer &m_deployer;
     ChannelOperations &m_operations;
     const WorkspaceRepository &m_workspace;
+    const ChannelCompiler &m_compiler;
+    RequestRunner &m_runner;
 };
 
 } // namespace millrace

@@ -175,7 +175,8 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
               .filePath(QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s));
     std::vector<PruneReport> reports;
     for (const ChannelId &id : m_channels.ids()) {
-        const Result<ChannelConfig> channel = m_channels.config(id);
+        // An imported retention period must not delete messages before the user deploys it.
+        const ChannelRepository::ConfigPtr channel = m_channels.trusted(id);
         if (!channel || channel->storageMode == StorageMode::Disabled || stop.stop_requested())
             continue;
         if (!channel->pruning.metadataDays && !channel->pruning.contentDays)

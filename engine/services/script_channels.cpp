@@ -51,6 +51,14 @@ Result<void> WorkspaceScriptChannels::operate(const ChannelId &channel, Operatio
 {
     if (!m_repository.find(channel))
         return noSuchChannel(channel);
+    const bool deploys = operation == Operation::Deploy
+        || (taskOf(operation) == ChannelDeployer::Task::Start && !m_deployer.isDeployed(channel));
+    if (deploys && m_repository.needsReview(channel)) {
+        // Like any failed operation, this does not fail the script.
+        Log::warning("engine", u"A script can't deploy an imported channel before a user has"_s,
+                     {{"channelId", channel}});
+        return {};
+    }
     m_deployer.post(
         channel, taskOf(operation), ChannelDeployer::Scope::Alone, [](Result<void> done) {
             if (!done)

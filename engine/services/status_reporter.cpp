@@ -53,6 +53,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.description = saved.description;
     result.revision = saved.revision;
     result.enabled = saved.enabled;
+    result.needsReview = m_repository.needsReview(saved.id);
     result.storageMode = saved.storageMode;
     result.problem = entry.problem;
     result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);

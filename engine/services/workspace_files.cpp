@@ -9,10 +9,13 @@
 #include "engine/services/alert_manager.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/import_screen.h"
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/workspace_repository.h"
 
 #include <QDateTime>
+
+#include <set>
 
 namespace millrace {
 
@@ -41,16 +44,21 @@ bool importedNothing(const ImportOutcome &outcome)
 {
     return outcome.channels.empty() && outcome.alerts.isEmpty() && outcome.groups.isEmpty()
         && outcome.tags.isEmpty() && outcome.libraries.isEmpty()
-        && outcome.configurationEntries == 0 && !outcome.globalScripts;
+        && outcome.configurationEntries == 0 && !outcome.globalScripts && outcome.held.empty();
 }
 
 } // namespace
 
-Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml)
+Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
+                                                ChannelRepository::Origin origin,
+                                                const ImportParts &accepted)
 {
     const Result<ImportFile> file = readChannels(xml);
     if (!file)
         return file.error();
+    const std::lock_guard importing(m_importMutex);
+    const bool isTrusted = origin == ChannelRepository::Origin::User;
+    ImportScreen screen = screenFor(*file, accepted);
     ImportOutcome outcome;
     outcome.warnings = file->warnings;
     std::optional<Error> lastError;
@@ -61,48 +69,122 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml)
         }
         return saved.ok();
     };
-    if (!file->libraries.empty() && succeeded(m_workspace.importLibraries(file->libraries)))
-        outcome.libraries = namesOf(file->libraries);
-    if (!file->groups.empty() && succeeded(m_workspace.importGroups(file->groups)))
-        outcome.groups = namesOf(file->groups);
-    if (!file->tags.empty() && succeeded(m_workspace.importTags(file->tags)))
-        outcome.tags = namesOf(file->tags);
-    if (file->configurationMap
-        && succeeded(m_workspace.importConfigurationMap(*file->configurationMap)))
-        outcome.configurationEntries = int(file->configurationMap->size());
-    for (const Alert &alert : file->alerts) {
-        if (succeeded(m_alerts.save(alert)))
-            outcome.alerts << alert.name;
-    }
-    if (file->globalScripts) {
-        if (const auto saved = m_globalScripts.save(*file->globalScripts); succeeded(saved)) {
+    // The global scripts come first, because they decide which libraries would run.
+    if (const auto scripts = file->globalScripts
+            ? screen.globalScripts(m_globalScripts.texts(), *file->globalScripts)
+            : std::nullopt) {
+        if (const auto saved = m_globalScripts.save(*scripts); succeeded(saved)) {
             outcome.globalScripts = true;
             outcome.warnings << *saved;
         }
     }
-    succeeded(importSettings(*file));
+    if (isTrusted) {
+        if (!file->libraries.empty() && succeeded(m_workspace.importLibraries(file->libraries)))
+            outcome.libraries = namesOf(file->libraries);
+    } else if (const auto notes = importUntrustedLibraries(file->libraries, screen);
+               succeeded(notes)) {
+        outcome.libraries = namesOf(file->libraries);
+        outcome.warnings << *notes;
+    }
+    if (!file->groups.empty() && succeeded(m_workspace.importGroups(file->groups)))
+        outcome.groups = namesOf(file->groups);
+    if (!file->tags.empty() && succeeded(m_workspace.importTags(file->tags)))
+        outcome.tags = namesOf(file->tags);
+    if (file->configurationMap) {
+        const ConfigurationMap entries = screen.configurationMap(m_workspace.configurationMap(),
+                                                                 *file->configurationMap);
+        if (succeeded(m_workspace.importConfigurationMap(entries)))
+            outcome.configurationEntries = int(entries.size());
+    }
+    for (const Alert &proposed : file->alerts) {
+        const std::optional<Alert> alert = screen.alert(m_alerts.alerts(), proposed);
+        if (alert && succeeded(m_alerts.save(*alert)))
+            outcome.alerts << alert->name;
+    }
+    succeeded(importSettings(*file, screen));
     for (const ChannelConfig &config : file->channels) {
-        if (const auto saved = m_channels.save(config); succeeded(saved)) {
+        const auto saved = isTrusted ? m_channels.save(config)
+                                     : importUntrustedChannel(config, screen);
+        if (succeeded(saved)) {
             outcome.channels.push_back(config.id);
             outcome.warnings << *saved;
         }
     }
+    outcome.held = screen.held();
     if (lastError && importedNothing(outcome))
         return *lastError;
     return outcome;
 }
 
-Result<void> WorkspaceFiles::importSettings(const ImportFile &file)
+ImportScreen WorkspaceFiles::screenFor(const ImportFile &file, const ImportParts &accepted) const
+{
+    std::vector<ChannelId> ids = m_channels.ids();
+    for (const ChannelConfig &config : file.channels)
+        ids.push_back(config.id);
+    std::set<ChannelId> trusted;
+    std::set<ChannelId> unreviewed;
+    for (const ChannelId &id : ids)
+        (m_channels.trusted(id) ? trusted : unreviewed).insert(id);
+    return ImportScreen(accepted, std::move(trusted), std::move(unreviewed));
+}
+
+Result<QStringList> WorkspaceFiles::importUntrustedChannel(ChannelConfig config,
+                                                           ImportScreen &screen)
+{
+    // The repository would merge any library left in the document, such as one in a repeated
+    // element.
+    std::vector<CodeTemplateLibrary> libraries;
+    std::vector<ChannelTag> tags;
+    for (PropertyTree before; before != config.document;) {
+        before = config.document;
+        const BundledParts parts = takeBundledParts(config);
+        libraries.insert(libraries.end(), parts.libraries.begin(), parts.libraries.end());
+        tags.insert(tags.end(), parts.tags.begin(), parts.tags.end());
+    }
+    auto warnings = m_channels.save(std::move(config), ChannelRepository::Origin::UntrustedFile);
+    if (!warnings)
+        return warnings;
+    if (const auto merged = m_workspace.importTags(tags); !merged)
+        *warnings << u"Left out: "_s + merged.error().message;
+    const auto notes = importUntrustedLibraries(libraries, screen);
+    *warnings << (notes ? *notes : QStringList(u"Left out: "_s + notes.error().message));
+    return warnings;
+}
+
+Result<QStringList> WorkspaceFiles::importUntrustedLibraries(
+    const std::vector<CodeTemplateLibrary> &libraries, ImportScreen &screen)
+{
+    QStringList warnings;
+    for (const CodeTemplateLibrary &proposed : libraries) {
+        const auto library = screen.library(m_workspace.libraries(), proposed,
+                                            m_globalScripts.texts());
+        if (!library)
+            continue;
+        const auto notes = m_workspace.importReviewedLibrary(*library);
+        if (!notes)
+            return notes;
+        warnings << *notes;
+    }
+    return warnings;
+}
+
+Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen &screen)
 {
     WorkspaceSettings settings = file.settings ? file.settings->workspace : m_workspace.settings();
     settings.clearGlobalMapAtRedeploy = file.clearGlobalMap.value_or(
         settings.clearGlobalMapAtRedeploy);
     settings.newChannelColumns = file.newChannelColumns.value_or(settings.newChannelColumns);
+    settings = screen.settings(m_workspace.settings(), settings);
     if (settings != m_workspace.settings()) {
         if (auto saved = m_workspace.saveSettings(settings); !saved)
             return saved;
     }
-    return file.settings ? m_pruner.setSettings(file.settings->pruner) : Result<void>();
+    if (!file.settings)
+        return {};
+    const Result<PrunerSettings> pruner = m_pruner.settings();
+    if (!pruner)
+        return pruner.error();
+    return m_pruner.setSettings(screen.pruner(*pruner, file.settings->pruner));
 }
 
 PropertyTree WorkspaceFiles::bundle(const ChannelConfig &config) const

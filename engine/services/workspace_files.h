@@ -2,15 +2,19 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/services/channel_repository.h"
+
+#include <mutex>
 
 namespace millrace {
 
 class AlertManager;
-class ChannelRepository;
 class GlobalScripts;
+class ImportScreen;
 class PruneScheduler;
 class WorkspaceRepository;
 
+struct CodeTemplateLibrary;
 struct ImportFile;
 
 /// Imports and exports channels and configuration in OIE's XML formats.
@@ -28,7 +32,9 @@ public:
 
     /// Stores each item of the file, and returns a warning for each one that is rejected. Fails
     /// with Invalid if the file is malformed, or with the last error if nothing could be stored.
-    Result<ImportOutcome> importXml(const QByteArray &xml);
+    /// Changes to parts that are not `accepted` are held back as ImportScreen decides.
+    Result<ImportOutcome> importXml(const QByteArray &xml, ChannelRepository::Origin origin,
+                                    const ImportParts &accepted);
 
     Result<QByteArray> exportChannel(const ChannelId &id) const;
     Result<QByteArray> exportGroup(const QString &id) const;
@@ -38,7 +44,11 @@ public:
     Result<QByteArray> exportWorkspace() const;
 
 private:
-    Result<void> importSettings(const ImportFile &file);
+    ImportScreen screenFor(const ImportFile &file, const ImportParts &accepted) const;
+    Result<QStringList> importUntrustedChannel(ChannelConfig config, ImportScreen &screen);
+    Result<QStringList> importUntrustedLibraries(const std::vector<CodeTemplateLibrary> &libraries,
+                                                 ImportScreen &screen);
+    Result<void> importSettings(const ImportFile &file, ImportScreen &screen);
     PropertyTree bundle(const ChannelConfig &config) const;
 
     ChannelRepository &m_channels;
@@ -46,6 +56,7 @@ private:
     GlobalScripts &m_globalScripts;
     AlertManager &m_alerts;
     PruneScheduler &m_pruner;
+    std::mutex m_importMutex; ///< Serializes imports. Locked before the repositories' mutexes.
 };
 
 } // namespace millrace

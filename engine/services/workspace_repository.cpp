@@ -275,6 +275,16 @@ Result<QStringList> WorkspaceRepository::importBundledLibraries(
     return notes;
 }
 
+Result<QStringList> WorkspaceRepository::importReviewedLibrary(const CodeTemplateLibrary &library)
+{
+    const std::lock_guard saving(m_saveMutex);
+    std::vector<CodeTemplateLibrary> all = libraries();
+    QStringList notes = mergeReviewedLibrary(all, library);
+    if (auto stored = put(std::move(all)); !stored)
+        return stored.error();
+    return notes;
+}
+
 Result<void> WorkspaceRepository::importConfigurationMap(const ConfigurationMap &others)
 {
     const std::lock_guard saving(m_saveMutex);

@@ -54,6 +54,8 @@ public:
     Result<void> importLibraries(const std::vector<CodeTemplateLibrary> &libraries);
     /// Returns the warnings of mergeBundledLibraries().
     Result<QStringList> importBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries);
+    /// Returns the warnings of mergeReviewedLibrary().
+    Result<QStringList> importReviewedLibrary(const CodeTemplateLibrary &library);
     Result<void> importConfigurationMap(const ConfigurationMap &map);
     /// Removes a deleted channel from all groups, tags and libraries.
     Result<void> removeChannel(const ChannelId &channel);

@@ -82,6 +82,8 @@ Page *SimulatedUser::page() const
 bool SimulatedUser::leave()
 {
     m_window->close();
+    if (m_window->isVisible() && !clickLink(u"Stop channels and quit"_s))
+        return false;
     return !m_window->isVisible() || failed(u"the window stays"_s);
 }
 

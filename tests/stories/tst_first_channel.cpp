@@ -141,6 +141,12 @@ void tst_FirstChannel::importStartSendAndRead()
     QVERIFY(waitForIdle());
     QVERIFY(notice->text().contains(u"Imported ADT example"_s));
     QVERIFY(m_person->clickLink(u"Deploy now"_s));
+    QVERIFY(waitForIdle());
+    QWidget *review = QApplication::activeModalWidget();
+    QVERIFY(review);
+    QTest::mouseClick(review->findChild<QWidget *>(u"reviewDeploy"_s), Qt::LeftButton);
+    notice->activateWindow(); // Offscreen, there is no window manager to do it.
+    QVERIFY(QTest::qWaitForWindowActive(notice->window()));
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier); // the dashboard
     const auto count = [this](const char *heading) {
         return m_person->cell("dashboardTree", channelName, QLatin1String(heading));

@@ -284,6 +284,15 @@ private Q_SLOTS:
         QCOMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
                  size_t(2));
+        // The library reaches other channels only once that is accepted.
+        QVERIFY(!engine().configuration().codeTemplateLibraries().front().includeNewChannels);
+        for (const QString &name : {u"accept.code-templates"_s, u"importApply"_s}) {
+            auto *choice = m_page->findChild<QAbstractButton *>(name);
+            QVERIFY(choice);
+            choice->click();
+        }
+        QVERIFY(waitForIdle());
+        QVERIFY(engine().configuration().codeTemplateLibraries().front().includeNewChannels);
         m_page->importFile(m_workspace->file(u"junk.xml"_s, "junk"));
         QVERIFY(waitForIdle());
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);

@@ -578,6 +578,7 @@ void tst_Dashboard::reportsQueuedMessages()
     QVERIFY(waitForIdle());
     QVERIFY(m_channels->find(id)->statistics.current.queued > 0);
     m_commands->run(ChannelCommands::Command::Deploy, id);
+    QVERIFY(waitForIdle());
     QCOMPARE(noticeRaised.count(), 1);
     QVERIFY2(noticeRaised.first().at(0).toString().contains(u"queue_retry"_s),
              qPrintable(noticeRaised.first().at(0).toString()));

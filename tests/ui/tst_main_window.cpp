@@ -12,6 +12,7 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/review/diff_view.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/importer.h"
 #include "ui/shell/main_window.h"
@@ -28,6 +29,7 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -41,6 +43,7 @@
 #include <QToolBar>
 #include <QToolButton>
 #include <QTreeView>
+#include <QTreeWidget>
 #include <QUndoStack>
 
 namespace tst_main_window {
@@ -64,6 +67,11 @@ private Q_SLOTS:
     void fileErrorsIncludeLocation();
     void reportsDroppedFiles();
     void importOffersDeploy();
+    void firstDeployShowsAccesses();
+    void conflictingTemplateIsShownAsDiff();
+    void diffAlignsLines();
+    void exportsAllSelectedChannels();
+    void quitNamesRunningChannelsAndQueues();
     void confirmsImportOverExisting();
     void aChannelMadeThisMomentCanBeOpened();
     void copiesLeaveSharedPartsUnchanged();
@@ -98,6 +106,9 @@ private:
         return m_window->findChild<T *>(QLatin1String(name));
     }
     MessageBar *notice() const { return find<MessageBar>("notice"); }
+    MessageBar *question() const { return find<MessageBar>("question"); }
+    MessageBar *importQuestion() const { return find<MessageBar>("importQuestion"); }
+    void clickInDialog(const char *button) const;
     void clickLink(QWidget *bar, const QString &text) const;
     void click(QWidget *widget) const { QTest::mouseClick(widget, Qt::LeftButton); }
     QAction *action(const QString &text) const;
@@ -135,6 +146,17 @@ void tst_MainWindow::clickLink(QWidget *bar, const QString &text) const
         }
     }
     QFAIL(qPrintable(u"no link "_s + text));
+}
+
+void tst_MainWindow::clickInDialog(const char *button) const
+{
+    QVERIFY(waitForIdle());
+    const QWidget *dialog = QApplication::activeModalWidget();
+    QVERIFY(dialog);
+    auto *found = dialog->findChild<QAbstractButton *>(QLatin1String(button));
+    QVERIFY(found);
+    found->click();
+    QVERIFY(waitForIdle());
 }
 
 QAction *tst_MainWindow::action(const QString &text) const
@@ -327,8 +349,127 @@ void tst_MainWindow::importOffersDeploy()
     QVERIFY(notice()->isVisible());
     QVERIFY(notice()->text().contains(u"Imported ADT example"_s));
     clickLink(notice(), u"Deploy now"_s);
-    QVERIFY(waitForIdle());
+    clickInDialog("reviewDeploy");
     QVERIFY(channel(u"ADT example"_s)->state == ChannelState::Started);
+}
+
+void tst_MainWindow::firstDeployShowsAccesses()
+{
+    const int port = freePort();
+    PropertyTree document = authoring::readChannelFile(exampleChannel(port))->document;
+    document.set("undeployScript", "if (false) java.lang.Runtime.getRuntime().exec('wipe');");
+    m_window->openFiles({m_workspace->file(u"adt.xml"_s, writeProperties(document))});
+    QVERIFY(waitForIdle());
+    clickLink(notice(), u"Deploy now"_s);
+    QVERIFY(waitForIdle());
+    const auto *tree = find<QTreeWidget>("reviewAccesses");
+    QVERIFY(tree);
+    const auto targetOf = [tree](const QString &kind) {
+        const auto rows = tree->findItems(kind, Qt::MatchExactly | Qt::MatchRecursive);
+        return rows.isEmpty() ? QString() : rows.front()->text(1);
+    };
+    QVERIFY(targetOf(u"Runs programs"_s).contains(u"exec('wipe')"_s));
+    QCOMPARE(targetOf(u"Listens on"_s), u"127.0.0.1:%1"_s.arg(port));
+    clickInDialog("reviewCancel");
+    QCOMPARE(channel(u"ADT example"_s)->state, ChannelState::Undeployed);
+
+    // Cloning is no way around the review, and deploying ends it.
+    m_window->navigateTo({u"channel"_s, exampleChannelId(), {}});
+    m_window->registry()->run(u"channel.clone"_s);
+    QVERIFY(waitForIdle());
+    m_window->registry()->run(u"channel.deploy"_s);
+    clickInDialog("reviewDeploy");
+    QCOMPARE(channel(u"ADT example copy"_s)->state, ChannelState::Started);
+    QVERIFY(!channel(u"ADT example copy"_s)->needsReview);
+}
+
+void tst_MainWindow::conflictingTemplateIsShownAsDiff()
+{
+    ConfigurationService &configuration = m_workspace->engine().configuration();
+    const ChannelId id = deployed(u"Lab"_s);
+    const CodeTemplate mine{u"pad"_s, "var mine;", {CodeContext::Deploy}, u"c1"_s};
+    QVERIFY(await(configuration.saveCodeTemplateLibraries(
+                      {{u"l1"_s, u"Text"_s, {}, 1, false, {id}, {}, {mine}}}))
+                .ok());
+    QByteArray xml = await(m_workspace->engine().channels().exportChannel(id)).value();
+    xml.replace("var mine;", "var theirs;").replace("<revision>1<", "<revision>9<");
+    const auto importCopy = [&] {
+        m_window->openFiles({m_workspace->file(u"lab.xml"_s, xml)});
+        QVERIFY(waitForIdle());
+        clickLink(importQuestion(), u"Import as copy"_s);
+        QVERIFY(waitForIdle());
+    };
+    const auto code = [&] {
+        return configuration.codeTemplateLibraries().front().templates.front().code;
+    };
+
+    importCopy();
+    const auto *diff = find<QPlainTextEdit>("diff");
+    QVERIFY(diff && diff->toPlainText().contains(u"Text / pad\n- var mine;\n+ var theirs;"_s));
+    clickInDialog("importKeep");
+    QCOMPARE(code(), mine.code);
+    QVERIFY(notice()->text().contains(u"Changes not applied: Code templates."_s));
+
+    importCopy();
+    clickInDialog("accept.code-templates");
+    clickInDialog("importApply");
+    QCOMPARE(code(), QByteArray("var theirs;"));
+    QCOMPARE(m_workspace->engine().channels().snapshots().size(), size_t(3));
+}
+
+void tst_MainWindow::diffAlignsLines()
+{
+    QCOMPARE(diffLines(u"a\nb\nc\nd\ne"_s, u"a\nc\nx\nd\ny\ne"_s).join(u'|'),
+             u"  a|- b|  c|+ x|  d|+ y|  e"_s);
+    QCOMPARE(diffLines({}, u"// a\rb"_s).join(u'|'), u"+ // a|+ b"_s);
+}
+
+void tst_MainWindow::exportsAllSelectedChannels()
+{
+    deployed(u"One"_s);
+    deployed(u"Two"_s);
+    const QDir folder = QFileInfo(m_workspace->file(u"One.xml"_s, "older")).dir();
+    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    QVERIFY(waitForIdle());
+    find<QTreeView>("dashboardTree")->selectAll();
+    m_window->registry()->run(u"channel.export"_s);
+    auto *dialog = m_window->findChild<QFileDialog *>();
+    QVERIFY(dialog);
+    dialog->setDirectory(folder);
+    static_cast<QDialog *>(dialog)->accept();
+    QVERIFY(waitForIdle());
+    QCOMPARE(folder.entryList({u"*.xml"_s}).join(u'|'), u"One (2).xml|One.xml|Two.xml"_s);
+}
+
+void tst_MainWindow::quitNamesRunningChannelsAndQueues()
+{
+    Engine &engine = m_workspace->engine();
+    QByteArray xml = exampleChannel(freePort());
+    xml.replace("<queueEnabled>false<", "<queueEnabled>true<");
+    const ChannelId id = exampleChannelId();
+    QVERIFY(await(engine.channels().importXml(xml)).ok());
+    QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(await(engine.deployment().stopConnector(id, 1)).ok());
+    RawMessage message;
+    message.content = sampleMessages().front().content;
+    QVERIFY(await(engine.messages().send(id, message)).ok());
+    QTRY_COMPARE_WITH_TIMEOUT(channel(u"ADT example"_s)->statistics.current.queued, 1,
+                              pollTimeoutMs);
+
+    // The question about unsaved edits ends when they are saved.
+    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Lab"_s);
+    m_window->close();
+    QVERIFY(question()->text().contains(u"stop receiving and sending: ADT example."_s));
+    m_window->registry()->run(u"file.save"_s);
+    QVERIFY(waitForIdle());
+    QVERIFY(m_window->isVisible() && !question()->isVisible());
+
+    m_window->close();
+    QVERIFY(m_window->isVisible());
+    QVERIFY2(question()->text().contains(u"runs again: Lab (1)."_s),
+             qPrintable(question()->text()));
+    clickLink(question(), u"Stop channels and quit"_s);
+    QVERIFY(!m_window->isVisible());
 }
 
 // An edited channel was lost to an older file of it, with only a green "Imported".
@@ -348,15 +489,16 @@ void tst_MainWindow::confirmsImportOverExisting()
     QVERIFY(await(engine.channels().saveChannel(*authoring::readChannel(document))).ok());
 
     const auto isAsked = [this] {
-        return notice()->isVisible()
-            && notice()->text().contains(u"ADT example already exists in this workspace."_s);
+        return importQuestion()->isVisible()
+            && importQuestion()->text().contains(
+                u"ADT example already exists in this workspace."_s);
     };
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
-    QVERIFY(!notice()->text().contains(u"unsaved"_s));
-    clickLink(notice(), u"Cancel"_s);
-    QVERIFY(!notice()->isVisible());
+    QVERIFY(!importQuestion()->text().contains(u"unsaved"_s));
+    clickLink(importQuestion(), u"Cancel"_s);
+    QVERIFY(!importQuestion()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
     QCOMPARE(engine.channels().snapshots().size(), size_t(1));
 
@@ -364,7 +506,7 @@ void tst_MainWindow::confirmsImportOverExisting()
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
-    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
+    click(importQuestion()->findChild<QWidget *>(u"messageBarClose"_s));
     m_window->openFiles({m_workspace->file(
         u"other.xml"_s, fillTemplate(channelTemplates()[1], {u"Other"_s, freePort(), {}}))});
     QVERIFY(waitForIdle());
@@ -372,24 +514,23 @@ void tst_MainWindow::confirmsImportOverExisting()
     QVERIFY(!isAsked());
     QCOMPARE(description(), QByteArray("Mine"));
 
-    // Another notice replaced the question. Closing it reports the outcome of the import.
+    // Other imports and their notices proceed while the question is open. Escape cancels it.
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
+    m_window->openFiles({m_workspace->file(
+        u"third.xml"_s, fillTemplate(channelTemplates()[1], {u"Third"_s, freePort(), {}}))});
+    QVERIFY(waitForIdle());
+    QVERIFY(notice()->text().contains(u"Imported Third"_s));
     QVERIFY(isAsked());
-    m_window->navigateTo({u"channel"_s, u"nowhere"_s, {}});
+    QTest::keyClick(m_window.get(), Qt::Key_Escape);
     QVERIFY(!isAsked());
-    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
-    QVERIFY(notice()->isVisible());
-    QCOMPARE(notice()->text(),
-             u"Nothing was imported. ADT example already exists in this workspace."_s);
-    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
-    QVERIFY(!notice()->isVisible());
+    QCOMPARE(notice()->text().trimmed(), u"Not imported: adt.xml."_s);
     QCOMPARE(description(), QByteArray("Mine"));
 
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
-    clickLink(notice(), u"Import as copy"_s);
+    clickLink(importQuestion(), u"Import as copy"_s);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"ADT example copy"_s));
     QVERIFY(channel(u"ADT example copy"_s)->id != id);
@@ -400,9 +541,9 @@ void tst_MainWindow::confirmsImportOverExisting()
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
-    QVERIFY2(notice()->text().contains(u"discards unsaved edits of Half done"_s),
-             qPrintable(notice()->text()));
-    clickLink(notice(), u"Replace"_s);
+    QVERIFY2(importQuestion()->text().contains(u"discards unsaved edits of Half done"_s),
+             qPrintable(importQuestion()->text()));
+    clickLink(importQuestion(), u"Replace"_s);
     QVERIFY(waitForIdle());
     QVERIFY(description() != "Mine");
     QVERIFY(!page->isModified());
@@ -427,9 +568,9 @@ void tst_MainWindow::copiesLeaveSharedPartsUnchanged()
     QVERIFY(backup.ok());
     m_window->openFiles({m_workspace->file(u"backup.xml"_s, *backup)});
     QVERIFY(waitForIdle());
-    QVERIFY(notice()->isVisible()
-            && notice()->text().contains(u"already exists in this workspace"_s));
-    clickLink(notice(), u"Import as copy"_s);
+    QVERIFY(importQuestion()->isVisible()
+            && importQuestion()->text().contains(u"already exists in this workspace"_s));
+    clickLink(importQuestion(), u"Import as copy"_s);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"ADT example copy"_s));
     const std::vector<CodeTemplateLibrary> libraries =
@@ -451,7 +592,8 @@ void tst_MainWindow::deployingSavesFirst()
     QTest::keyClick(m_window.get(), Qt::Key_F9);
     QVERIFY(waitForIdle());
     QCOMPARE(channel(u"Edited"_s)->deployedRevision, revision + 1);
-    QVERIFY(notice()->isVisible() && notice()->text().trimmed() == u"Edited is deployed."_s);
+    // The notice hides itself after a while, but keeps its text.
+    QCOMPARE(notice()->text().trimmed(), u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
 }
@@ -511,12 +653,12 @@ void tst_MainWindow::removeWarnsAboutDataLoss()
     QVERIFY(waitForIdle());
     action(u"Remove channel…"_s)->trigger();
     QVERIFY(waitForIdle());
-    QVERIFY(notice()->text().contains(u"Remove Doomed?"_s));
-    clickLink(notice(), u"Keep channel"_s);
-    QVERIFY(!notice()->isVisible());
+    QVERIFY(question()->text().contains(u"Remove Doomed?"_s));
+    clickLink(question(), u"Keep channel"_s);
+    QVERIFY(!question()->isVisible());
     QVERIFY(channel(u"Doomed"_s));
     action(u"Remove channel…"_s)->trigger();
-    clickLink(notice(), u"Remove channel and messages"_s);
+    clickLink(question(), u"Remove channel and messages"_s);
     QVERIFY(waitForIdle());
     QVERIFY(!channel(u"Doomed"_s));
     QVERIFY(!m_window->findChild<MessageBrowser *>());
@@ -705,7 +847,7 @@ void tst_MainWindow::failuresStayInTheWindow()
     QVERIFY(waitForIdle());
     QVERIFY(notice()->text().contains(u"Imported Second"_s));
     clickLink(notice(), u"Deploy now"_s);
-    QVERIFY(waitForIdle());
+    clickInDialog("reviewDeploy");
     QVERIFY(notice()->text().contains(u"Second could not be deployed"_s));
     QVERIFY2(notice()->text().contains(QString::number(port)), qPrintable(notice()->text()));
     QVERIFY(!QApplication::activeModalWidget());
@@ -861,11 +1003,12 @@ void tst_MainWindow::quitPromptsForUnsavedChanges()
     Page *page = m_window->pages()->current();
     m_window->close();
     QVERIFY(m_window->isVisible());
-    QVERIFY2(notice()->text().contains(u"Not saved: Unsaved too"_s), qPrintable(notice()->text()));
-    clickLink(notice(), u"Cancel"_s);
+    QVERIFY2(question()->text().contains(u"Not saved: Unsaved too"_s),
+             qPrintable(question()->text()));
+    clickLink(question(), u"Cancel"_s);
     QVERIFY(m_window->isVisible() && page->isModified());
     m_window->close();
-    clickLink(notice(), u"Save all and quit"_s);
+    clickLink(question(), u"Save all and quit"_s);
     QVERIFY(waitForIdle());
     QVERIFY(!m_window->isVisible());
     QVERIFY(channel(u"Unsaved too"_s)->revision > revision);
@@ -882,7 +1025,7 @@ void tst_MainWindow::failedSaveDoesNotQuitLater()
     schedule->selectAll();
     QTest::keyClicks(schedule, u"every day"_s);
     m_window->close();
-    clickLink(notice(), u"Save all and quit"_s);
+    clickLink(question(), u"Save all and quit"_s);
     QVERIFY(waitForIdle());
     QVERIFY(page->findChild<QWidget *>(u"prunerProblem"_s)->isVisible());
     QVERIFY(m_window->isVisible() && page->isModified());
@@ -923,19 +1066,19 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
         m_window.get(),
         &MainWindow::rebuildRequested); // as another workspace does, without a dialog of files
     m_window->registry()->run(u"view.scale.150"_s);
-    clickLink(notice(), u"Discard and continue"_s);
+    clickLink(question(), u"Discard and continue"_s);
     QCOMPARE(asked.size(), 1);
     QCoreApplication::processEvents();
     QCOMPARE(copies(), 1U);
     m_window->close();
     QVERIFY(m_window->isVisible());
-    QVERIFY2(notice()->text().contains(u"Not saved: Stays"_s), qPrintable(notice()->text()));
+    QVERIFY2(question()->text().contains(u"Not saved: Stays"_s), qPrintable(question()->text()));
     // Where the window goes, they go with it.
     connect(
         m_window.get(), &MainWindow::rebuildRequested, this, [this] { m_window.reset(); },
         Qt::QueuedConnection);
     m_window->registry()->run(u"view.scale.200"_s);
-    clickLink(notice(), u"Discard and continue"_s);
+    clickLink(question(), u"Discard and continue"_s);
     QVERIFY(waitForIdle());
     QVERIFY(!m_window);
     QCOMPARE(copies(), 0U);

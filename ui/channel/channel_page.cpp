@@ -15,6 +15,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/forms/property_check.h"
 #include "ui/problems/problem_list.h"
+#include "ui/review/deploy_review.h"
 #include "ui/scripts/channel_scripts_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -524,6 +525,12 @@ void ChannelPage::saveAndDeploy()
 }
 
 void ChannelPage::deploy()
+{
+    m_header->setBusy({});
+    whenReviewed(m_deploymentService, {m_document->id()}, this, [this] { deployReviewed(); });
+}
+
+void ChannelPage::deployReviewed()
 {
     m_header->setBusy(tr("Deploying…"));
     whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_document->id()),

@@ -82,6 +82,7 @@ private:
     void syncWithEngine();
     void showProblems();
     void deploy();
+    void deployReviewed();
     void goToItem(const NavigationTarget &location);
     void focusPart();
     void goToFlowTarget(const FlowTarget &subpath);

@@ -4,6 +4,7 @@
 #include "engine/base/when_ready.h"
 
 #include "ui/document/channel_documents.h"
+#include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
@@ -149,9 +150,15 @@ void ChannelCommands::trigger(Command command)
     case Command::SendMessage: Q_EMIT sendRequested(fitting.front()); return;
     case Command::Edit: Q_EMIT editRequested(fitting.front()); return;
     case Command::Rename: run(command, fitting.front()); return;
-    case Command::Clone: Q_EMIT cloneRequested(fitting.front()); return;
-    case Command::Export: Q_EMIT exportRequested(fitting.front()); return;
-    case Command::Remove: Q_EMIT removeRequested(fitting.front()); return;
+    case Command::Remove:
+        Q_EMIT removeRequested(fitting.front());
+        return;
+        // The others apply to all.
+    case Command::Clone:
+        for (const ChannelId &id : fitting)
+            Q_EMIT cloneRequested(id);
+        return;
+    case Command::Export: Q_EMIT exportRequested(fitting); return;
     case Command::RemoveMessages: Q_EMIT removeMessagesRequested(fitting); return;
     case Command::ClearStatistics: Q_EMIT clearStatisticsRequested(fitting); return;
     case Command::Messages:
@@ -200,7 +207,8 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
         runAction(ids);
 }
 
-// Saves the channels in order. One that fails to save is reported and skipped.
+// Saves the channels in order, then has imported ones reviewed. One that fails to save is reported
+// and skipped.
 void ChannelCommands::whenSaved(
     std::vector<ChannelId> ids,
     const std::function<void(const std::vector<ChannelId> &saved)> &then)
@@ -231,7 +239,7 @@ void ChannelCommands::whenSaved(
         document->save();
         return;
     }
-    then(ids);
+    whenReviewed(m_deploymentService, ids, this, [ids, then] { then(ids); });
 }
 
 void ChannelCommands::deploy(const ChannelId &id)

@@ -95,7 +95,7 @@ Q_SIGNALS:
     void editRequested(const QString &channelId);
     void renameRequested(const QString &channelId);
     void cloneRequested(const QString &channelId);
-    void exportRequested(const QString &channelId);
+    void exportRequested(const std::vector<QString> &channelIds);
     void removeRequested(const QString &channelId);
 
 private:

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/document/channel_edits.h"
+#include "ui/review/deploy_review.h"
 
 #include <QDir>
 #include <QUuid>
@@ -33,7 +34,7 @@ void ChannelMaker::makeExample()
         const bool isDeployed = example->state != ChannelState::Undeployed;
         Q_EMIT made(id);
         if (!isDeployed)
-            deploy(id, {});
+            whenReviewed(m_deploymentService, {id}, this, [this, id] { deploy(id, {}); });
         return;
     }
     std::deque<QByteArray> messages;
@@ -62,7 +63,7 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
                        m_configurationService.workspaceSettings().newChannelColumns);
     const QByteArray xml = writeProperties(channel->document);
     if (chosen.isBlank)
-        store(xml);
+        openWhenStored(m_channelService.importXml(xml));
     else
         make(xml);
 }
@@ -86,7 +87,10 @@ void ChannelMaker::storeCopy(const Result<QByteArray> &file)
     copy->document.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
     copy->document.set("name", name.toUtf8());
     copy->document.set("revision", "1");
-    store(writeProperties(copy->document));
+    const QByteArray xml = writeProperties(copy->document);
+    const ChannelSnapshot *original = m_channels.find(copy->id);
+    openWhenStored(original && !original->needsReview ? m_channelService.importXml(xml)
+                                                      : m_channelService.importUntrusted(xml, {}));
 }
 
 QString ChannelMaker::copyName(const QString &name,
@@ -98,9 +102,9 @@ QString ChannelMaker::copyName(const QString &name,
     return copy;
 }
 
-void ChannelMaker::store(const QByteArray &xml)
+void ChannelMaker::openWhenStored(const QFuture<Result<ImportOutcome>> &stored)
 {
-    whenReady(this, m_channelService.importXml(xml), [this](const Result<ImportOutcome> &result) {
+    whenReady(this, stored, [this](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
             Q_EMIT failed(tr("The channel could not be created."),
                           result.ok() ? QString() : result.error().message);

@@ -54,7 +54,7 @@ Q_SIGNALS:
 
 private:
     void storeCopy(const Result<QByteArray> &file);
-    void store(const QByteArray &xml);
+    void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages);
     void sendNext(const ChannelId &id, std::deque<QByteArray> messages);
 

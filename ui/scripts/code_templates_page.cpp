@@ -7,6 +7,7 @@
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/write_file.h"
+#include "ui/review/import_review_dialog.h"
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
 #include "ui/scripts/code_template_tree.h"
@@ -22,6 +23,7 @@
 #include <QBoxLayout>
 #include <QFile>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QLabel>
 #include <QSettings>
 #include <QShortcut>
@@ -97,15 +99,6 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     });
     connect(&m_configurationService, &ConfigurationService::workspaceChanged, this,
             &CodeTemplatesPage::followWorkspace);
-    connect(&m_importing, &QFutureWatcherBase::finished, this, [this] {
-        if (const Result<ImportOutcome> outcome = m_importing.result(); !outcome)
-            failed(tr("The file was not imported."), outcome.error().message);
-        else if (outcome->libraries.isEmpty())
-            m_bar->show(MessageBar::Kind::Warning,
-                        tr("There is no code template library in the file."));
-        else
-            m_libraries.reload();
-    });
     connect(m_templateForm->editor(), &ScriptEditor::cursorMoved, this, &Page::statusTextChanged);
     showLibraries();
     choose(m_libraries.all().empty() ? QString() : m_libraries.all().front().id);
@@ -261,7 +254,7 @@ void CodeTemplatesPage::showLibraries()
 
 void CodeTemplatesPage::followWorkspace()
 {
-    if (m_libraries.isSaving() || m_importing.isRunning() || !m_libraries.isOutdated())
+    if (m_libraries.isSaving() || !m_libraries.isOutdated())
         return;
     if (!m_libraries.isModified())
         m_libraries.reload();
@@ -358,36 +351,62 @@ void CodeTemplatesPage::importFile(const QString &path)
     if (!templates)
         failed(tr("The file was not imported."), templates.error().message);
     else if (templates->empty())
-        importLibraries(xml);
+        importLibraries(QFileInfo(path).fileName(), xml);
     else
-        askAboutDuplicates(*templates);
+        askAboutDuplicates(QFileInfo(path).fileName(), *templates);
 }
 
 // The engine saves imported libraries directly, so there must be no unsaved edits.
-void CodeTemplatesPage::importLibraries(const QByteArray &xml)
+void CodeTemplatesPage::importLibraries(const QString &fileName, const QByteArray &xml)
 {
+    const auto imported = [this](const Result<ImportOutcome> &outcome) {
+        if (!outcome)
+            failed(tr("The file was not imported."), outcome.error().message);
+        else if (outcome->libraries.isEmpty())
+            m_bar->show(MessageBar::Kind::Warning,
+                        tr("There is no code template library in the file."));
+        else if (!outcome->warnings.isEmpty())
+            m_bar->show(MessageBar::Kind::Warning, tr("Imported."), outcome->warnings.join(u'\n'));
+        followWorkspace();
+    };
     whenSaved(tr("There are unsaved changes."), tr("Save and import"),
-              [this, xml] { m_importing.setFuture(m_channelService.importXml(xml)); });
+              [this, fileName, xml, imported] {
+                  importWithReview(m_channelService, fileName, xml, this, imported);
+              });
 }
 
-void CodeTemplatesPage::askAboutDuplicates(std::vector<CodeTemplate> templates)
+void CodeTemplatesPage::askAboutDuplicates(const QString &fileName,
+                                           std::vector<CodeTemplate> templates)
 {
     QStringList known;
-    for (const CodeTemplate &codeTemplate : templates) {
-        if (const CodeTemplateLibrary *library = m_libraries.libraryOf(codeTemplate.id))
-            known << u"%1 / %2"_s.arg(library->name,
-                                      m_libraries.codeTemplate(codeTemplate.id)->name);
+    std::vector<HeldChange> changes;
+    for (const CodeTemplate &theirs : templates) {
+        const CodeTemplate *ours = m_libraries.codeTemplate(theirs.id);
+        if (!ours)
+            continue;
+        known << u"%1 / %2"_s.arg(m_libraries.libraryOf(theirs.id)->name, ours->name);
+        changes.push_back({ImportPart::CodeTemplates, known.last(), QString::fromUtf8(ours->code),
+                           QString::fromUtf8(theirs.code)});
     }
+    const auto replace = [this, templates] {
+        importTemplates(templates, CodeLibraries::Known::Replace);
+    };
+    const auto compare = [this, fileName, changes, replace] {
+        auto *dialog = new ImportReviewDialog(fileName, changes, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, replace);
+        dialog->open();
+    };
     if (known.isEmpty())
-        return importTemplates(templates, CodeLibraries::Known::Replace);
+        return replace();
     m_bar->show(MessageBar::Kind::Warning,
                 known.size() == 1 ? tr("The code template already exists.")
                                   : tr("Some code templates already exist."),
                 known.join(u", "_s),
-                {{tr("Replace"),
-                  [this, templates] { importTemplates(templates, CodeLibraries::Known::Replace); }},
+                {{tr("Replace"), replace},
                  {tr("Import a copy"),
-                  [this, templates] { importTemplates(templates, CodeLibraries::Known::Copy); }}});
+                  [this, templates] { importTemplates(templates, CodeLibraries::Known::Copy); }},
+                 {tr("Show differences"), compare}});
 }
 
 // Imported templates are ordinary edits that can be undone.

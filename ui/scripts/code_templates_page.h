@@ -67,8 +67,8 @@ private:
     void duplicateCurrent();
     void removeCurrent();
     void chooseImport();
-    void importLibraries(const QByteArray &xml);
-    void askAboutDuplicates(std::vector<CodeTemplate> templates);
+    void importLibraries(const QString &fileName, const QByteArray &xml);
+    void askAboutDuplicates(const QString &fileName, std::vector<CodeTemplate> templates);
     void importTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known);
     void chooseExport();
     /// Calls `run` now if there are no unsaved edits, and otherwise offers to save first.
@@ -86,7 +86,6 @@ private:
     CodeLibraryForm *m_libraryForm = nullptr;
     CodeTemplateForm *m_templateForm = nullptr;
     std::function<void()> m_afterSave;
-    QFutureWatcher<Result<ImportOutcome>> m_importing;
 };
 
 } // namespace millrace::ui

@@ -26,11 +26,12 @@ using namespace std::chrono_literals;
 
 ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
                                ChannelList &channels, ChannelCommands &commands,
-                               ChannelMaker &maker, ChannelDocuments &documents, MessageBar *notice,
+                               ChannelMaker &maker, ChannelDocuments &documents, const Bars &bars,
                                QWidget *window)
     : QObject(window), m_channelService(channelService), m_messageService(messageService),
       m_channels(channels), m_commands(commands), m_documents(documents),
-      m_importer(channelService), m_notice(notice), m_window(window)
+      m_importer(channelService, window), m_notice(bars.notice), m_question(bars.question),
+      m_importQuestion(bars.importQuestion), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
@@ -47,15 +48,11 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
             &ChannelDialogs::askRemoveMessages);
     connect(&commands, &ChannelCommands::clearStatisticsRequested, this,
             &ChannelDialogs::askClearStatistics);
-    // A notice must not replace a pending question.
     connect(&commands, &ChannelCommands::noticeRaised, this,
             [this](const QString &lead, const QString &text) {
-                if (!m_notice->asks())
-                    m_notice->show(MessageBar::Kind::Info, lead, text);
+                m_notice->show(MessageBar::Kind::Info, lead, text);
             });
     connect(&commands, &ChannelCommands::deployed, this, [this](const QString &lead) {
-        if (m_notice->asks())
-            return;
         m_notice->show(MessageBar::Kind::Good, lead);
         QTimer::singleShot(6s, m_notice, [notice = m_notice, text = m_notice->text()] {
             if (notice->text() == text)
@@ -64,7 +61,7 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
     });
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
     connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);
-    connect(m_notice, &MessageBar::dismissed, this, &ChannelDialogs::noticeClosed);
+    connect(m_importQuestion, &MessageBar::dismissed, this, &ChannelDialogs::cancelImport);
     connect(&m_importer, &Importer::finished, this, &ChannelDialogs::showImport);
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
@@ -154,33 +151,23 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
         lines << tr("Replacing discards unsaved edits of %1.").arg(unsaved.join(tr(", ")));
     const auto goOn = [this, ids, unsaved, unsavedNow](Importer::Known choice) {
         return [this, ids, unsaved, unsavedNow, choice] {
-            m_notice->dismiss();
+            m_importQuestion->dismiss();
             if (choice == Importer::Known::Replace && unsavedNow().size() > unsaved.size())
                 confirmReplace(ids); // There are new edits that the question did not cover.
             else
                 m_importer.goOn(choice);
         };
     };
-    m_notice->show(MessageBar::Kind::Warning, lead, lines.join(QLatin1Char('\n')),
-                   {{tr("Replace"), goOn(Importer::Known::Replace)},
-                    {tr("Import as copy"), goOn(Importer::Known::Copy)},
-                    {tr("Cancel"), [this] {
-                         m_notice->dismiss();
-                         m_importer.cancel();
-                     }}});
-    m_importQuestion = m_notice->text();
-    m_knownSentence = lead;
+    m_importQuestion->show(MessageBar::Kind::Warning, lead, lines.join(QLatin1Char('\n')),
+                           {{tr("Replace"), goOn(Importer::Known::Replace)},
+                            {tr("Import as copy"), goOn(Importer::Known::Copy)},
+                            {tr("Cancel"), [this] { m_importQuestion->cancel(); }}});
 }
 
-// Closing the import confirmation cancels the import. If another notice replaced the confirmation,
-// the user is informed.
-void ChannelDialogs::noticeClosed()
+void ChannelDialogs::cancelImport()
 {
-    if (!m_importer.isWaiting())
-        return;
-    m_importer.cancel();
-    if (m_notice->text() != m_importQuestion)
-        m_notice->show(MessageBar::Kind::Info, tr("Nothing was imported."), m_knownSentence);
+    m_notice->show(MessageBar::Kind::Info,
+                   tr("Not imported: %1.").arg(m_importer.cancel().join(tr(", "))));
 }
 
 void ChannelDialogs::showImport(const Importer::Outcome &outcome)
@@ -238,9 +225,43 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
     m_sendDialog->activateWindow();
 }
 
-void ChannelDialogs::chooseExport(const ChannelId &id)
+void ChannelDialogs::chooseExport(const std::vector<ChannelId> &ids)
 {
-    exportTo(m_channels.name(id), m_channelService.exportChannel(id));
+    if (ids.size() == 1) {
+        exportTo(m_channels.name(ids.front()), m_channelService.exportChannel(ids.front()));
+        return;
+    }
+    auto *dialog = new QFileDialog(m_window, tr("Export %1").arg(namesOf(ids)));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, ids](const QString &folder) { exportEach(ids, folder, 0); });
+    dialog->open();
+}
+
+// Writes one file per channel, as OIE does, from ids[next] on. Existing files are kept.
+void ChannelDialogs::exportEach(const std::vector<ChannelId> &ids, const QString &folder,
+                                size_t next)
+{
+    if (next == ids.size()) {
+        m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(namesOf(ids)),
+                       tr("to %1.").arg(QDir::toNativeSeparators(folder)));
+        return;
+    }
+    whenReady(
+        this, m_channelService.exportChannel(ids[next]),
+        [this, ids, folder, next](const Result<QByteArray> &xml) {
+            const QString base = folder + u'/' + m_channels.name(ids[next]).replace(u'/', u'_');
+            QString fileName = base + u".xml"_s;
+            for (int number = 2; QFileInfo::exists(fileName); ++number)
+                fileName = base + u" (%1).xml"_s.arg(number);
+            const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+            if (problem.isEmpty())
+                exportEach(ids, folder, next + 1);
+            else
+                showFailure(tr("Only %1 of %2 channels were exported.").arg(next).arg(ids.size()),
+                            problem);
+        });
 }
 
 void ChannelDialogs::chooseGroupExport(const QString &groupId)
@@ -279,14 +300,14 @@ void ChannelDialogs::askRemove(const ChannelId &id)
         ? tr("The channel will be deleted from this workspace.")
         : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.")
               .arg(grouped(messages));
-    m_notice->show(MessageBar::Kind::Warning, tr("Remove %1?").arg(channel->name), lost,
-                   {{tr("Export first"), [this, id] { chooseExport(id); }},
-                    {tr("Remove channel and messages"),
-                     [this, id] {
-                         m_notice->dismiss();
-                         m_commands.remove(id);
-                     }},
-                    {tr("Keep channel"), [this] { m_notice->dismiss(); }}});
+    m_question->show(MessageBar::Kind::Warning, tr("Remove %1?").arg(channel->name), lost,
+                     {{tr("Export first"), [this, id] { chooseExport({id}); }},
+                      {tr("Remove channel and messages"),
+                       [this, id] {
+                           m_question->dismiss();
+                           m_commands.remove(id);
+                       }},
+                      {tr("Keep channel"), [this] { m_question->dismiss(); }}});
 }
 
 QString ChannelDialogs::namesOf(const std::vector<ChannelId> &ids) const
@@ -303,16 +324,17 @@ void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
         received += channel ? channel->statistics.lifetime.received : 0;
     }
     const auto remove = [this, ids](bool alsoStatistics) {
-        m_notice->dismiss();
+        m_question->dismiss();
         m_commands.removeMessages(ids, alsoStatistics);
     };
-    m_notice->show(MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
-                   tr("%1 received so far. Queued messages are also removed, and a running channel "
-                      "is restarted. This can't be undone.")
-                       .arg(grouped(received)),
-                   {{tr("Remove messages"), [remove] { remove(false); }},
-                    {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
-                    {tr("Keep messages"), [this] { m_notice->dismiss(); }}});
+    m_question->show(
+        MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
+        tr("%1 received so far. Queued messages are also removed, and a running channel "
+           "is restarted. This can't be undone.")
+            .arg(grouped(received)),
+        {{tr("Remove messages"), [remove] { remove(false); }},
+         {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
+         {tr("Keep messages"), [this] { m_question->dismiss(); }}});
 }
 
 void ChannelDialogs::askClearStatistics(const std::vector<ChannelId> &ids)

@@ -27,11 +27,19 @@ class ChannelDialogs : public QObject
     Q_OBJECT
 
 public:
-    /// Results appear in `notice`, and `window` is the parent of the dialogs. All arguments must
+    /// Separate bars, so that a result never replaces a question and nothing replaces an import's.
+    struct Bars
+    {
+        MessageBar *notice = nullptr;
+        MessageBar *question = nullptr;
+        MessageBar *importQuestion = nullptr;
+    };
+
+    /// `window` is the parent of the dialogs. All arguments must
     /// outlive this object.
     ChannelDialogs(ChannelService &channelService, MessageService &messageService,
                    ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker,
-                   ChannelDocuments &documents, MessageBar *notice, QWidget *window);
+                   ChannelDocuments &documents, const Bars &bars, QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();
@@ -48,10 +56,11 @@ Q_SIGNALS:
 
 private:
     void confirmReplace(const std::vector<ChannelId> &ids);
-    void noticeClosed();
+    void cancelImport();
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);
-    void chooseExport(const ChannelId &id);
+    void chooseExport(const std::vector<ChannelId> &ids);
+    void exportEach(const std::vector<ChannelId> &ids, const QString &folder, size_t next);
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askRemove(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
@@ -65,8 +74,8 @@ private:
     ChannelDocuments &m_documents;
     Importer m_importer;
     MessageBar *m_notice;
-    QString m_importQuestion; ///< The full text of the pending import confirmation.
-    QString m_knownSentence; ///< Its first sentence.
+    MessageBar *m_question;
+    MessageBar *m_importQuestion;
     QWidget *m_window;
     QPointer<SendDialog> m_sendDialog;
 };

@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_maker.h"
+#include "ui/review/import_review_dialog.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -103,8 +104,8 @@ FileKind fileKind(const QByteArray &content)
     return roots.contains(outline.nodes[1].name) ? FileKind::ChannelFile : FileKind::Message;
 }
 
-Importer::Importer(ChannelService &channelService, QObject *parent)
-    : QObject(parent), m_channelService(channelService)
+Importer::Importer(ChannelService &channelService, QWidget *window)
+    : m_channelService(channelService), m_window(window)
 {}
 
 void Importer::importFiles(const QStringList &fileNames)
@@ -148,7 +149,7 @@ std::vector<ChannelId> Importer::knownOf(const Import &import) const
 
 void Importer::confirmOrProceed(Import import)
 {
-    if (m_waiting.files.empty() && knownOf(import).empty()) {
+    if (knownOf(import).empty()) {
         next(std::move(import));
         return;
     }
@@ -156,6 +157,15 @@ void Importer::confirmOrProceed(Import import)
     m_waiting.files.insert(m_waiting.files.end(), import.files.begin(), import.files.end());
     m_waiting.outcome.problems += import.outcome.problems;
     Q_EMIT known(knownOf(m_waiting));
+}
+
+QStringList Importer::cancel()
+{
+    QStringList names;
+    for (const File &file : m_waiting.files)
+        names << file.name;
+    m_waiting = {};
+    return names;
 }
 
 void Importer::goOn(Known choice)
@@ -215,25 +225,26 @@ void Importer::next(Import import)
         next(std::move(import));
         return;
     }
-    whenReady(this, m_channelService.importXml(file.content),
-              [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
-                  Outcome &outcome = import.outcome;
-                  if (result.ok()) {
-                      outcome.channels.insert(outcome.channels.end(), result->channels.begin(),
-                                              result->channels.end());
-                      outcome.parts << result->groups << result->libraries << result->tags
-                                    << result->alerts;
-                      if (result->configurationEntries > 0)
-                          outcome.parts << tr("Configuration map");
-                      if (result->globalScripts)
-                          outcome.parts << tr("Global scripts");
-                      for (const QString &warning : result->warnings)
-                          outcome.warnings << u"%1: %2"_s.arg(shortName, warning);
-                  } else {
-                      outcome.problems << u"%1: %2"_s.arg(shortName, result.error().message);
-                  }
-                  next(std::move(import));
-              });
+    importWithReview(
+        m_channelService, file.name, file.content, m_window,
+        [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
+            Outcome &outcome = import.outcome;
+            if (result.ok()) {
+                outcome.channels.insert(outcome.channels.end(), result->channels.begin(),
+                                        result->channels.end());
+                outcome.parts << result->groups << result->libraries << result->tags
+                              << result->alerts;
+                if (result->configurationEntries > 0)
+                    outcome.parts << tr("Configuration map");
+                if (result->globalScripts)
+                    outcome.parts << tr("Global scripts");
+                for (const QString &warning : result->warnings)
+                    outcome.warnings << u"%1: %2"_s.arg(shortName, warning);
+            } else {
+                outcome.problems << u"%1: %2"_s.arg(shortName, result.error().message);
+            }
+            next(std::move(import));
+        });
 }
 
 } // namespace millrace::ui

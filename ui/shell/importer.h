@@ -7,6 +7,8 @@
 
 #include <map>
 
+class QWidget;
+
 namespace millrace::ui {
 
 /// Distinguishes importable configuration from message content.
@@ -15,7 +17,7 @@ enum class FileKind { ChannelFile, Message };
 FileKind fileKind(const QByteArray &content);
 
 /// Imports channel files asynchronously, in order. If any of their channels already exist, it emits
-/// known() once and waits for goOn() or cancel().
+/// known() once and waits for goOn() or cancel(). Other imports proceed meanwhile.
 ///
 /// An unreadable or invalid file is listed in Outcome::problems and does not stop the others. UI
 /// thread only.
@@ -33,8 +35,9 @@ public:
         QStringList problems; ///< Errors, such as "adt.xml: line 3, column 7: ...".
     };
 
-    /// `channelService` must outlive this object.
-    explicit Importer(ChannelService &channelService, QObject *parent = nullptr);
+    /// `window` is the parent of dialogs and must own this object, directly or indirectly.
+    /// `channelService` must outlive both.
+    Importer(ChannelService &channelService, QWidget *window);
 
     void importFiles(const QStringList &fileNames);
     /// How to import channels that already exist.
@@ -44,9 +47,8 @@ public:
     };
     /// Resumes the import after known().
     void goOn(Known choice);
-    /// Returns whether an import is waiting for goOn() or cancel().
-    bool isWaiting() const { return !m_waiting.files.empty(); }
-    void cancel() { m_waiting = {}; }
+    /// Abandons the waiting import and returns the names of its files.
+    QStringList cancel();
 
 Q_SIGNALS:
     /// Emitted if these channels already exist. Nothing is imported until goOn() is called.
@@ -74,6 +76,7 @@ private:
     std::vector<ChannelId> knownOf(const Import &import) const;
 
     ChannelService &m_channelService;
+    QWidget *m_window;
     Import m_waiting;
 };
 

@@ -31,10 +31,12 @@
 #include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QKeyEvent>
 #include <QLocale>
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
+#include <QScopedValueRollback>
 #include <QSettings>
 #include <QSplitter>
 #include <QStatusBar>
@@ -89,7 +91,8 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
             targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
     });
     m_dialogs = new ChannelDialogs(services.channels, services.messages, m_channels, m_commands,
-                                   m_maker, m_documents, m_notice, this);
+                                   m_maker, m_documents, {m_notice, m_question, m_importQuestion},
+                                   this);
     connectParts();
     restoreLayout();
     if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
@@ -141,6 +144,10 @@ void MainWindow::makeCentralWidget()
     auto *right = new QWidget(m_columns);
     m_recovery = new MessageBar(right);
     m_recovery->setObjectName(u"recovery"_s);
+    m_importQuestion = new MessageBar(right);
+    m_importQuestion->setObjectName(u"importQuestion"_s);
+    m_question = new MessageBar(right);
+    m_question->setObjectName(u"question"_s);
     m_notice = new MessageBar(right);
     m_notice->setObjectName(u"notice"_s);
     m_rows = new QSplitter(Qt::Vertical, right);
@@ -149,13 +156,15 @@ void MainWindow::makeCentralWidget()
                            {m_services, m_theme, m_channels, m_activity, m_commands, m_documents,
                             m_maker, *m_registry, m_problems},
                            m_rows);
-    m_unsaved = new UnsavedEdits(m_pages, m_notice, this);
+    m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_bottom = new BottomPanel(m_rows);
     m_bottom->setObjectName(u"bottom"_s);
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_recovery);
+    layout->addWidget(m_importQuestion);
+    layout->addWidget(m_question);
     layout->addWidget(m_notice);
     layout->addWidget(m_rows, 1);
     m_rows->setStretchFactor(0, 1);
@@ -516,8 +525,52 @@ void MainWindow::chooseWorkspace()
     const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a workspace"),
                                                              QFileInfo(m_services.dataDir).path());
     if (!folder.isEmpty())
-        m_unsaved->whenAllIsSaved(tr("open the workspace"),
-                                  [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
+        confirmShutdown(tr("open the workspace"),
+                        [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
+}
+
+// Describes what stops with the engine. Returns an empty string if no channel is running.
+QString MainWindow::shutdownConsequence()
+{
+    constexpr qsizetype maxListed = 8;
+    m_channels.reload();
+    QStringList running;
+    QStringList queues;
+    for (const ChannelSnapshot &channel : m_channels.all()) {
+        if (channel.state != ChannelState::Undeployed && channel.state != ChannelState::Stopped)
+            running << channel.name;
+        if (const qint64 queued = channel.statistics.current.queued; queued > 0)
+            queues << u"%1 (%2)"_s.arg(channel.name, QLocale().toString(queued));
+    }
+    if (running.isEmpty())
+        return {};
+    const auto listed = [](const QStringList &names) {
+        return names.mid(0, maxListed).join(u", "_s)
+            + (names.size() > maxListed ? u", …"_s : QString());
+    };
+    QString text = tr("These channels will stop receiving and sending: %1.").arg(listed(running));
+    if (!queues.isEmpty())
+        text += u'\n'
+            + tr("Queued messages are kept until their channel runs again: %1.")
+                  .arg(listed(queues));
+    return text;
+}
+
+// Asks one question about unsaved edits and running channels, if there are any.
+void MainWindow::confirmShutdown(const QString &actionText, const std::function<void()> &then)
+{
+    const QString consequence = shutdownConsequence();
+    if (consequence.isEmpty() || !m_pages->modifiedPages().isEmpty()) {
+        m_unsaved->whenAllIsSaved(actionText, then, consequence);
+        return;
+    }
+    const auto proceed = [this, actionText, then] {
+        m_question->dismiss();
+        m_unsaved->whenAllIsSaved(actionText, then); // There may be edits by now.
+    };
+    m_question->show(MessageBar::Kind::Warning, tr("Channels are running."), consequence,
+                     {{tr("Stop channels and %1").arg(actionText), proceed},
+                      {tr("Cancel"), [this] { m_question->dismiss(); }}});
 }
 
 void MainWindow::showAbout()
@@ -616,11 +669,27 @@ void MainWindow::dropEvent(QDropEvent *event)
     openFiles(files);
 }
 
+// Escape cancels an open question, unless the focused widget has a use for the key.
+void MainWindow::keyPressEvent(QKeyEvent *event)
+{
+    if (event->matches(QKeySequence::Cancel)) {
+        for (MessageBar *bar : findChildren<MessageBar *>()) {
+            if (bar->asks() && bar->cancel())
+                return;
+        }
+    }
+    QMainWindow::keyPressEvent(event);
+}
+
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (!m_unsaved->isDecided()) {
+    if (!m_isCloseConfirmed
+        && (!m_pages->modifiedPages().isEmpty() || !shutdownConsequence().isEmpty())) {
         event->ignore();
-        m_unsaved->whenAllIsSaved(tr("quit"), [this] { close(); });
+        confirmShutdown(tr("quit"), [this] {
+            const QScopedValueRollback confirmed(m_isCloseConfirmed, true);
+            close();
+        });
         return;
     }
     saveLayout();

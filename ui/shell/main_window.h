@@ -64,6 +64,7 @@ protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
     void showEvent(QShowEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
 
 private:
@@ -84,6 +85,8 @@ private:
     void showFirstPage();
     void offerRecovery();
     void chooseWorkspace();
+    QString shutdownConsequence();
+    void confirmShutdown(const QString &actionText, const std::function<void()> &then);
     void showAbout();
     void focusNextPane(int step);
     void restoreLayout();
@@ -111,10 +114,13 @@ private:
     QSplitter *m_rows = nullptr;
     WorkspacePane *m_workspace = nullptr;
     MessageBar *m_notice = nullptr;
+    MessageBar *m_question = nullptr;
+    MessageBar *m_importQuestion = nullptr;
     MessageBar *m_recovery = nullptr;
     PageArea *m_pages = nullptr;
     BottomPanel *m_bottom = nullptr;
     UnsavedEdits *m_unsaved = nullptr;
+    bool m_isCloseConfirmed = false;
     int m_bottomHeight = 0; ///< The height while expanded.
 };
 

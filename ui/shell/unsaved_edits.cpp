@@ -12,7 +12,12 @@ namespace millrace::ui {
 
 UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
     : QObject(parent), m_pages(pages), m_notice(notice)
-{}
+{
+    connect(pages, &PageArea::currentTextChanged, this, [this] {
+        if (m_notice->text() == m_questionText && m_pages->modifiedPages().isEmpty())
+            m_notice->dismiss();
+    });
+}
 
 void UnsavedEdits::save()
 {
@@ -28,7 +33,8 @@ void UnsavedEdits::saveAll()
         page->save();
 }
 
-void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void()> then)
+void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void()> then,
+                                  const QString &consequence)
 {
     delete m_pendingAction;
     QStringList titles;
@@ -38,7 +44,8 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
         then();
         return;
     }
-    m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titles.join(tr(", "))), {},
+    m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titles.join(tr(", "))),
+                   consequence,
                    {{tr("Save all and %1").arg(actionText),
                      [this, then] {
                          m_notice->dismiss();
@@ -55,6 +62,7 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
                              this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
                      }},
                     {tr("Cancel"), [this] { m_notice->dismiss(); }}});
+    m_questionText = m_notice->text();
 }
 
 // A failed save keeps the window open. The next edit cancels the pending action, because a user who
@@ -81,11 +89,6 @@ void UnsavedEdits::saveAllThen(const std::function<void()> &then)
     };
     connect(m_pages, &PageArea::currentTextChanged, m_pendingAction, checkSaved);
     checkSaved();
-}
-
-bool UnsavedEdits::isDecided() const
-{
-    return m_discardOnClose || m_pages->modifiedPages().isEmpty();
 }
 
 void UnsavedEdits::leave()

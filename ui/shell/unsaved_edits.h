@@ -27,10 +27,11 @@ public:
     /// Saves all modified pages and cancels any pending whenAllIsSaved() action.
     void saveAll();
     /// Calls `then` immediately if nothing is modified, and otherwise once the user has saved or
-    /// chosen to discard. `doing` completes the link text "Save all and ...".
-    void whenAllIsSaved(const QString &actionText, std::function<void()> then);
-    /// Returns whether nothing is modified or the user has just chosen to discard.
-    bool isDecided() const;
+    /// chosen to discard. `actionText` completes the link text "Save all and ...", and
+    /// `consequence`
+    /// is added to the question.
+    void whenAllIsSaved(const QString &actionText, std::function<void()> then,
+                        const QString &consequence = {});
     /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 
@@ -39,6 +40,7 @@ private:
 
     PageArea *m_pages;
     MessageBar *m_notice;
+    QString m_questionText; ///< Recognizes our question, since the bar is shared.
     QPointer<QObject> m_pendingAction; ///< Deleting this connection context cancels the action.
     bool m_discardOnClose = false; ///< Set only while the confirmed action runs.
 };

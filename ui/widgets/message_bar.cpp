@@ -70,10 +70,7 @@ MessageBar::MessageBar(QWidget *parent)
     m_close->setToolTip(tr("Close"));
     m_close->setAccessibleName(tr("Close this notice"));
     m_close->setAutoRaise(true);
-    connect(m_close, &QToolButton::clicked, this, [this] {
-        dismiss();
-        Q_EMIT dismissed();
-    });
+    connect(m_close, &QToolButton::clicked, this, &MessageBar::cancel);
 
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(scaled(iconColumn, this), scaled(6, this), scaled(8, this),
@@ -119,6 +116,15 @@ void MessageBar::setLead(const QString &lead)
 void MessageBar::dismiss()
 {
     hide();
+}
+
+bool MessageBar::cancel()
+{
+    if (m_close->isHidden())
+        return false;
+    dismiss();
+    Q_EMIT dismissed();
+    return true;
 }
 
 QString MessageBar::text() const

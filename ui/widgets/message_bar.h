@@ -38,6 +38,8 @@ public:
     void setLead(const QString &lead);
     /// Hides the bar without emitting dismissed().
     void dismiss();
+    /// Acts like the close button. Returns false and does nothing if the bar has none.
+    bool cancel();
     /// Returns the headline and the text together.
     QString text() const;
     Kind kind() const { return m_kind; }

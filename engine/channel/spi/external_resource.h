@@ -16,6 +16,8 @@ struct ExternalResource
         Connects, ///< To `host` and `port`.
         ReadsFolder, ///< `target` is the path.
         WritesFolder, ///< `target` is the path, which is created if missing.
+        DeletesFiles, ///< In the folder `target`.
+        MovesFiles, ///< To the folder `target`.
         SendsTo, ///< `target` is a channel ID.
     };
     Kind kind = Kind::Listens;

@@ -370,9 +370,23 @@ std::vector<PropertySpec> FileReader::propertySpecs()
 
 std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &properties)
 {
-    return {{.kind = ExternalResource::Kind::ReadsFolder,
-             .key = "host",
-             .target = fixedText(properties, "host")}};
+    std::vector<ExternalResource> resources;
+    const auto add = [&](ExternalResource::Kind kind, const char *key) {
+        resources.push_back({.kind = kind, .key = key, .target = fixedText(properties, key)});
+    };
+    const auto addAction = [&](const char *key, const char *folderKey) {
+        const auto action = readAction(properties, key);
+        if (action && *action == FileAction::Delete)
+            add(ExternalResource::Kind::DeletesFiles, "host");
+        else if (action && *action == FileAction::Move)
+            add(ExternalResource::Kind::MovesFiles,
+                properties.trimmed(folderKey).isEmpty() ? "host" : folderKey);
+    };
+    add(ExternalResource::Kind::ReadsFolder, "host");
+    addAction("afterProcessingAction", "moveToDirectory");
+    addAction("errorReadingAction", "errorMoveToDirectory");
+    addAction("errorResponseAction", "errorMoveToDirectory");
+    return resources;
 }
 
 Result<std::unique_ptr<SourceConnector>> FileReader::create(ConnectorContext &context)

@@ -289,10 +289,11 @@ std::vector<ExternalResource> HttpSender::externalResources(const PropertyTree &
     // The server may be reachable only through the proxy.
     if (properties.flag("useProxyServer", false))
         return {{ExternalResource::Kind::Connects, "proxyAddress",
-                 fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")}};
+                 fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")},
+                {ExternalResource::Kind::Connects, "host"}};
     const QUrl url(properties.trimmed("host"));
     if (url.host().contains(QLatin1Char('$')) || url.authority().contains(QLatin1Char('$')))
-        return {};
+        return {{ExternalResource::Kind::Connects, "host"}};
     const int port = url.port(url.scheme() == QLatin1String("https") ? 443 : 80);
     return {{ExternalResource::Kind::Connects, "host", url.host(), quint16(port)}};
 }

@@ -8,6 +8,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
+        millrace_ui_review
         millrace_ui_messages_filter
         millrace_ui_messages_viewer
     SOURCES

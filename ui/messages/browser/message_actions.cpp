@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -135,26 +136,28 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
     whenReady(this, job, ended, cancelled);
 }
 
+void MessageActions::deploy()
+{
+    m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
+              [this](const Result<void> &result) {
+                  if (result)
+                      m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
+                                  {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
+                                  result.error().message);
+              });
+}
+
 void MessageActions::showFailure(const Error &error)
 {
     std::vector<MessageBar::Link> links;
     if (error.code == ErrorCode::Stopped)
-        links.push_back(
-            {tr("Deploy the channel"), [this] {
-                 m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-                 whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
-                           [this](const Result<void> &result) {
-                               if (result)
-                                   m_bar->show(MessageBar::Kind::Good,
-                                               tr("The channel is deployed."), {},
-                                               {{tr("Reprocess…"),
-                                                 [this] { trigger(Command::Reprocess); }}});
-                               else
-                                   m_bar->show(MessageBar::Kind::Error,
-                                               tr("The channel was not deployed."),
-                                               result.error().message);
-                           });
-             }});
+        links.push_back({tr("Deploy the channel"), [this] {
+                             whenReviewed(m_deploymentService, {m_channel.id}, this,
+                                          [this] { deploy(); });
+                         }});
     m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
                 std::move(links));
 }

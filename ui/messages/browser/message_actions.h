@@ -71,6 +71,7 @@ private:
     void exportMessages(const ExportRequest &request);
     void importMessages(const QStringList &files);
     void showOutcome(const QString &done, const JobOutcome &outcome);
+    void deploy();
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/alert.h"
+#include "engine/model/code_template.h"
+#include "engine/model/import_review.h"
+#include "engine/model/pruner_settings.h"
+#include "engine/model/workspace.h"
+
+namespace millrace {
+
+/// Decides how much of an imported file may be stored, so that channels the user trusts behave as
+/// before unless the user accepts a change.
+///
+/// Each method takes the workspace's and the file's version of a part and returns what to store.
+/// The remainder is listed in held(). Stores nothing and cannot fail. Not thread-safe.
+class ImportScreen
+{
+public:
+    using Libraries = std::vector<CodeTemplateLibrary>;
+
+    /// `trusted` lists the channels that can run without review, and `unreviewed` all others in the
+    /// workspace and the file.
+    ImportScreen(ImportParts accepted, std::set<ChannelId> trusted, std::set<ChannelId> unreviewed)
+        : m_accepted(std::move(accepted)), m_trusted(std::move(trusted)),
+          m_unreviewed(std::move(unreviewed))
+    {}
+
+    /// Returns a library for mergeReviewedLibrary(), or nothing. `scripts` are the global ones.
+    std::optional<CodeTemplateLibrary> library(const Libraries &current,
+                                               CodeTemplateLibrary proposed,
+                                               const ChannelScripts &scripts);
+    std::optional<ChannelScripts> globalScripts(const ChannelScripts &current,
+                                                const ChannelScripts &proposed);
+    /// Returns the entries to merge.
+    ConfigurationMap configurationMap(const ConfigurationMap &current, ConfigurationMap proposed);
+    /// Unless alerts are accepted, a new one is returned disabled.
+    std::optional<Alert> alert(const std::vector<Alert> &current, Alert proposed);
+    WorkspaceSettings settings(WorkspaceSettings current, const WorkspaceSettings &proposed);
+    PrunerSettings pruner(const PrunerSettings &current, const PrunerSettings &proposed);
+
+    const std::vector<HeldChange> &held() const { return m_held; }
+
+private:
+    bool allows(const HeldChange &change);
+    void confine(CodeTemplateLibrary &library, const CodeTemplateLibrary *known) const;
+    bool changesTrustedCode(const Libraries &before, const Libraries &after,
+                            const ChannelScripts &scripts) const;
+
+    const ImportParts m_accepted;
+    const std::set<ChannelId> m_trusted;
+    const std::set<ChannelId> m_unreviewed;
+    std::vector<HeldChange> m_held;
+};
+
+} // namespace millrace

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_review
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_api
+        millrace_ui_theme
+    SOURCES
+        deploy_review.cpp
+        diff_view.cpp
+        import_review_dialog.cpp
+)

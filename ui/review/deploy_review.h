@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/deployment_service.h"
+
+#include <functional>
+
+namespace millrace::ui {
+
+/// Calls `deploy` once the channels may be deployed. If any was imported and has not been deployed
+/// since, a dialog first shows what it uses, and the user can cancel. Every deployment that the UI
+/// starts goes through this function.
+///
+/// Nothing is called after `context` is destroyed. UI thread only.
+void whenReviewed(DeploymentService &deployment, const std::vector<ChannelId> &ids,
+                  QObject *context, const std::function<void()> &deploy);
+
+} // namespace millrace::ui
