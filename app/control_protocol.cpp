@@ -17,11 +17,12 @@ namespace millrace {
 
 namespace {
 
-constexpr std::array<std::pair<ErrorCode, const char *>, 9> codeNames{{
+constexpr std::array<std::pair<ErrorCode, const char *>, 10> codeNames{{
     {ErrorCode::NotFound, "NotFound"},
     {ErrorCode::Invalid, "Invalid"},
     {ErrorCode::Io, "Io"},
     {ErrorCode::Timeout, "Timeout"},
+    {ErrorCode::Exhausted, "Exhausted"},
     {ErrorCode::Busy, "Busy"},
     {ErrorCode::Stopped, "Stopped"},
     {ErrorCode::Corrupt, "Corrupt"},

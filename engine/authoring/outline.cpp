@@ -8,6 +8,8 @@
 #include "engine/datatype/xml/xml_outline.h"
 #include "engine/xml/xml_tokenizer.h"
 
+#include <cstdint>
+
 namespace millrace::authoring {
 
 namespace {
@@ -62,7 +64,7 @@ std::vector<FieldRange> hl7Fields(const QByteArray &content, const TextFormat &f
     if (format.kind == TextKind::Xml)
         return hl7XmlFields(content);
     if (format.kind == TextKind::Hl7)
-        return outline(content, format, 1).fields;
+        return outline(content, format, SIZE_MAX).fields; // Patient masking needs every field.
     return {};
 }
 

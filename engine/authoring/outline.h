@@ -41,8 +41,8 @@ TextKind textKindOf(const QByteArray &content, const QString &dataType);
 
 /// Returns the structure of `content` with at most `maxNodes` nodes. Plain text has only a root.
 /// Syntax errors and invalid settings for Records are reported in Outline::error. Exceeding
-/// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead, to
-/// which these limits do not apply.
+/// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead,
+/// with at most `maxNodes` values.
 Outline outline(const QByteArray &content, const TextFormat &format, size_t maxNodes);
 
 /// Returns all HL7 v2 values of ER7 or XML content in document order, with byte ranges. Other

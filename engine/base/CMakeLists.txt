@@ -6,6 +6,7 @@ millrace_add_module(millrace_base
     PRIVATE_DEPENDS
         spdlog::spdlog
     SOURCES
+        budget.cpp
         actor.cpp
         cron_schedule.cpp
         durable_file.cpp

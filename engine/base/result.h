@@ -16,6 +16,7 @@ enum class ErrorCode {
     Invalid, ///< The input is wrong; the message says where.
     Io, ///< A disk, socket or database operation failed.
     Timeout,
+    Exhausted, ///< The work needs more memory or nesting than its Budget allows.
     Busy, ///< A resource, such as a port or a data folder, is in use.
     Stopped, ///< The channel or the engine is stopped or stopping.
     Corrupt, ///< Stored data cannot be read.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/byte_source.h"
+#include "engine/base/literals.h"
 #include "engine/model/property_tree.h"
 #include "engine/model/value.h"
 
@@ -33,9 +34,18 @@ struct SplitterInput
 {
     ByteSource &payload; ///< UTF-8. Must outlive the splitter.
     BatchOrigin origin = BatchOrigin::Payload;
-    /// The HL7 v2 and delimited splitters fail on a longer message, so that a sender cannot exhaust
-    /// memory. 0 means no limit.
+    /// Splitters fail on a longer message, so that a sender cannot exhaust memory. With an XPath
+    /// query, the limit applies to the whole document. 0 means no limit.
     qint64 maxMessageBytes = 0;
+
+    /// Returns whether a message of `bytes` exceeds the limit.
+    bool isTooLong(qint64 bytes) const { return maxMessageBytes > 0 && bytes > maxMessageBytes; }
+    /// Returns the error for such a message.
+    Error tooLong() const
+    {
+        return {ErrorCode::Invalid,
+                u"a message of the batch has more than %1 bytes, the limit"_s.arg(maxMessageBytes)};
+    }
 };
 
 /// Describes how a data type's batch properties split a payload: by `createSplitter` or, if that is

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/budget.h"
+
 #include <QByteArray>
 
 #include <algorithm>
@@ -9,7 +11,8 @@
 namespace millrace {
 
 /// A growing output buffer for many tiny appends, such as delimiters and element names, where the
-/// overhead of QByteArray::append() would dominate. Cannot fail. Not thread-safe.
+/// overhead of QByteArray::append() would dominate. The output is charged to the Budget. Not
+/// thread-safe.
 class ByteSink
 {
 public:
@@ -31,6 +34,19 @@ public:
         ++m_used;
     }
 
+    /// Appends `bytes` `count` times, or not at all if `count` is negative.
+    void repeat(QByteArrayView bytes, qsizetype count)
+    {
+        if (count <= 0 || bytes.isEmpty())
+            return;
+        char *to = reserveTail(bytes.size() * count);
+        const qsizetype total = bytes.size() * count;
+        std::memcpy(to, bytes.data(), size_t(bytes.size()));
+        for (qsizetype filled = bytes.size(); filled < total; filled *= 2)
+            std::memcpy(to + filled, to, size_t(std::min(filled, total - filled)));
+        m_used += total;
+    }
+
     qsizetype size() const { return m_used; }
     /// Returns the bytes written so far. The view is valid until the next append.
     QByteArrayView view() const { return QByteArrayView(m_start, m_used); }
@@ -48,16 +64,28 @@ public:
 private:
     char *reserveTail(qsizetype size)
     {
-        if (m_used + size > m_bytes.size()) {
-            m_bytes.resize(std::max(m_used + size, m_bytes.size() * 2));
-            m_start = m_bytes.data();
-        }
+        if (m_used + size > m_charged) [[unlikely]]
+            extendTo(m_used + size);
         return m_start + m_used;
+    }
+
+    // Charges in slices, because spare capacity occupies no memory until it is written.
+    Q_NEVER_INLINE void extendTo(qsizetype size)
+    {
+        constexpr qsizetype sliceSize = 64 * 1024;
+        const qsizetype capacity = size <= m_bytes.size() ? m_bytes.size()
+                                                          : std::max(size, m_bytes.size() * 2);
+        const qsizetype charged = std::min(capacity, size + sliceSize);
+        Budget::charge(charged - m_charged);
+        m_bytes.resize(capacity);
+        m_start = m_bytes.data();
+        m_charged = charged;
     }
 
     QByteArray m_bytes;
     char *m_start;
     qsizetype m_used = 0;
+    qsizetype m_charged = 0;
 };
 
 } // namespace millrace

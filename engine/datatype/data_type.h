@@ -40,6 +40,8 @@ using TemplateReplacer = std::function<QString(const QString &)>;
 /// A message format such as HL7 v2 or DICOM. It converts messages to the form that scripts see and
 /// back, extracts metadata, and generates and validates acknowledgments. See docs/data_types.md.
 ///
+/// Implementations charge their work to the calling thread's Budget, which may abandon it.
+///
 /// All content is UTF-8. Instances come from DataTypeRegistry and are immutable and thread-safe.
 class DataType
 {
@@ -63,8 +65,8 @@ public:
 
     /// Returns the structure of `content` for viewers, with at most `maxNodes` nodes. Malformed
     /// content gives a partial outline. The default implementation returns only a root. Exceeding
-    /// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead, to
-    /// which these limits do not apply.
+    /// `maxNodes` or 500 levels sets Outline::isTruncated. HL7 v2 fills Outline::fields instead,
+    /// with at most `maxNodes` values.
     virtual Outline outline(const QByteArray &content, ContentDirection direction,
                             size_t maxNodes) const;
     /// Applies cheap adjustments, such as line break conversion, to a message that is not

@@ -15,7 +15,11 @@ OutlineBuilder::OutlineBuilder(QByteArrayView content, size_t maxNodes)
 void OutlineBuilder::open(QByteArrayView name, qsizetype start)
 {
     constexpr size_t maxOpenNodes = 500; // Tree views recurse once per level.
-    if (m_outline.nodes.size() >= m_maxNodes || m_open.size() > maxOpenNodes)
+    // Positional names repeat their segment's name, which can be as long as the content.
+    constexpr qsizetype usualNameBytes = 64;
+    m_nameBytes += name.size() - usualNameBytes;
+    if (m_nameBytes > 16 * m_content.size() + 1024 || m_outline.nodes.size() >= m_maxNodes
+        || m_open.size() > maxOpenNodes)
         m_outline.isTruncated = true;
     if (isFull())
         return;

@@ -36,6 +36,7 @@ public:
 private:
     QByteArrayView m_content;
     size_t m_maxNodes;
+    qsizetype m_nameBytes = 0;
     Outline m_outline;
     std::vector<size_t> m_open{0};
     OutlineNode m_discarded;

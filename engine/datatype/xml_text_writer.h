@@ -6,7 +6,7 @@
 namespace millrace {
 
 /// Writes the UTF-8 XML that data types pass to scripts, without building a tree. It adds no white
-/// space and does not check names or nesting. Cannot fail. Not thread-safe.
+/// space and does not check names or nesting. The output is charged to the Budget. Not thread-safe.
 class XmlTextWriter
 {
 public:

@@ -68,8 +68,7 @@ struct Outline
 {
     /// The tree in document order. The first node is the root and represents the whole content.
     std::vector<OutlineNode> nodes = std::vector<OutlineNode>(1);
-    /// Used instead of `nodes` for HL7 v2, whose paths imply the tree. In document order, and never
-    /// truncated, because patient masking needs every field.
+    /// Used instead of `nodes` for HL7 v2, whose paths imply the tree. In document order.
     std::vector<FieldRange> fields;
     /// Whether nodes were omitted because there are too many or they are nested too deeply.
     bool isTruncated = false;

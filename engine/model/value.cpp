@@ -268,6 +268,33 @@ QString Value::toText() const
         m_v);
 }
 
+qint64 Value::memoryUse() const
+{
+    qint64 bytes = sizeof(Value);
+    if (const auto *text = get<QString>()) {
+        bytes += 2 * text->size();
+    } else if (const auto *data = get<QByteArray>()) {
+        bytes += data->size();
+    } else if (const Response *reply = response()) {
+        bytes += reply->message.size() + 2 * (reply->statusMessage.size() + reply->error.size());
+    } else if (const ValueList *items = list()) {
+        for (const Value &item : *items)
+            bytes += item.memoryUse();
+    } else if (const auto *members = get<std::shared_ptr<const ValueObject>>()) {
+        for (const auto &[key, member] : **members)
+            bytes += entryMemoryUse(key, member);
+    } else if (const auto *object = get<std::shared_ptr<const ScriptObject>>()) {
+        bytes += (*object)->memoryUse();
+    }
+    return bytes;
+}
+
+qint64 entryMemoryUse(const QString &key, const Value &value)
+{
+    constexpr qint64 overhead = 96; // The node and the headers of its allocations.
+    return overhead + 2 * key.size() + value.memoryUse();
+}
+
 QByteArray mapToStored(const ValueMap &map)
 {
     QByteArray out = "{";

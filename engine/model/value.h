@@ -40,6 +40,8 @@ public:
     virtual ~ScriptObject() = default;
     /// Returns the form in which the object is stored and displayed.
     virtual QString text() const = 0;
+    /// Returns the approximate number of bytes that the object holds.
+    virtual qint64 memoryUse() const { return 2 * text().size(); }
 };
 
 /// The text of a script object at one moment. Unlike the object, it can leave the engine.
@@ -92,10 +94,15 @@ public:
     /// Converts the value like Java's String.valueOf(): the double 5 is "5.0", the integer 5 is "5"
     /// and null is "null". Lists and objects yield JSON, bytes Base64, and a Response its message.
     QString toText() const;
+    /// Returns the approximate number of bytes that the value holds, including nested values.
+    qint64 memoryUse() const;
 
 private:
     Variant m_v;
 };
+
+/// Returns the approximate number of bytes that an entry of a map holds.
+qint64 entryMemoryUse(const QString &key, const Value &value);
 
 /// Returns the form that the database stores: a JSON object whose values carry type tags.
 QByteArray mapToStored(const ValueMap &map);

@@ -100,6 +100,8 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
          &WorkspaceSettings::scriptsMayRunPrograms},
         {u"scriptSeconds"_s, u"script.seconds"_s, &WorkspaceSettings::scriptSeconds},
         {u"scriptMegabytes"_s, u"script.megabytes"_s, &WorkspaceSettings::scriptMegabytes},
+        {u"messageSeconds"_s, u"message.seconds"_s, &WorkspaceSettings::messageSeconds},
+        {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
          &WorkspaceSettings::newChannelColumns},
     };
@@ -158,6 +160,10 @@ WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, Workspa
 
 Result<void> checkSettings(const WorkspaceSettings &settings)
 {
+    if (settings.messageSeconds < 0)
+        return invalid(u"Messages can't be limited to %1 seconds"_s.arg(settings.messageSeconds));
+    if (settings.messageMegabytes < 1)
+        return invalid(u"Messages need at least 1 MB of memory"_s);
     if (settings.scriptSeconds < 0)
         return invalid(u"Scripts can't be limited to %1 seconds"_s.arg(settings.scriptSeconds));
     if (settings.scriptMegabytes < minScriptMegabytes)

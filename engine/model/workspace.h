@@ -77,6 +77,8 @@ struct WorkspaceSettings
     bool scriptsMayRunPrograms = true;
     int scriptSeconds = 0; ///< The script timeout. Zero means none.
     int scriptMegabytes = 256; ///< The memory limit per script runtime, at least 16.
+    int messageSeconds = 120; ///< The processor time per stage of a message. Zero means no limit.
+    int messageMegabytes = 64; ///< See BudgetLimits::memoryBytes. At least 1.
     /// The default custom metadata columns of new channels.
     std::vector<MetaDataColumn> newChannelColumns = {
         {u"SOURCE"_s, MetaDataColumnType::String, u"mirth_source"_s},
@@ -111,7 +113,7 @@ std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
 /// The inverse of settingValues(). Missing or invalid values are taken from `known`.
 WorkspaceSettings settingsFrom(const std::map<QString, QString> &values,
                                WorkspaceSettings known = {});
-/// Fails with Invalid if scriptSeconds is negative, scriptMegabytes is below minScriptMegabytes, or
+/// Fails with Invalid if a time limit is negative, a memory limit is below its minimum, or
 /// a column name is empty or not unique (ignoring case).
 Result<void> checkSettings(const WorkspaceSettings &settings);
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/quickjs_pool.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
+#include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 
 namespace millrace {
@@ -26,7 +28,8 @@ QuickJsPool::Lease::Lease(QuickJsPool &pool) : m_pool(pool), m_realm(pool.acquir
 
 QuickJsPool::Lease::~Lease()
 {
-    if (m_realm)
+    // A realm that an exception left in the middle of a run cannot be reused.
+    if (m_realm && !m_realm->host().run())
         m_pool.releaseRealm(std::move(m_realm));
 }
 
@@ -233,6 +236,17 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
             ScriptFailure{ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}}};
 
     const CompiledScript *script = find(id);
+    // Native functions and maps use memory outside the script's heap. Scripts that do not belong to
+    // a message, such as a JavaScript Reader's, are limited only by the script timeout.
+    const ConnectorMessage *current = context.connectorMessage;
+    const bool isTimed = stage != ScriptStage::Lifecycle && stage != ScriptStage::Reader;
+    Budget budget({qint64(m_limits.memoryBytes),
+                   isTimed ? m_limits.message.processorTime : std::chrono::milliseconds(0),
+                   "Script memory limit (scriptMegabytes)"},
+                  current && current->raw ? current->raw->data.size() : 0,
+                  [&realm] { return realm->shouldStop(); });
+    if (current && current->response)
+        Budget::addInput(current->response->message.size());
     HostRun run;
     run.context = &context;
     run.stage = stage;
@@ -250,8 +264,13 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     ScriptOutcome<T> outcome;
     const JSValueConst functions = script ? realm->functions(id.number, script->bytecode)
                                           : JS_UNDEFINED;
-    if (!JS_IsException(functions))
-        outcome.value = body(*realm, script, functions);
+    try {
+        const Budget::Scope scope;
+        if (!JS_IsException(functions))
+            outcome.value = body(*realm, script, functions);
+    } catch (const std::bad_alloc &) {
+        js::throwExhausted(realm->context());
+    }
     if (!outcome.value) {
         outcome.failure = realm->takeFailure(script ? script->program : noProgram);
         if (script)
@@ -261,7 +280,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     realm->endRun();
     const bool isClean = realm->host().end();
     // The interruption may have arrived while the maps were being written.
-    if (outcome.value && realm->wasInterrupted()) {
+    if (outcome.value && (realm->wasInterrupted() || budget.error())) {
         outcome.value.reset();
         JS_ThrowInternalError(realm->context(), "interrupted");
         outcome.failure = realm->takeFailure(noProgram);

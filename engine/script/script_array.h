@@ -16,6 +16,7 @@ public:
 
     const Value &items() const { return m_items; } ///< Holds a ValueList.
     QString text() const override { return m_items.toText(); }
+    qint64 memoryUse() const override { return m_items.memoryUse(); }
 
 private:
     Value m_items;
@@ -29,6 +30,7 @@ public:
 
     const Value &members() const { return m_members; } ///< Holds a ValueObject.
     QString text() const override { return m_members.toText(); }
+    qint64 memoryUse() const override { return m_members.memoryUse(); }
 
 private:
     Value m_members;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/budget.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
@@ -43,6 +44,8 @@ struct ScriptLimits
     std::chrono::milliseconds timeout{0}; ///< 0 means no timeout, as in OIE.
     size_t memoryBytes = 256u << 20; ///< Per runtime, including E4X documents.
     ScriptAccess access{};
+    /// The limits of the work on a message. Its processor time includes scripts.
+    BudgetLimits message = {};
 };
 
 /// The rules and steps of one connector, which are compiled together.

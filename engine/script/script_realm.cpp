@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/script_realm.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/script/script_failure.h"
 
@@ -16,8 +17,10 @@ constexpr size_t garbageThreshold = 4u << 20;
 QString interruptionText(ScriptFailure::Kind kind)
 {
     switch (kind) {
-    case ScriptFailure::Kind::TimedOut: return u"The script took longer than its time limit"_s;
-    case ScriptFailure::Kind::OutOfMemory: return u"The script needed more memory than its limit"_s;
+    case ScriptFailure::Kind::TimedOut:
+        return u"The script took longer than its time limit, the Script timeout (scriptSeconds)"_s;
+    case ScriptFailure::Kind::OutOfMemory:
+        return u"The script needed more memory than its limit, the Script memory limit (scriptMegabytes)"_s;
     default: return u"The script was stopped"_s;
     }
 }
@@ -82,9 +85,15 @@ JSValueConst ScriptRealm::functions(int number, const QByteArray &bytecode)
 ScriptFailure ScriptRealm::takeFailure(const ScriptProgram &program)
 {
     ScriptFailure failure = millrace::takeFailure(m_context, program);
-    if (m_interruption) { // It may have occurred while the error was being formatted.
+    // An interruption may have occurred while the error was being formatted.
+    const Budget *budget = Budget::current();
+    if (budget && budget->error() && budget->error()->code != ErrorCode::Stopped) {
+        shouldStop();
         failure.kind = *m_interruption;
-        failure.message = interruptionText(*m_interruption);
+        failure.message = budget->error()->message;
+    } else if (m_interruption || failure.kind == ScriptFailure::Kind::OutOfMemory) {
+        failure.kind = m_interruption.value_or(failure.kind);
+        failure.message = interruptionText(failure.kind);
     }
     if (m_interruption || failure.kind == ScriptFailure::Kind::OutOfMemory)
         invalidate();
@@ -137,6 +146,10 @@ bool ScriptRealm::shouldStop()
         m_interruption = ScriptFailure::Kind::TimedOut;
     else if (m_heap.used() + m_xmlLimits.bytes > m_heap.limit())
         m_interruption = ScriptFailure::Kind::OutOfMemory;
+    else if (Budget *budget = Budget::current(); !m_interruption && budget && budget->hasRunOut())
+        m_interruption = budget->error()->code == ErrorCode::Timeout
+            ? ScriptFailure::Kind::TimedOut
+            : ScriptFailure::Kind::OutOfMemory;
     return m_interruption.has_value();
 }
 

@@ -55,6 +55,8 @@ public:
     ScriptFailure takeFailure(const ScriptProgram &program);
     /// Returns true if a limit or a stop request interrupted a script since enter().
     bool wasInterrupted() const { return m_interruption.has_value(); }
+    /// Checks for a stop request and the limits, including the thread's Budget.
+    bool shouldStop();
     /// Marks the realm as unsafe to reuse.
     void invalidate() { m_isInvalidated = true; }
     bool isInvalidated() const { return m_isInvalidated; }
@@ -64,7 +66,6 @@ private:
         : m_limits(limits), m_stop(stop), m_heap(limits.memoryBytes)
     {}
 
-    bool shouldStop();
     size_t memoryLeft() const;
     static int interruptHandler(JSRuntime *runtime, void *realm);
 

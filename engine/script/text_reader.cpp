@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/text_reader.h"
 
+#include "engine/base/budget.h"
+
 #include <algorithm>
 #include <array>
 
@@ -20,6 +22,7 @@ bool TextReader::fill()
             return false;
         }
         m_ended = *length == 0;
+        Budget::spend(*length / 64);
         m_text += QString(m_decoder.decode(QByteArrayView(piece.data(), *length)));
     }
     if (m_mark && m_at - *m_mark > m_markLimit)
@@ -56,6 +59,7 @@ std::optional<QString> TextReader::readLine()
         const auto end = std::find_if(from, m_text.cend(), [](QChar c) {
             return c == QLatin1Char('\n') || c == QLatin1Char('\r');
         });
+        Budget::charge(2 * (end - from));
         line.append(&*from, end - from);
         m_at = end - m_text.cbegin();
         if (end != m_text.cend()) {
@@ -75,6 +79,7 @@ std::optional<QString> TextReader::read(qsizetype maxCount)
     QString text;
     while (text.size() < maxCount && hasNext()) {
         const qsizetype length = std::min(maxCount - text.size(), m_text.size() - m_at);
+        Budget::charge(2 * length);
         text += QStringView(m_text).sliced(m_at, length);
         m_at += length;
     }

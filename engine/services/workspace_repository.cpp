@@ -138,6 +138,8 @@ ScriptLimits WorkspaceRepository::scriptLimits() const
     ScriptLimits limits;
     limits.timeout = std::chrono::seconds(now.scriptSeconds);
     limits.memoryBytes = size_t(now.scriptMegabytes) << 20;
+    limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;
+    limits.message.processorTime = std::chrono::seconds(now.messageSeconds);
     if (!now.scriptsMayUseFiles)
         limits.access.deny(AccessKind::Files);
     if (!now.scriptsMayUseNetwork)

@@ -42,9 +42,9 @@ public:
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
         if (arguments.empty() && method == "getKey")
-            return TemplateCall::done(m_key);
+            return TemplateCall::done(deepCopy(m_key));
         if (arguments.empty() && method == "getValue")
-            return TemplateCall::done(m_value);
+            return TemplateCall::done(deepCopy(m_value));
         return {};
     }
 
@@ -175,7 +175,7 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         if (method == "isEmpty")
             return Done::done(map.entries.empty());
         if (method == "keySet")
-            return mapView(map, [](const Entry &entry) { return entry.first; });
+            return mapView(map, [](const Entry &entry) { return deepCopy(entry.first); });
         if (method == "values")
             return mapView(map, [](const Entry &entry) { return deepCopy(entry.second); });
         if (method == "entrySet") {

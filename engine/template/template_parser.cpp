@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_parser.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 
 #include <algorithm>
@@ -268,6 +269,7 @@ bool TemplateParser::isDirectiveName(const QByteArray &name) const
     static const QByteArrayList names = {"if",      "else",  "elseif", "end",      "set",
                                          "foreach", "macro", "define", "evaluate", "include",
                                          "parse",   "break", "stop"};
+    Budget::spend(qint64(m_macros.size()));
     return names.contains(name)
         || std::any_of(m_macros.begin(), m_macros.end(),
                        [&name](const TemplateMacro &macro) { return macro.name == name; });
@@ -370,6 +372,7 @@ bool TemplateParser::parseNamed(TemplateBlock &block, const Word &word, qsizetyp
     TemplateStatement statement;
     if (isBlock && !parseBody(statement, newlineAtStart))
         return false;
+    Budget::charge(qint64(sizeof(TemplateStatement)) + m_at - begin);
     if (isMacroCall(word.name))
         statement.text = m_text.mid(begin, m_at - begin);
     return finishNamed(block, std::move(statement), std::move(arguments), word);
@@ -607,6 +610,7 @@ TemplateParser::Found TemplateParser::parseReference(TemplateReference &referenc
         if (!expect('}'))
             return Found::Bad;
     }
+    Budget::charge(qint64(sizeof(TemplateStatement)) + m_at - start);
     reference.written = m_text.mid(start, m_at - start);
     return Found::Yes;
 }
@@ -705,6 +709,7 @@ bool TemplateParser::parseUnary(TemplateExpression &expression)
         if (!parseUnary(expression.operands.front()))
             return false;
     }
+    Budget::charge(qint64(sizeof(TemplateExpression)) + m_at - start);
     expression.written = m_text.mid(start, m_at - start);
     m_at = skipWhiteSpace(m_at);
     return true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_renderer.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_operators.h"
@@ -219,6 +220,7 @@ TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &
     const auto state = std::make_shared<LoopState>(lookUp(loopName), items.size());
     loop.set(std::shared_ptr<TemplateObject>(state));
     for (TemplateValue &item : items) {
+        Budget::spend(1);
         state->next();
         element.set(std::move(item));
         if (const Flow flow = renderBlock(statement.branches.front().block, out);
@@ -307,7 +309,10 @@ void TemplateRenderer::assign(const TemplateReference &target, const TemplateVal
     if (hasFailed() || target.alternate)
         return;
     if (target.steps.empty()) {
-        m_variables.insert(target.root, value);
+        // A loop that appends to a variable needs memory only for the latest text.
+        const TemplateValue old = std::exchange(m_variables[target.root], value);
+        if (const auto *text = old.get<QByteArray>(); text && text->isDetached())
+            Budget::refund(text->size());
         return;
     }
     TemplateValue holder = lookUp(target.root);
@@ -377,6 +382,7 @@ TemplateValue TemplateRenderer::evaluateRange(const TemplateExpression &expressi
     if (hasFailed() || !spend(count))
         return {};
     auto list = std::make_shared<TemplateList>();
+    Budget::charge(count * qint64(sizeof(TemplateValue)));
     for (qint64 i = 0; i < count; ++i)
         list->items.emplace_back(qint32(first < last ? first + i : first - i));
     return list;
@@ -450,6 +456,7 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
                                            : 4 * argument.weight(); // lists and maps may be copied
     if (!spend(work))
         return std::nullopt;
+    Budget::spend(64); // Some methods format dates or compile patterns.
     TemplateCall call;
     switch (step.kind) {
     case Kind::Property: call = readProperty(value, step.name); break;
@@ -466,8 +473,13 @@ std::optional<TemplateValue> TemplateRenderer::finished(TemplateCall call, const
         fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
     if (call.outcome != TemplateCall::Outcome::Done)
         return std::nullopt;
-    if (const auto *text = call.value.get<QByteArray>())
+    if (const auto *text = call.value.get<QByteArray>()) {
+        Budget::charge(text->isDetached() ? text->size() : 0);
         spendBytes(text->size());
+    } else if (const auto *list = call.value.get<std::shared_ptr<TemplateList>>();
+               list && list->use_count() == 1) {
+        Budget::charge(qint64((*list)->items.size() * sizeof(TemplateValue)));
+    }
     return std::move(call.value);
 }
 
@@ -478,6 +490,8 @@ TemplateValue TemplateRenderer::lookUp(const QByteArray &name)
     const std::optional<TemplateValue> value = m_context.find(name);
     if (!value)
         return {};
+    if (const auto *text = value->get<QByteArray>())
+        Budget::addInput(text->size());
     m_variables.insert(name, *value);
     return *value;
 }
@@ -501,15 +515,17 @@ QByteArray TemplateRenderer::textOf(const TemplateValue &value)
 
 void TemplateRenderer::put(QByteArray &out, QByteArrayView text)
 {
+    Budget::charge(text.size());
     if (spendBytes(text.size()))
         out += text;
 }
 
 bool TemplateRenderer::spend(qint64 steps)
 {
+    Budget::spend(steps);
     m_remaining.steps -= steps;
     if (m_remaining.steps < 0)
-        fail(u"it takes too many steps"_s);
+        exceed(u"it takes too many steps"_s);
     return !hasFailed();
 }
 
@@ -517,8 +533,18 @@ bool TemplateRenderer::spendBytes(qint64 bytes)
 {
     m_remaining.bytes -= bytes;
     if (m_remaining.bytes < 0)
-        fail(u"the output is too large"_s);
+        exceed(u"the output is too large"_s);
     return !hasFailed();
+}
+
+// Other failures leave the template as literal text, which must not be sent in place of a message
+// that was merely too large.
+void TemplateRenderer::exceed(const QString &why)
+{
+    fail(why);
+    if (Budget *budget = Budget::current())
+        budget->fail(u"A template cannot be rendered: "_s + why);
+    Budget::check();
 }
 
 void TemplateRenderer::fail(const QString &why)

@@ -58,6 +58,7 @@ private:
     void put(QByteArray &out, QByteArrayView text);
     bool spend(qint64 steps);
     bool spendBytes(qint64 bytes);
+    void exceed(const QString &why);
     void fail(const QString &why);
     bool hasFailed() const { return m_error.has_value(); }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_string_methods.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/java_regex.h"
 
@@ -164,11 +165,13 @@ TemplateCall repeat(const QString &text, const TemplateArguments &arguments)
         return {};
     if (*count < 0 || (!text.isEmpty() && *count > maxLength / text.size()))
         return tooLarge();
+    Budget::charge(2 * text.size() * *count);
     return done(text.repeated(*count));
 }
 
 TemplateCall bytes(const QString &text)
 {
+    Budget::charge(text.size() * qint64(sizeof(TemplateValue)));
     if (text.size() > maxParts)
         return tooLarge();
     auto list = std::make_shared<TemplateList>();
@@ -179,6 +182,7 @@ TemplateCall bytes(const QString &text)
 
 TemplateCall characters(const QString &text)
 {
+    Budget::charge(text.size() * qint64(sizeof(TemplateValue)));
     if (text.size() > maxParts)
         return tooLarge();
     return done(listOf(text.split(QString(), Qt::SkipEmptyParts)));
@@ -187,7 +191,9 @@ TemplateCall characters(const QString &text)
 TemplateCall replace(const QString &text, const TemplateArguments &arguments)
 {
     const QString sought = textAt(arguments, 0), put = textAt(arguments, 1);
-    if (put.size() > sought.size() && qint64(text.count(sought)) * put.size() > maxLength)
+    const qint64 added = put.size() > sought.size() ? text.count(sought) * put.size() : 0;
+    Budget::charge(2 * added);
+    if (added > maxLength)
         return tooLarge();
     return done(QString(text).replace(sought, put));
 }
@@ -252,6 +258,7 @@ TemplateCall callString(const QByteArray &text, const QByteArray &method,
                                      [](const TemplateValue &v) { return v.isNull(); });
     if (found == std::end(methods) || hasNull)
         return {};
+    const Budget::Scope scope; // The renderer charges the result.
     return found->call(QString::fromUtf8(text), arguments);
 }
 

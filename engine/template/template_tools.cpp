@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_tools.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/java_date_format.h"
 #include "engine/xml/xml_json_util.h"
@@ -112,6 +113,7 @@ public:
         const XmlJsonUtilMethod function = findXmlJsonUtilMethod(name, flags.size());
         if (!function || arguments.empty() || arguments[0].isNull())
             return {};
+        const Budget::Scope scope; // The renderer charges the result.
         const Result<QByteArray> result = function(arguments[0].text(), flags);
         return result ? TemplateCall::done(*result) : TemplateCall::failed(result.error().message);
     }

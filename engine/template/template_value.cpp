@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_value.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/value.h"
 #include "engine/text/java_date_format.h"
@@ -37,7 +38,9 @@ QByteArray listText(const TemplateList &list)
     for (const TemplateValue &item : list.items) {
         if (&item != &list.items.front())
             out += isJava ? ", " : ",";
-        out += item.text();
+        const QByteArray text = item.text();
+        Budget::charge(text.size());
+        out += text;
         if (out.size() > maxComposedText)
             break;
     }
@@ -52,7 +55,9 @@ QByteArray mapText(const TemplateMap &map)
     for (const auto &[key, value] : map.entries) {
         if (out.size() > 1)
             out += ", ";
-        out += key.text() + '=' + value.text();
+        const QByteArray text = key.text() + '=' + value.text();
+        Budget::charge(text.size());
+        out += text;
         if (out.size() > maxComposedText)
             break;
     }
@@ -238,8 +243,10 @@ TemplateValue TemplateMap::put(const TemplateValue &key, TemplateValue value)
     const QByteArray place = indexKey(key);
     if (const auto found = m_indexByKey.constFind(place); found != m_indexByKey.constEnd())
         return std::exchange(entries[*found].second, std::move(value));
+    Budget::charge(place.size() + qint64(2 * sizeof(TemplateValue)));
+    TemplateValue ownKey = deepCopy(key); // The key may be this map.
     m_indexByKey.insert(place, entries.size());
-    entries.emplace_back(key, std::move(value));
+    entries.emplace_back(std::move(ownKey), std::move(value));
     return {};
 }
 
@@ -264,12 +271,15 @@ TemplateValue deepCopy(const TemplateValue &value)
     if (const TemplateList *list = value.list()) {
         auto copy = std::make_shared<TemplateList>();
         copy->kind = list->kind;
+        Budget::charge(qint64(sizeof(TemplateList) + list->items.size() * sizeof(TemplateValue)));
         copy->items.reserve(list->items.size());
         for (const TemplateValue &item : list->items)
             copy->items.push_back(deepCopy(item));
         return copy;
     }
     if (const TemplateMap *map = value.map()) {
+        Budget::charge(
+            qint64(sizeof(TemplateMap) + 2 * map->entries.size() * sizeof(TemplateValue)));
         auto copy = std::make_shared<TemplateMap>(*map);
         for (auto &[key, item] : copy->entries)
             item = deepCopy(item);

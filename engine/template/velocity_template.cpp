@@ -4,6 +4,8 @@
 #include "engine/template/template_parser.h"
 #include "engine/template/template_renderer.h"
 
+#include <QSet>
+
 namespace millrace {
 
 namespace {
@@ -19,8 +21,13 @@ public:
             walk(*macro.body);
         }
         walk(tree.statements);
-        m_found.removeIf([this](const QByteArray &name) { return m_own.contains(name); });
-        return m_found;
+        QByteArrayList names;
+        for (const QByteArray &name : std::as_const(m_found)) {
+            if (!m_own.contains(name))
+                names << name;
+            m_own << name;
+        }
+        return names;
     }
 
 private:
@@ -32,7 +39,7 @@ private:
             const TemplateReference &target = statement.target;
             const bool isWritten = target.written.startsWith("${") && !target.isQuiet
                 && !target.alternate && statement.backslashes % 2 == 0;
-            if (statement.kind == Kind::Reference && isWritten && !m_found.contains(target.root))
+            if (statement.kind == Kind::Reference && isWritten)
                 m_found << target.root;
             else if (statement.kind == Kind::Foreach || statement.kind == Kind::Set
                      || statement.kind == Kind::Define)
@@ -44,7 +51,7 @@ private:
         }
     }
 
-    QByteArrayList m_own{"foreach", "velocityCount", "bodyContent"};
+    QSet<QByteArray> m_own{"foreach", "velocityCount", "bodyContent"};
     QByteArrayList m_found;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/deflate.h"
 
+#include "engine/base/budget.h"
+
 #include <QScopeGuard>
 
 #include <zlib.h>
@@ -28,11 +30,13 @@ int processSlice(int (*process)(z_stream *, int), z_stream &stream, QByteArrayVi
     const qsizetype offered = std::min(input.size(), sliceSize);
     stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(input.data()));
     stream.avail_in = uInt(offered);
+    Budget::charge(sliceSize);
     output.resize(output.size() + sliceSize);
     stream.next_out = reinterpret_cast<Bytef *>(output.data() + output.size() - sliceSize);
     stream.avail_out = uInt(sliceSize);
     const int status = process(&stream, offered == input.size() ? lastFlush : Z_NO_FLUSH);
     output.chop(stream.avail_out);
+    Budget::refund(stream.avail_out);
     input = input.sliced(offered - stream.avail_in);
     return status;
 }

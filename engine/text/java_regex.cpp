@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/java_regex.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 
 #include <algorithm>
@@ -12,6 +13,7 @@ namespace {
 constexpr auto javaLineEnds = "(*ANYCRLF)"_L1;
 constexpr qsizetype maxReplacedLength = 1 << 28;
 constexpr qsizetype maxSplitParts = 1 << 22;
+constexpr qsizetype bytesPerPart = 64; // A QString and the header of its data.
 
 // Rewrites the constructs that PCRE2 reads differently: anchors, POSIX properties, Unicode escapes,
 // and unions and intersections of character classes. Syntax errors are left for PCRE2 to report.
@@ -152,6 +154,7 @@ Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expressio
     // PCRE2 does not accept an offset inside a surrogate pair.
     if (from > 0 && from < text.size() && text[from].isLowSurrogate())
         ++from;
+    Budget::check();
     const auto result = expression.match(text, from, QRegularExpression::NormalMatch, option);
     if (!result.isValid())
         return Error{ErrorCode::Timeout, u"The regular expression is too complex for this text"_s};
@@ -234,6 +237,7 @@ Result<bool> JavaRegex::matches(const QString &text) const
 
 Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpressionMatch &match)
 {
+    const Budget::Scope scope;
     QString result;
     for (QStringView rest = replacement; !rest.isEmpty();) {
         const QChar c = rest[0];
@@ -242,6 +246,7 @@ Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpr
             const Result<int> group = takeGroupReference(rest, match.regularExpression());
             if (!group)
                 return group.error();
+            Budget::charge(2 * match.capturedLength(*group));
             result += match.capturedView(*group);
             if (result.size() > maxReplacedLength)
                 return resultSizeError();
@@ -270,6 +275,7 @@ Result<QString> JavaRegex::replace(const QString &text, const QString &replaceme
         const Result<QString> expanded = expand(replacement, *found);
         if (!expanded)
             return expanded.error();
+        Budget::charge(2 * (found->capturedStart() - copied + expanded->size()));
         result += QStringView(text).mid(copied, found->capturedStart() - copied);
         result += *expanded;
         copied = found->capturedEnd();
@@ -293,6 +299,7 @@ Result<QStringList> JavaRegex::split(const QString &text, int limit) const
             break;
         if (found->capturedEnd() == 0)
             continue;
+        Budget::charge(bytesPerPart + 2 * (found->capturedStart() - start));
         parts += text.mid(start, found->capturedStart() - start);
         start = found->capturedEnd();
         if (parts.size() > maxSplitParts)

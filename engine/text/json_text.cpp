@@ -39,7 +39,8 @@ void appendAscii(QByteArray &out, char c)
 
 void appendJsonString(QByteArray &out, QStringView text)
 {
-    out.reserve(out.size() + text.size() + 2);
+    if (text.size() > out.size()) // Reserving for every string would defeat geometric growth.
+        out.reserve(out.size() + text.size() + 2);
     out += '"';
     for (qsizetype i = 0; i < text.size(); ++i) {
         const char16_t c = text[i].unicode();
@@ -68,7 +69,8 @@ void appendJsonString(QByteArray &out, QStringView text)
 
 void appendJsonString(QByteArray &out, QByteArrayView utf8)
 {
-    out.reserve(out.size() + utf8.size() + 2);
+    if (utf8.size() > out.size())
+        out.reserve(out.size() + utf8.size() + 2);
     out += '"';
     for (const char c : utf8) {
         if (static_cast<unsigned char>(c) < 0x80)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/json_tree.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tokenizer.h"
@@ -63,6 +64,7 @@ private:
         node.kind = isObject ? JsonNode::Kind::Object : JsonNode::Kind::Array;
         Token separator = m_tokens.peek() == Token::Close ? m_tokens.next() : Token::Comma;
         for (; separator == Token::Comma; separator = m_tokens.next()) {
+            Budget::charge(sizeof(JsonNode));
             JsonNode &child = node.children.emplace_back();
             if ((isObject && !readName(child.name)) || !readValue(child, depth + 1))
                 return false;
@@ -85,6 +87,7 @@ void appendJsonNode(QByteArray &out, const JsonNode &node, JsonLayout layout, qs
     const auto addSpace = [&](qsizetype level) {
         if (layout == JsonLayout::Compact)
             return;
+        Budget::charge(2 * level);
         if (node.children.empty() || (layout == JsonLayout::Tabs && !isObject))
             out += ' ';
         else if (layout == JsonLayout::Tabs)
@@ -96,6 +99,7 @@ void appendJsonNode(QByteArray &out, const JsonNode &node, JsonLayout layout, qs
     for (const JsonNode &child : node.children) {
         if (out.size() > JsonNode::maxOutputBytes)
             return;
+        Budget::charge(child.name.size() + child.scalar.size());
         if (&child != &node.children.front())
             out += ',';
         addSpace(depth + 1);

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/libxml.h"
 
+#include "engine/base/budget.h"
+#include "engine/xml/xml_tokenizer.h"
+
 #include <libxml/SAX2.h>
 #include <libxml/globals.h>
 
 #include <climits>
 #include <cstdarg>
 #include <cstdio>
+#include <cstdlib>
+#include <malloc.h>
 #include <mutex>
+#include <utility>
 
 namespace millrace::libxml {
 
@@ -30,12 +36,65 @@ void declareInternalEntity(void *context, const xmlChar *name, int type, const x
         xmlSAX2EntityDecl(context, name, type, publicId, systemId, content);
 }
 
+thread_local BudgetWatch *currentWatch = nullptr;
+
+// These are compatible with malloc() and free(), so blocks may predate their installation.
+void *watchedRealloc(void *memory, size_t size)
+{
+    const auto before = qint64(malloc_usable_size(memory));
+    void *resized = std::realloc(memory, size);
+    if (resized)
+        BudgetWatch::record(qint64(malloc_usable_size(resized)) - before);
+    else if (size > 0 && Budget::current())
+        Budget::current()->failAllocation();
+    return resized;
+}
+
+void *watchedMalloc(size_t size)
+{
+    return watchedRealloc(nullptr, size);
+}
+
+void watchedFree(void *memory)
+{
+    BudgetWatch::record(-qint64(malloc_usable_size(memory)));
+    std::free(memory);
+}
+
+// A SAX callback is the only place where the parser can be stopped safely.
+template<auto handler, typename... Arguments>
+void unlessOverBudget(void *context, Arguments... arguments)
+{
+    if (Budget *budget = Budget::current(); budget && budget->error())
+        xmlStopParser(static_cast<xmlParserCtxt *>(context));
+    else
+        handler(context, arguments...);
+}
+
+// libxml2 needs quadratic time for the attributes of a tag, even after a syntax error.
+bool checkAttributeCounts(QByteArrayView text)
+{
+    using Token = XmlTokenizer::Token;
+    constexpr auto limit = qsizetype(XmlTokenizer::maxAttributes);
+    XmlTokenizer tokens(text);
+    for (Token token = tokens.next(); token != Token::EndOfInput; token = tokens.next()) {
+        if ((token == Token::Error || token == Token::Doctype)
+            && text.first(tokens.end()).sliced(tokens.begin()).count('=') > limit) {
+            ErrorCapture::report(int(text.first(tokens.begin()).count('\n')) + 1,
+                                 "more than " + QByteArray::number(limit) + " attributes");
+            return false;
+        }
+    }
+    return true;
+}
+
 } // namespace
 
 void initialize()
 {
     static std::once_flag once;
     std::call_once(once, [] {
+        xmlMemSetup(watchedFree, watchedMalloc, watchedRealloc, xmlMemStrdup);
         xmlInitParser();
         // Schema and stylesheet imports create their own parsers, without XML_PARSE_NONET.
         xmlSetExternalEntityLoader(xmlNoNetExternalEntityLoader);
@@ -88,19 +147,64 @@ void ErrorCapture::print(void *, const char *format, ...)
     capture->m_text += buffer;
 }
 
+void ErrorCapture::report(int line, QByteArray message)
+{
+    xmlError error = {};
+    error.line = line;
+    error.message = message.data();
+    if (ErrorCapture *capture = currentCapture())
+        capture->add(error);
+}
+
+BudgetWatch::BudgetWatch(std::function<void()> interrupt)
+    : m_interrupt(std::move(interrupt)), m_outer(std::exchange(currentWatch, this))
+{}
+
+BudgetWatch::BudgetWatch(xmlXPathContext &context) : BudgetWatch([&context] { interrupt(context); })
+{}
+
+BudgetWatch::~BudgetWatch()
+{
+    currentWatch = m_outer;
+}
+
+void BudgetWatch::record(qint64 bytes)
+{
+    constexpr unsigned allocationsPerCheck = 32;
+    BudgetWatch *watch = currentWatch;
+    Budget *budget = Budget::current();
+    if (!watch || !budget)
+        return;
+    if (budget->tryCharge(bytes) && ++watch->m_allocations % allocationsPerCheck == 0)
+        budget->mayContinue();
+    if (budget->error() && watch->m_interrupt)
+        watch->m_interrupt();
+}
+
+void interrupt(xmlXPathContext &context)
+{
+    context.opLimit = context.opCount = 1;
+}
+
 Ptr<xmlDoc> parse(const QByteArray &text, CData cdata, const QByteArray &path)
 {
     initialize();
     const Ptr<xmlParserCtxt> context(xmlNewParserCtxt());
-    if (!context || text.size() > INT_MAX)
+    if (!context || text.size() > INT_MAX || !checkAttributeCounts(text))
         return nullptr;
     context->sax->entityDecl = declareInternalEntity;
+    context->sax->startElementNs = unlessOverBudget<xmlSAX2StartElementNs>;
+    context->sax->comment = unlessOverBudget<xmlSAX2Comment>;
+    context->sax->processingInstruction = unlessOverBudget<xmlSAX2ProcessingInstruction>;
     int options = XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_NOWARNING | XML_PARSE_IGNORE_ENC;
     if (cdata == CData::AsText)
         options |= XML_PARSE_NOCDATA;
-    return Ptr<xmlDoc>(xmlCtxtReadMemory(context.get(), text.constData(), int(text.size()),
-                                         path.isEmpty() ? nullptr : path.constData(), "UTF-8",
-                                         options));
+    const BudgetWatch watch;
+    Ptr<xmlDoc> document(xmlCtxtReadMemory(context.get(), text.constData(), int(text.size()),
+                                           path.isEmpty() ? nullptr : path.constData(), "UTF-8",
+                                           options));
+    Budget::check();
+    return document;
 }
 
 QByteArray qualifiedName(const xmlNs *ns, const xmlChar *name)

@@ -13,6 +13,7 @@
 #include <libxml/xpath.h>
 #include <libxml/xpathInternals.h>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -67,6 +68,9 @@ public:
     /// An xmlGenericErrorFunc that adds to the text() of the current thread's capture, if any.
     static void print(void *, const char *format, ...);
 
+    /// Adds an error to the current thread's capture, if any.
+    static void report(int line, QByteArray message);
+
 private:
     static void install(ErrorCapture *capture);
     void add(const xmlError &error);
@@ -76,12 +80,39 @@ private:
     QByteArray m_text;
 };
 
+/// Charges what libxml2 and libxslt allocate on the current thread to its Budget, if it has one.
+///
+/// The libraries have no progress callback and do not survive every failed allocation. So their
+/// allocations succeed, and `interrupt` is called from within them once the budget has run out or
+/// is stopped. It may only set flags. Call Budget::check() before using the result of the work.
+class BudgetWatch
+{
+public:
+    explicit BudgetWatch(std::function<void()> interrupt = {});
+    /// Interrupts the evaluations in `context`, which must outlive this object.
+    explicit BudgetWatch(xmlXPathContext &context);
+    ~BudgetWatch();
+    Q_DISABLE_COPY_MOVE(BudgetWatch)
+
+    /// Reports a change in allocated memory to the current thread's watch, if any.
+    static void record(qint64 bytes);
+
+private:
+    const std::function<void()> m_interrupt;
+    BudgetWatch *const m_outer;
+    mutable unsigned m_allocations = 0;
+};
+
+/// Makes the running and all later evaluations in `context` fail.
+void interrupt(xmlXPathContext &context);
+
 /// Selects whether parse() creates CDATA nodes or merges their content into text nodes.
 enum class CData { Keep, AsText };
 
 /// Parses `text` as UTF-8, regardless of its XML declaration. Internal entities are expanded;
 /// external entities and DTDs are never loaded. `path` is the base for relative references.
-/// Returns null if the XML is malformed; create an ErrorCapture first to get the reason.
+/// Returns null if the XML is malformed; create an ErrorCapture first to get the reason. The tree
+/// is charged to the Budget.
 Ptr<xmlDoc> parse(const QByteArray &text, CData cdata = CData::Keep, const QByteArray &path = {});
 
 /// Returns a view of a libxml2 string, which may be null.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_json.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tree.h"
@@ -116,6 +117,7 @@ private:
         m_nodeCount += 1 + qsizetype(m_reader.attributes().size());
         if (m_reader.depth() > JsonNode::maxDepth || m_nodeCount > JsonNode::maxNodes)
             return failure(u"it is too large or too deeply nested"_s);
+        Budget::charge(qint64(sizeof(JsonNode) * (1 + m_reader.attributes().size())));
         JsonNode element = namedObject("", m_reader.name());
         addAttributes(element);
         QHash<QByteArray, size_t> indexByName;
@@ -186,8 +188,10 @@ private:
         static const QRegularExpression legalName(
             uR"(\A([\p{L}_][-.\p{L}\p{N}_\xB7]*)(:(?1))?\z)"_s);
         for (const JsonNode &member : node.children) {
-            if (textOf(member.name) == "@xmlnsprefix")
+            if (textOf(member.name) == "@xmlnsprefix") {
+                Budget::spend(name.size() / 64);
                 name.prepend(':').prepend(valueOf(member));
+            }
         }
         if (const QString text = QString::fromUtf8(name); !legalName.match(text).hasMatch())
             m_problem = u"\"%1\" is not a valid XML name"_s.arg(text);
@@ -237,6 +241,7 @@ private:
         if (!m_problem.isEmpty())
             return;
         const QByteArray tag = qualifiedName(name, node);
+        Budget::charge(2 * (tag.size() + depth)); // Each item of an array repeats the name.
         newLine(depth);
         m_xml += '<' + tag;
         for (const JsonNode &member : node.children) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_json_util.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/json_tree.h"
 #include "engine/xml/xml_escaping.h"
@@ -29,6 +30,7 @@ Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
     QByteArray result;
     qsizetype copied = 0;
     for (const QRegularExpressionMatch &match : references.globalMatch(QString::fromLatin1(text))) {
+        Budget::spend(1);
         std::string decoded;
         if (appendDecodedXml(decoded, match.captured().toLatin1().replace("&#X", "&#x"),
                              XmlContent::Text))
@@ -63,6 +65,7 @@ Result<QByteArray> jsonUtilEscape(const QByteArray &text, const QList<bool> &)
 {
     QByteArray result;
     for (const QChar c : QString::fromUtf8(text)) {
+        Budget::spend(1);
         if (const qsizetype index = QStringView(u"\"\\/\b\f\n\r\t").indexOf(c); index >= 0)
             result.append('\\').append("\"\\/bfnrt"[index]);
         else if (c >= u' ' && c <= u'~')

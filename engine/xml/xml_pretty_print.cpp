@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_pretty_print.h"
 
+#include "engine/base/budget.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_escaping.h"
 #include "engine/xml/xml_reader.h"
@@ -50,7 +51,11 @@ public:
     }
 
 private:
-    void writeLine(const QByteArray &line) { m_out.append(4 * m_depth, ' ').append(line) += '\n'; }
+    void writeLine(const QByteArray &line)
+    {
+        Budget::charge(4 * m_depth + line.size());
+        m_out.append(4 * m_depth, ' ').append(line) += '\n';
+    }
 
     // Text that has siblings gets a line of its own.
     void flushMixedContent()

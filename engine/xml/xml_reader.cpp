@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_reader.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/byte_order_mark.h"
 
@@ -32,6 +33,8 @@ inline XmlReader::Token XmlReader::startElement()
     m_name = m_tokenizer.name();
     m_afterElement = false;
     m_open.push_back(m_name);
+    if (m_open.size() > Budget::maxDepth) [[unlikely]]
+        Budget::checkDepth(m_open.size());
     return Token::Start;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_tokenizer.h"
 
+#include "engine/base/budget.h"
+
 #include <algorithm>
 #include <array>
 
@@ -74,6 +76,7 @@ inline XmlTokenizer::Token XmlTokenizer::readText()
 
 XmlTokenizer::Token XmlTokenizer::next()
 {
+    Budget::spend(1);
     m_begin = m_at;
     if (m_at == m_limit)
         return Token::EndOfInput;
@@ -123,6 +126,9 @@ bool XmlTokenizer::readAttribute(const char *separator)
     skipWhiteSpace();
     if (!skip('='))
         return reject(m_at, "= is expected after " + label());
+    if (m_attributes.size() == maxAttributes)
+        return reject(separator, "more than " + std::to_string(maxAttributes) + " attributes");
+    Budget::spend(1);
     if (isDuplicate(name))
         return reject(separator, label() + " appears twice");
     skipWhiteSpace();

@@ -54,6 +54,9 @@ public:
         QByteArrayView value; ///< As written, without the quotes.
     };
 
+    /// A tag with more attributes is an Error, as in Java's XML parsers.
+    static constexpr size_t maxAttributes = 10'000;
+
     /// Starts tokenizing at `offset`, which must be within `input` or at its end.
     explicit XmlTokenizer(QByteArrayView input, qsizetype offset = 0)
         : m_input(input.data()), m_limit(m_input + input.size()), m_begin(m_input + offset),

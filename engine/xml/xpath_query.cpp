@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xpath_query.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 
+#include <QByteArrayList>
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <unordered_set>
 
 namespace millrace {
 
@@ -21,7 +24,94 @@ libxml::Ptr<xmlXPathObject> evaluateXPath(const QByteArray &expression, xmlDoc &
 {
     const libxml::Ptr<xmlXPathContext> context(q_check_ptr(xmlXPathNewContext(&document)));
     context->node = reinterpret_cast<xmlNode *>(&document);
+    const libxml::BudgetWatch watch(*context);
     return libxml::Ptr<xmlXPathObject>(xmlXPathEval(libxml::chars(expression), context.get()));
+}
+
+using XPathNodes = std::unordered_set<xmlNode *>;
+
+// Splits a union of paths into the steps of each: "//a/.. | b" gives {{"//a", "./.. "}, {" b"}}.
+std::vector<QByteArrayList> splitXPath(QByteArrayView query)
+{
+    std::vector<QByteArrayList> paths(1, QByteArrayList(1));
+    int depth = 0;
+    char quote = 0;
+    for (const char c : query) {
+        QByteArrayList &steps = paths.back();
+        if (quote) {
+            quote = c == quote ? '\0' : quote;
+        } else if (c == '"' || c == '\'') {
+            quote = c;
+        } else if (c == '(' || c == '[') {
+            ++depth;
+        } else if (c == ')' || c == ']') {
+            --depth;
+        } else if (depth == 0 && c == '|') {
+            paths.push_back(QByteArrayList(1));
+            continue;
+        } else if (depth == 0 && c == '/' && !steps.last().endsWith('/')
+                   && !steps.last().trimmed().isEmpty()) {
+            steps.append(QByteArray("."));
+        }
+        steps.last() += c;
+    }
+    return paths;
+}
+
+// Errors are left to the caller's ErrorCapture.
+XPathNodes takeXPathStep(const QByteArray &step, const XPathNodes &from, xmlXPathContext &context)
+{
+    const libxml::Ptr<xmlXPathCompExpr> compiled(
+        xmlXPathCtxtCompile(&context, libxml::chars('(' + step + ')')));
+    XPathNodes reached;
+    for (xmlNode *node : from) {
+        context.node = node;
+        const libxml::Ptr<xmlXPathObject> result(xmlXPathCompiledEval(compiled.get(), &context));
+        Budget::check();
+        if (!result)
+            break;
+        if (const xmlNodeSet *nodes = result->nodesetval)
+            reached.insert(nodes->nodeTab, nodes->nodeTab + nodes->nodeNr);
+    }
+    return reached;
+}
+
+void addInDocumentOrder(xmlNode *node, const XPathNodes &selected, xmlNodeSet *ordered)
+{
+    if (selected.contains(node))
+        xmlXPathNodeSetAddUnique(ordered, node);
+    if (node->type == XML_ELEMENT_NODE) {
+        for (xmlAttr *attribute = node->properties; attribute; attribute = attribute->next)
+            addInDocumentOrder(reinterpret_cast<xmlNode *>(attribute), selected, ordered);
+    }
+    for (xmlNode *child = node->children; child; child = child->next)
+        addInDocumentOrder(child, selected, ordered);
+}
+
+// libxml2 removes duplicates from unions and from most steps by comparing all pairs of nodes, and
+// cannot be interrupted meanwhile. So it is given one step from one node at a time.
+libxml::Ptr<xmlXPathObject> evaluateXPathInSteps(const QByteArray &expression, xmlDoc &document)
+{
+    // The type of an expression does not depend on the document.
+    const libxml::Ptr<xmlDoc> empty(q_check_ptr(xmlNewDoc(nullptr)));
+    if (const auto probe = evaluateXPath(expression, *empty);
+        !probe || probe->type != XPATH_NODESET)
+        return nullptr;
+
+    const libxml::Ptr<xmlXPathContext> context(q_check_ptr(xmlXPathNewContext(&document)));
+    const libxml::BudgetWatch watch(*context);
+    auto *const root = reinterpret_cast<xmlNode *>(&document);
+    XPathNodes selected;
+    for (const QByteArrayList &steps :
+         splitXPath(QByteArrayView(expression).sliced(1).chopped(1))) {
+        XPathNodes nodes{root};
+        for (const QByteArray &step : steps)
+            nodes = takeXPathStep(step, nodes, *context);
+        selected.merge(nodes);
+    }
+    libxml::Ptr<xmlXPathObject> result(q_check_ptr(xmlXPathNewNodeSet(nullptr)));
+    addInDocumentOrder(root, selected, result->nodesetval);
+    return result;
 }
 
 // Evaluates a call with placeholder arguments and returns the libxml2 error code.
@@ -129,7 +219,12 @@ Result<libxml::Ptr<xmlXPathObject>> XPathQuery::select(xmlDoc &document) const
     const libxml::ErrorCapture errors;
     // Do not call xmlXPathOrderDocElems(): with that index, libxml2 sorts the text that follows an
     // element before that element's descendants.
-    libxml::Ptr<xmlXPathObject> result = evaluateXPath(m_expression, document);
+    // Namespace nodes exist only within a result, so they cannot be passed between steps.
+    libxml::Ptr<xmlXPathObject> result = m_expression.simplified().replace(' ', "").contains(
+                                             "namespace::")
+        ? evaluateXPath(m_expression, document)
+        : evaluateXPathInSteps(m_expression, document);
+    Budget::check();
     // At its size limit, libxml2 reports an error but may still return a truncated node-set.
     if (!errors.entries().empty())
         return failure(QString::fromUtf8(errors.entries().front().message));

@@ -19,8 +19,7 @@ public:
 
     /// Returns the matching nodes in document order, as an object whose `nodesetval` may be null if
     /// there are none. It must be destroyed before `document` changes. Fails with Invalid if the
-    /// value is not a node-set or evaluation fails. Unions and the parent, ancestor and sibling
-    /// axes take quadratic time in the number of matches.
+    /// value is not a node-set or evaluation fails. The work is charged to the Budget.
     Result<libxml::Ptr<xmlXPathObject>> select(xmlDoc &document) const;
 
 private:

@@ -266,9 +266,10 @@ private Q_SLOTS:
     void aReadThatWaitsEndsWithTheTimeLimit()
     {
         ScriptFixture f({std::chrono::milliseconds(300)});
-        QCOMPARE(f.returned("var p = java.lang.Runtime.getRuntime().exec('sleep 600'); return "
-                            "p.getInputStream().read();"),
-                 u"<The script took longer than its time limit>"_s);
+        QCOMPARE(
+            f.returned("var p = java.lang.Runtime.getRuntime().exec('sleep 600'); return "
+                       "p.getInputStream().read();"),
+            u"<The script took longer than its time limit, the Script timeout (scriptSeconds)>"_s);
     }
 
     // A small gzip file that is huge when it is read.

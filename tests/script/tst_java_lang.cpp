@@ -216,8 +216,9 @@ private Q_SLOTS:
     void aProcessEndsWithTheTimeLimit()
     {
         ScriptFixture f({std::chrono::milliseconds(300)});
-        QCOMPARE(f.returned("java.lang.Runtime.getRuntime().exec('sleep 600').waitFor();"),
-                 u"<The script took longer than its time limit>"_s);
+        QCOMPARE(
+            f.returned("java.lang.Runtime.getRuntime().exec('sleep 600').waitFor();"),
+            u"<The script took longer than its time limit, the Script timeout (scriptSeconds)>"_s);
     }
 
     // Nothing of one run is seen by the next, though the realm stays.

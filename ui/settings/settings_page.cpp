@@ -226,6 +226,15 @@ void SettingsPage::makeScriptSection(QVBoxLayout *layout)
     m_seconds->setSpecialValueText(tr("none"));
     m_megabytes = addSpin(form, u"scriptMegabytes"_s, tr("Script memory limit"), 16, 65536,
                           tr(" MB"));
+    m_messageSeconds = addSpin(form, u"messageSeconds"_s, tr("Message time limit"), 0, 86400,
+                               tr(" s"));
+    m_messageSeconds->setSpecialValueText(tr("none"));
+    m_messageSeconds->setToolTip(tr("Processor time for each stage of a message, including its "
+                                    "scripts. Waiting does not count."));
+    m_messageMegabytes = addSpin(form, u"messageMegabytes"_s, tr("Message memory limit"), 1, 65536,
+                                 tr(" MB"));
+    m_messageMegabytes->setToolTip(
+        tr("Memory for converting a message, in addition to 16 times its size."));
     layout->addLayout(form);
 }
 
@@ -303,6 +312,8 @@ SettingsPage::State SettingsPage::formState() const
     workspace.scriptsMayRunPrograms = m_programs->isChecked();
     workspace.scriptSeconds = m_seconds->value();
     workspace.scriptMegabytes = m_megabytes->value();
+    workspace.messageSeconds = m_messageSeconds->value();
+    workspace.messageMegabytes = m_messageMegabytes->value();
     PrunerSettings &pruner = state.pruner;
     pruner.enabled = m_prunes->isChecked();
     pruner.schedule = m_schedule->text().trimmed();
@@ -326,6 +337,8 @@ void SettingsPage::showState(const State &state)
     m_programs->setChecked(state.workspace.scriptsMayRunPrograms);
     m_seconds->setValue(state.workspace.scriptSeconds);
     m_megabytes->setValue(state.workspace.scriptMegabytes);
+    m_messageSeconds->setValue(state.workspace.messageSeconds);
+    m_messageMegabytes->setValue(state.workspace.messageMegabytes);
     m_prunes->setChecked(state.pruner.enabled);
     if (m_schedule->text().trimmed() != state.pruner.schedule)
         m_schedule->setText(state.pruner.schedule);

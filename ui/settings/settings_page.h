@@ -95,6 +95,8 @@ private:
     QCheckBox *m_programs = nullptr;
     QSpinBox *m_seconds = nullptr;
     QSpinBox *m_megabytes = nullptr;
+    QSpinBox *m_messageSeconds = nullptr;
+    QSpinBox *m_messageMegabytes = nullptr;
     QCheckBox *m_prunes = nullptr;
     QLineEdit *m_schedule = nullptr;
     ErrorLine *m_scheduleProblem = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/delimited/delimited_batch.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/datatype/delimited/delimited_reader.h"
@@ -110,13 +111,6 @@ Result<void> DelimitedSplitter::readTo(qsizetype size)
     return {};
 }
 
-Error DelimitedSplitter::tooLong() const
-{
-    return Error{
-        ErrorCode::Invalid,
-        u"a message of the batch has more than %1 bytes, the limit"_s.arg(m_input.maxMessageBytes)};
-}
-
 Result<void> DelimitedSplitter::skipHeader()
 {
     const QByteArray &delimiter = m_rule->reading.format.recordDelimiter;
@@ -145,6 +139,7 @@ DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView tex
     bool continues = true;
     for (qsizetype column = 0; continues; ++column) {
         QByteArrayView value;
+        Budget::spend(1);
         continues = reader.nextColumn(value);
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn
             && column == m_rule->groupingColumn)
@@ -165,8 +160,8 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
         BatchRecord record = parseRecord(rest());
         if (m_ended || record.length + m_lookahead <= rest().size())
             return record;
-        if (isTooLong(rest().size() - m_lookahead))
-            return tooLong();
+        if (m_input.isTooLong(rest().size() - m_lookahead))
+            return m_input.tooLong();
         wanted = 2 * rest().size(); // Doubling limits how often a long record is parsed.
         if (m_input.maxMessageBytes > 0)
             wanted = std::min<qint64>(wanted, m_input.maxMessageBytes + m_lookahead + 1);
@@ -189,8 +184,8 @@ Result<std::optional<QByteArray>> DelimitedSplitter::next()
             break;
         message += rest().first(record->length);
         m_at += record->length;
-        if (isTooLong(message.size()))
-            return tooLong();
+        if (m_input.isTooLong(message.size()))
+            return m_input.tooLong();
         if (m_rule->kind == DelimitedBatchRule::Kind::Record)
             break;
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn) {

@@ -40,11 +40,7 @@ private:
     };
 
     QByteArrayView rest() const { return QByteArrayView(m_buffer).sliced(m_at); }
-    bool isTooLong(qsizetype bytes) const
-    {
-        return m_input.maxMessageBytes > 0 && bytes > m_input.maxMessageBytes;
-    }
-    Error tooLong() const;
+
     Result<void> readTo(qsizetype size);
     Result<void> skipHeader();
     Result<BatchRecord> peekRecord();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/delimited/delimited_reader.h"
 
+#include "engine/base/budget.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
@@ -143,8 +144,11 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
         for (qsizetype column = 0; continues; ++column) {
             QByteArrayView value;
             continues = reader.nextColumn(value);
-            if (column == names.size())
+            if (column == names.size()) {
+                constexpr qsizetype bytesPerName = 64;
+                Budget::charge(bytesPerName);
                 names += "column" + QByteArray::number(column + 1);
+            }
             xml.open(names[column]);
             xml.text(value);
             xml.close(names[column]);

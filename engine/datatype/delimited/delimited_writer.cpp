@@ -127,8 +127,7 @@ void DelimitedWriter::writeFixedValue()
         at += character.size();
         left -= length;
     }
-    for (; left > 0; --left)
-        m_out.append(' ');
+    m_out.repeat(" ", left);
 }
 
 } // namespace

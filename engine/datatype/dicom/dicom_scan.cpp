@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_scan.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 
 #include <qendian.h>
@@ -16,6 +17,9 @@ constexpr qint64 undefinedElementLength = 0xffffffff;
 // An element of 8 bytes needs about 500 bytes for parsing and XML, so this allows about 250 MB.
 // Real files with thousands of frames stay below half of the limit.
 constexpr qint64 maxElements = 500000;
+constexpr qint64 chargePerElement = 128;
+// DCMTK searches a list for each private or misplaced element, and cannot be interrupted.
+constexpr qint64 maxSearchSteps = 5'000'000;
 constexpr qsizetype preambleSize = 128;
 
 // The header of an element or item.
@@ -75,6 +79,7 @@ private:
     bool checkOrder(std::vector<quint32> &tags);
     bool count(const Head &head)
     {
+        Budget::charge(chargePerElement);
         return ++m_count <= maxElements
             || fail(head.tag, head.start, u"exceeds the limit of %1 elements"_s.arg(maxElements));
     }
@@ -85,6 +90,7 @@ private:
     bool m_mayBeFragmented = false;
     qsizetype m_at = 0;
     qint64 m_count = 0;
+    qint64 m_searchSteps = 0;
     std::vector<qint64> m_items;
     bool m_isOrdered = true;
     QString m_problem;
@@ -134,6 +140,7 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
 
 bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth)
 {
+    quint32 highestTag = 0;
     std::vector<quint32> tags;
     std::map<quint32, QByteArray> creators; // by group and block
     while (how == End::Delimiter || m_at < end) {
@@ -150,6 +157,14 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
         if (isPrivateCreator(element.tag) && !element.isUndefined())
             creators[element.tag >> 16 << 8 | (element.tag & 0xff)] = creatorName(
                 m_bytes.sliced(m_at, qsizetype(element.length)));
+        if (element.tag < highestTag)
+            m_searchSteps += qint64(tags.size());
+        if (dicomGroup(element.tag) % 2 == 1)
+            m_searchSteps += qint64(creators.size());
+        if (m_searchSteps > maxSearchSteps)
+            return fail(element.tag, element.start,
+                        u"follows too many private creators or elements that are out of order"_s);
+        highestTag = std::max(highestTag, element.tag);
         tags.push_back(element.tag);
         if (!value(element, end, encoding, depth, creators))
             return false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_values.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/dicom/dicom_charset.h"
@@ -264,6 +265,7 @@ Result<QByteArray> dicomValueFrom(QByteArrayView text, DicomVr vr, DicomCharset 
     const AppendOne appendOne = appendOneOf(traits);
     text = text.trimmed();
     while (!text.isEmpty()) {
+        Budget::charge(traits.unit);
         const qsizetype end = text.indexOf('\\');
         const QByteArrayView one = (end < 0 ? text : text.first(end)).trimmed();
         if (!appendOne(value, one))

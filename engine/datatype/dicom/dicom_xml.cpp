@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_xml.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_file.h"
@@ -163,6 +164,7 @@ private:
         for (;;) {
             switch (m_reader.next()) {
             case Token::Start:
+                Budget::charge(sizeof(DicomElement));
                 into.emplace_back();
                 if (!element(into.back(), depth))
                     return false;
@@ -190,6 +192,7 @@ private:
                     return fail(u"<%1> is in %2, where only items are allowed"_s.arg(
                         QString::fromUtf8(m_reader.name()), dicomTagText(into.tag)));
                 into.isFragmented = into.vr != DicomVr::SQ;
+                Budget::charge(sizeof(DicomItem));
                 into.items.emplace_back();
                 if (!(into.isFragmented ? fragment(into.items.back(), into)
                                         : elements(into.items.back().elements, depth + 1)))

@@ -106,7 +106,7 @@ void outlineEdiElement(OutlineBuilder &builder, ElementPath &path, QByteArrayVie
     builder.current().value = QString::fromUtf8(element);
     PieceReader subelements(element, delimiter);
     QByteArrayView subelement;
-    for (int number = 1; subelements.next(subelement); ++number) {
+    for (int number = 1; !builder.isFull() && subelements.next(subelement); ++number) {
         const ElementPath::Child child(path, number);
         if (!subelement.isEmpty() && subelement.size() < element.size())
             builder.addLeaf(path, subelement);

@@ -28,11 +28,6 @@ private:
 
     void adoptDelimiters();
     bool startElement(QByteArrayView name);
-    void separate(QByteArrayView delimiter, int count)
-    {
-        for (; count > 0; --count)
-            m_out.append(delimiter);
-    }
 
     XmlReader m_xml;
     ByteSink m_out;
@@ -91,7 +86,7 @@ bool EdiWriter::startElement(QByteArrayView name)
         const PartName part(name);
         // A name without a number takes the next position.
         const int number = part.dots == 1 && part.number > 0 ? part.number : m_element + 1;
-        separate(m_delimiters.element, std::max(1, number - m_element));
+        m_out.repeat(m_delimiters.element, std::max(1, number - m_element));
         m_element = number;
         m_subelement = 0;
         m_elementHasSubelement = false;
@@ -100,8 +95,8 @@ bool EdiWriter::startElement(QByteArrayView name)
     case Subelement: {
         const PartName part(name);
         const int number = part.dots == 2 && part.number > 0 ? part.number : m_subelement + 1;
-        separate(m_delimiters.subelement,
-                 std::max(0, number - m_subelement - 1) + (m_elementHasSubelement ? 1 : 0));
+        m_out.repeat(m_delimiters.subelement,
+                     std::max(0, number - m_subelement - 1) + (m_elementHasSubelement ? 1 : 0));
         m_subelement = number;
         m_elementHasSubelement = true;
         return !part.isTooLarge;

@@ -18,8 +18,8 @@ class Er7Reader
 {
 public:
     Er7Reader(QByteArrayView message, const Er7ReadOptions &options)
-        : m_message(message), m_delimiters(Er7Delimiters::of(message)), m_options(options),
-          m_xml(message.size() * 6 + 256)
+        : m_message(message), m_declared(Er7Delimiters::of(message)), m_delimiters(m_declared),
+          m_options(options), m_xml(message.size() * 6 + 256)
     {
         if (!options.handleRepetitions)
             m_delimiters.repetition = {};
@@ -35,6 +35,7 @@ private:
     void readSubcomponents(QByteArrayView component);
 
     const QByteArrayView m_message;
+    const Er7Delimiters m_declared; // Complete even if repetitions are not handled.
     Er7Delimiters m_delimiters;
     const Er7ReadOptions &m_options;
     XmlTextWriter m_xml;
@@ -84,12 +85,11 @@ void Er7Reader::writeHeaderFields()
         m_xml.text(m_delimiters.field);
         m_xml.close(m_path);
     }
-    // The declared delimiters are needed even if repetitions are not handled.
-    const Er7Delimiters declared = Er7Delimiters::of(m_message);
+
     const ElementPath::Child child(m_path, 2);
     m_xml.open(m_path);
     for (const QByteArrayView delimiter :
-         {declared.component, declared.repetition, declared.escape, declared.subcomponent})
+         {m_declared.component, m_declared.repetition, m_declared.escape, m_declared.subcomponent})
         m_xml.text(delimiter);
     m_xml.close(m_path);
 }

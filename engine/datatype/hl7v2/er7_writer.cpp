@@ -51,11 +51,6 @@ private:
     void startField(QByteArrayView name, int number);
     void startPart(int &last, int number, QByteArrayView delimiter);
     void adoptDelimiters(QByteArrayView encodingCharacters);
-    void separate(QByteArrayView delimiter, int count)
-    {
-        for (; count > 0; --count)
-            m_out.append(delimiter);
-    }
 
     XmlReader m_xml;
     const QByteArrayView m_segmentDelimiter;
@@ -126,7 +121,7 @@ bool Er7Writer::startElement(QByteArrayView name)
 void Er7Writer::startSegment(QByteArrayView name)
 {
     if (m_openSegments++ > 0)
-        separate(m_fieldDelimiter, 1);
+        m_out.repeat(m_fieldDelimiter, 1);
     m_out.append(name);
     m_fieldWritten = false;
     m_fieldName = {};
@@ -137,15 +132,15 @@ void Er7Writer::startField(QByteArrayView name, int number)
 {
     const bool isHeader = number <= 2 && isHeaderSegment(name.first(name.indexOf('.')));
     if (isHeader && number == 1) {
-        separate(m_fieldDelimiter, 1);
+        m_out.repeat(m_fieldDelimiter, 1);
         m_inSeparatorField = true;
     } else if (isHeader && number == 2) {
-        separate(m_fieldDelimiter, m_field == 0 ? 1 : 0);
+        m_out.repeat(m_fieldDelimiter, m_field == 0 ? 1 : 0);
         m_encodingStart = m_out.size();
     } else if (name == m_fieldName) {
-        separate(m_repetitionDelimiter, 1);
+        m_out.repeat(m_repetitionDelimiter, 1);
     } else {
-        separate(m_fieldDelimiter, std::max(1, number - m_field));
+        m_out.repeat(m_fieldDelimiter, std::max(1, number - m_field));
     }
     m_fieldWritten = true;
     m_fieldName = name;
@@ -155,7 +150,7 @@ void Er7Writer::startField(QByteArrayView name, int number)
 
 void Er7Writer::startPart(int &last, int number, QByteArrayView delimiter)
 {
-    separate(delimiter, last == 0 ? number - 1 : std::max(1, number - last));
+    m_out.repeat(delimiter, last == 0 ? number - 1 : std::max(1, number - last));
     last = std::max(1, number);
 }
 
@@ -174,7 +169,7 @@ void Er7Writer::endElement(QByteArrayView name)
     if (dots > 0 || (isRoot && m_wholeMessage))
         return;
     --m_openSegments;
-    separate(m_fieldDelimiter, m_fieldWritten ? 0 : 1);
+    m_out.repeat(m_fieldDelimiter, m_fieldWritten ? 0 : 1);
     m_fieldWritten = true;
     if (m_wholeMessage)
         m_out.append(m_segmentDelimiter);

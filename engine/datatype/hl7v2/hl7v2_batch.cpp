@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
@@ -61,8 +62,8 @@ qsizetype Hl7v2Splitter::lineLength() const
 std::optional<Error> Hl7v2Splitter::readPiece()
 {
     m_buffer.remove(0, std::exchange(m_at, 0));
-    if (isTooLong(m_message.size() + m_buffer.size()))
-        return tooLong();
+    if (m_input.isTooLong(m_message.size() + m_buffer.size()))
+        return m_input.tooLong();
     const qsizetype before = m_buffer.size();
     m_scanned = std::max<qsizetype>(0, before - 1); // its last byte may be a CR
     const Result<bool> more = readMore(m_input.payload, m_buffer);
@@ -73,13 +74,6 @@ std::optional<Error> Hl7v2Splitter::readPiece()
     m_buffer.erase(std::remove_if(m_buffer.begin() + before, m_buffer.end(), isDropped),
                    m_buffer.end());
     return std::nullopt;
-}
-
-Error Hl7v2Splitter::tooLong() const
-{
-    return Error{
-        ErrorCode::Invalid,
-        u"a message of the batch has more than %1 bytes, the limit"_s.arg(m_input.maxMessageBytes)};
 }
 
 // Returns `line` without its terminator and surrounding white space.
@@ -95,6 +89,8 @@ void Hl7v2Splitter::takeLine(qsizetype length)
     const QByteArrayView line = rest().first(length);
     m_at += length;
     m_scanned = 0;
+    m_blanks = std::max<qsizetype>(0, m_blanks - length);
+    Budget::spend(1);
     const QByteArrayView text = textOf(line);
     if (text.isEmpty() || isEnvelope(text))
         return;
@@ -107,11 +103,19 @@ void Hl7v2Splitter::takeLine(qsizetype length)
     }
 }
 
+// Remembers its progress, so that a run of blank lines is not scanned again for each of them.
+bool Hl7v2Splitter::atNextMessage()
+{
+    const QByteArrayView text = withoutLeadingBlanks(rest().sliced(m_blanks));
+    m_blanks = rest().size() - text.size();
+    return text.startsWith("MSH");
+}
+
 Result<std::optional<QByteArray>> Hl7v2Splitter::next()
 {
     // End a message as soon as the next one starts, because the sender may be waiting for the
     // response.
-    while (m_message.isEmpty() || !withoutLeadingBlanks(rest()).startsWith("MSH")) {
+    while (m_message.isEmpty() || !atNextMessage()) {
         const qsizetype length = lineLength();
         if (length == 0)
             break;
@@ -119,8 +123,8 @@ Result<std::optional<QByteArray>> Hl7v2Splitter::next()
             takeLine(length);
         else if (const auto error = readPiece())
             return *error;
-        if (isTooLong(m_message.size()))
-            return tooLong();
+        if (m_input.isTooLong(m_message.size()))
+            return m_input.tooLong();
     }
     QByteArray message = std::exchange(m_message, {});
     return message.isEmpty() ? std::optional<QByteArray>() : std::optional(std::move(message));

@@ -29,12 +29,9 @@ public:
 
 private:
     QByteArrayView rest() const { return QByteArrayView(m_buffer).sliced(m_at); }
-    bool isTooLong(qsizetype bytes) const
-    {
-        return m_input.maxMessageBytes > 0 && bytes > m_input.maxMessageBytes;
-    }
-    Error tooLong() const;
+
     qsizetype lineLength() const;
+    bool atNextMessage();
     std::optional<Error> readPiece();
     QByteArrayView textOf(QByteArrayView line) const;
     void takeLine(qsizetype length);
@@ -45,6 +42,7 @@ private:
     QByteArray m_buffer; ///< Input that has been read from the source.
     qsizetype m_at = 0; ///< The start of the next line in m_buffer.
     qsizetype m_scanned = 0; ///< Bytes of that line known to contain no line end.
+    qsizetype m_blanks = 0; ///< Bytes from m_at on that are known to be white space.
     QByteArray m_message; ///< The lines of the current message.
     bool m_ended = false; ///< Whether the source is exhausted.
 };

@@ -160,13 +160,13 @@ Response Hl7v2DataType::validateResponse(Response response, const QByteArray &en
                                  replace);
 }
 
-Outline Hl7v2DataType::outline(const QByteArray &content, ContentDirection direction, size_t) const
+Outline Hl7v2DataType::outline(const QByteArray &content, ContentDirection direction,
+                               size_t maxNodes) const
 {
     const bool isInbound = direction == ContentDirection::Inbound;
-    Outline result;
-    result.fields = er7Fields(
-        content, isInbound ? m_properties.reading.segmentDelimiter : m_properties.writtenDelimiter);
-    return result;
+    return er7Outline(
+        content, isInbound ? m_properties.reading.segmentDelimiter : m_properties.writtenDelimiter,
+        maxNodes);
 }
 
 } // namespace millrace

@@ -35,7 +35,8 @@ Hl7v2Header readHeader(QByteArrayView message, const Er7ReadOptions &options)
     PieceReader pieces(segment, header.delimiters.field);
     pieces.next(header.id);
     header.fields.push_back(header.delimiters.field);
-    for (QByteArrayView piece; pieces.next(piece);)
+    constexpr size_t maxFields = 64; // More than any version of HL7 defines.
+    for (QByteArrayView piece; header.fields.size() < maxFields && pieces.next(piece);)
         header.fields.push_back(piece);
     return header;
 }

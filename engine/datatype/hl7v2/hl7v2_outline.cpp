@@ -35,23 +35,23 @@ QByteArrayView skipSegmentPadding(QByteArrayView text)
 class Er7FieldFinder
 {
 public:
-    explicit Er7FieldFinder(QByteArrayView content)
-        : m_content(content), m_delimiters(findEr7Delimiters(content))
+    Er7FieldFinder(QByteArrayView content, size_t maxFields)
+        : m_content(content), m_maxFields(maxFields), m_delimiters(findEr7Delimiters(content))
     {}
 
-    std::vector<FieldRange> find(QByteArrayView segmentDelimiters)
+    Outline find(QByteArrayView segmentDelimiters)
     {
         // Large messages have millions of values, so growing the vector would be costly.
         qsizetype count = 1;
         for (const QByteArrayView delimiter : {m_delimiters.field, m_delimiters.repetition,
                                                m_delimiters.component, m_delimiters.subcomponent})
             count += delimiter.isEmpty() ? 0 : m_content.count(delimiter.front());
-        m_fields.reserve(size_t(count));
+        m_outline.fields.reserve(std::min(size_t(count), m_maxFields));
 
         SegmentReader segments(m_content, segmentDelimiters);
-        for (QByteArrayView segment; segments.next(segment);)
+        for (QByteArrayView segment; !m_outline.isTruncated && segments.next(segment);)
             readSegment(skipSegmentPadding(segment));
-        return std::move(m_fields);
+        return std::move(m_outline);
     }
 
 private:
@@ -102,14 +102,18 @@ private:
     {
         m_next.start = m_next.outerStart = int(value.data() - m_content.data());
         m_next.end = m_next.outerEnd = m_next.start + int(value.size());
-        m_fields.push_back(m_next);
+        if (m_outline.fields.size() < m_maxFields)
+            m_outline.fields.push_back(m_next);
+        else
+            m_outline.isTruncated = true;
     }
 
     const QByteArrayView m_content;
+    const size_t m_maxFields;
     const Er7Delimiters m_delimiters;
     QHash<QString, int> m_occurrences;
     FieldRange m_next;
-    std::vector<FieldRange> m_fields;
+    Outline m_outline;
 };
 
 class XmlFieldFinder
@@ -226,10 +230,10 @@ Er7Delimiters findEr7Delimiters(QByteArrayView content)
     return Er7Delimiters::of(header.first(findAnyOf(header, "\r\n")));
 }
 
-std::vector<FieldRange> er7Fields(QByteArrayView content, const QByteArray &segmentDelimiter)
+Outline er7Outline(QByteArrayView content, const QByteArray &segmentDelimiter, size_t maxFields)
 {
     const QByteArray delimiters = segmentDelimiter + "\r\n";
-    return Er7FieldFinder(content).find(delimiters);
+    return Er7FieldFinder(content, maxFields).find(delimiters);
 }
 
 std::vector<FieldRange> hl7XmlFields(QByteArrayView xml)

@@ -18,8 +18,9 @@ namespace millrace {
 Er7Delimiters findEr7Delimiters(QByteArrayView content);
 
 /// Returns the values of ER7 text. Segments end at line breaks and at each character of
-/// `segmentDelimiter`. Lines that do not start with a segment name are skipped.
-std::vector<FieldRange> er7Fields(QByteArrayView content, const QByteArray &segmentDelimiter);
+/// `segmentDelimiter`. Lines that do not start with a segment name are skipped. More than
+/// `maxFields` values set Outline::isTruncated.
+Outline er7Outline(QByteArrayView content, const QByteArray &segmentDelimiter, size_t maxFields);
 
 /// Returns the leaf elements with names such as PID.5.1, including those of a message that is
 /// embedded in a CDATA section or a comment.

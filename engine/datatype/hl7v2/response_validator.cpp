@@ -26,7 +26,7 @@ Acknowledgement readXml(const QByteArray &message)
             xmlValue(message, "ERR.1")};
 }
 
-// Returns the fields after the segment name `id`, which may be at the very start of the response.
+// Returns three fields after the segment name `id`, which may be at the very start of the response.
 QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &delimiter,
                                 const QByteArray &id)
 {
@@ -39,7 +39,7 @@ QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &del
     const QByteArrayView separator = characterAt(rest, 0);
     QList<QByteArray> fields;
     PieceReader pieces(QByteArrayView(rest).sliced(separator.size()), separator);
-    for (QByteArrayView piece; !rest.isEmpty() && pieces.next(piece);)
+    for (QByteArrayView piece; !rest.isEmpty() && fields.size() < 3 && pieces.next(piece);)
         fields.append(piece.toByteArray());
     return fields;
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
@@ -69,7 +70,7 @@ void outlineNcpdpSegment(OutlineBuilder &builder, QByteArrayView segment, QByteA
     QByteArrayView field;
     fields.next(field);
     builder.open(ncpdpSegmentName(field, version), builder.offsetOf(segment));
-    while (fields.next(field)) {
+    while (!builder.isFull() && fields.next(field)) {
         if (const qsizetype idSize = sizeOfCharacters(field, 2); idSize >= 0)
             builder.addLeaf(ncpdpFieldName(field.first(idSize), version), field.sliced(idSize));
     }
@@ -156,6 +157,7 @@ Result<void> NcpdpReader::readBody(QByteArrayView body)
 {
     qsizetype begin = 0;
     for (qsizetype at = 0; at <= body.size();) {
+        Budget::spend(1);
         const QByteArrayView rest = body.sliced(at);
         const bool isGroup = !m_delimiters.group.isEmpty() && rest.startsWith(m_delimiters.group);
         const bool isSegment = rest.startsWith(m_delimiters.segment);
@@ -213,6 +215,7 @@ Result<void> NcpdpReader::readField(QByteArrayView field)
         return invalid(u"a field has no id of two characters"_s);
     const QByteArray name = ncpdpFieldName(field.first(idSize), m_version);
     const QByteArrayView value = field.sliced(idSize);
+    Budget::checkDepth(m_openFields.size());
     const bool isCount = name.endsWith("Count");
     if (m_inCount && !isCount && !ncpdpFieldRepeats(name, m_version)) {
         closeOpenField();

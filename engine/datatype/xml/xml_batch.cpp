@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_batch.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/xml/xml_batch_reader.h"
 #include "engine/xml/xpath_query.h"
@@ -86,6 +87,7 @@ private:
 
     void write(const xmlNode *node, int depth)
     {
+        Budget::spend(1);
         switch (node->type) {
         case XML_ELEMENT_NODE: writeElement(node, depth); break;
         case XML_TEXT_NODE: xmlTextEscaper.append(m_out, libxml::view(node->content)); break;
@@ -113,7 +115,7 @@ private:
         const size_t outerScopeSize = m_scope.size();
         const QByteArray name = libxml::qualifiedName(element->ns, element->name);
         m_out.append('<').append(name);
-        for (const xmlNs *ns = element->nsDef; ns; ns = ns->next)
+        for (xmlNs *ns = element->nsDef; ns; ns = ns->next)
             declare(ns);
         for (const xmlAttr *attribute = element->properties; attribute;
              attribute = attribute->next) {
@@ -132,7 +134,7 @@ private:
         } else {
             m_out += "/>";
         }
-        m_scope.resize(outerScopeSize);
+        m_scope.truncate(outerScopeSize);
     }
 
     void writeChildren(const xmlNode *element, int depth)
@@ -151,41 +153,48 @@ private:
 
     void writeAttribute(const QByteArray &name, QByteArrayView value)
     {
+        Budget::charge(name.size() + value.size()); // Siblings repeat an inherited namespace.
         m_out.append(' ').append(name).append("=\"");
         xmlAttributeEscaper.append(m_out, value);
         m_out += '"';
     }
 
     // Writes a namespace declaration unless it is already in effect in the output.
-    void declare(const xmlNs *ns)
+    void declare(xmlNs *ns)
     {
-        const auto found = std::find_if(m_scope.rbegin(), m_scope.rend(), [ns](const xmlNs *other) {
-            return xmlStrEqual(other->prefix, ns->prefix);
-        });
         const QByteArray prefix = libxml::view(ns->prefix).toByteArray();
-        const QByteArrayView uri = libxml::view(ns->href);
-        if (prefix == "xml"
-            || uri == libxml::view(found == m_scope.rend() ? nullptr : (*found)->href))
+        const xmlNs *current = m_scope.find(prefix);
+        if (current == ns || prefix == "xml")
             return;
-        m_scope.push_back(ns);
+        const QByteArrayView uri = libxml::view(ns->href);
+        Budget::spend(uri.size() / 64);
+        if (uri == libxml::view(current ? current->href : nullptr))
+            return;
+        m_scope.add(ns);
         writeAttribute((prefix.isEmpty() ? "xmlns" : "xmlns:") + prefix, uri);
     }
 
-    void startLine(int depth) { m_out.append('\n').append(qsizetype(depth) * 4, ' '); }
+    void startLine(int depth)
+    {
+        Budget::charge(qint64(depth) * 4);
+        m_out.append('\n').append(qsizetype(depth) * 4, ' ');
+    }
 
     QByteArray m_out;
-    std::vector<const xmlNs *> m_scope; // Innermost last.
+    NamespaceScope m_scope;
 };
 
 class XmlSplitter final : public BatchSplitter
 {
 public:
     XmlSplitter(const SplitterInput &input, XmlBatchRule rule)
-        : m_rule(std::move(rule)), m_reader(input.payload)
+        : m_rule(std::move(rule)), m_reader(input)
     {}
 
     Result<std::optional<QByteArray>> next() override
     {
+        if (!m_pending.empty())
+            Budget::addInput(m_reader.elementBytes());
         while (m_pending.empty()) {
             const Result<bool> found = m_reader.nextElement();
             if (!found)

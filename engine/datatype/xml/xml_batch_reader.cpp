@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_batch_reader.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/text/byte_order_mark.h"
@@ -21,7 +22,7 @@ bool hasMisplacedColon(const XmlQualifiedName &name)
 
 } // namespace
 
-XmlBatchReader::XmlBatchReader(ByteSource &source) : m_source(source)
+XmlBatchReader::XmlBatchReader(const SplitterInput &input) : m_input(input)
 {
     libxml::initialize();
     m_document.reset(q_check_ptr(xmlNewDoc(nullptr)));
@@ -45,12 +46,24 @@ Result<xmlDoc *> XmlBatchReader::readElement()
     xmlNode *previous = xmlDocGetRootElement(m_document.get());
     xmlUnlinkNode(previous);
     xmlFreeNode(previous);
+    m_elementBytes = m_tokenizer.end() - m_tokenizer.begin();
+    Budget::addInput(m_elementBytes);
     std::string cdata;
     xmlNode *cdataParent = nullptr;
     for (const size_t outerDepth = m_open.size() - 1;;) {
+        const bool isImplied = m_endPending;
         const Result<Token> token = nextToken();
         if (!token)
             return token.error();
+        const qsizetype bytes = isImplied ? 0 : m_tokenizer.end() - m_tokenizer.begin();
+        m_elementBytes += bytes;
+        if (m_input.isTooLong(m_elementBytes))
+            return m_input.tooLong();
+        Budget::addInput(bytes);
+        if (*token == Token::StartTag)
+            Budget::charge(qint64(sizeof(xmlAttr) * m_tokenizer.attributes().size()));
+        if (*token != Token::EndTag)
+            Budget::charge(sizeof(xmlNode));
         if (m_open.size() - outerDepth > size_t(maxDepth)) {
             return Error{ErrorCode::Invalid,
                          u"The XML of the batch is nested deeper than %1 elements"_s.arg(maxDepth)};
@@ -87,6 +100,8 @@ Result<XmlBatchReader::Token> XmlBatchReader::nextCompleteToken()
             || token == Token::EndOfInput;
         if (!mayContinue || m_tokenizer.end() < m_buffer.size())
             return token;
+        if (m_input.isTooLong(m_tokenizer.end() - m_tokenizer.begin()))
+            return m_input.tooLong();
         if (m_sourceError)
             return *m_sourceError;
         if (m_sourceEnded)
@@ -102,7 +117,7 @@ void XmlBatchReader::refill()
     m_buffer.remove(0, m_tokenizer.begin());
     const qsizetype wanted = 2 * m_buffer.size();
     while (!m_sourceEnded && m_buffer.size() <= wanted) {
-        const Result<bool> more = readMore(m_source, m_buffer);
+        const Result<bool> more = readMore(m_input.payload, m_buffer);
         if (!more)
             m_sourceError = more.error();
         m_sourceEnded = !more || !*more;
@@ -177,11 +192,15 @@ Result<void> XmlBatchReader::openElement()
     m_open.push_back(
         {libxml::Ptr<xmlNode>(element), m_tokenizer.name().toByteArray(), m_scope.size()});
 
-    // Declarations come first, because they apply to all names in the tag.
+    Budget::checkDepth(m_open.size());
+    m_prefixedAttributes.clear();
+
+    // Declarations come first, because they apply to all names in the tag. Names are in descending
+    // order and get prepended, because libxml2 would walk the whole list to append each.
     std::vector<XmlTokenizer::Attribute> attributes = m_tokenizer.attributes();
-    std::ranges::sort(attributes, {}, [](const XmlTokenizer::Attribute &attribute) {
+    std::ranges::sort(attributes, std::greater<>(), [](const XmlTokenizer::Attribute &attribute) {
         const XmlQualifiedName key(attribute.name);
-        return std::pair(!key.isDeclaration(), key.qualified);
+        return std::pair(key.isDeclaration(), key.qualified);
     });
     for (const XmlTokenizer::Attribute &attribute : attributes) {
         if (const Result<void> added = addAttribute(element, attribute); !added)
@@ -201,6 +220,7 @@ Result<void> XmlBatchReader::addAttribute(xmlNode *element,
         return decoded;
     const XmlQualifiedName name(attribute.name);
     const qsizetype offset = m_tokenizer.offsetOf(attribute.name);
+    Budget::spend(64);
     const QByteArray local = QByteArrayView(name.local).toByteArray();
     const xmlChar *value = BAD_CAST m_decoded.c_str();
     if (name.isDeclaration()) {
@@ -211,17 +231,26 @@ Result<void> XmlBatchReader::addAttribute(xmlNode *element,
             return malformed(offset, "invalid namespace declaration");
         }
         const xmlChar *prefix = name.prefix.empty() ? nullptr : libxml::chars(local);
-        if (!isXmlPrefix)
-            m_scope.push_back(q_check_ptr(xmlNewNs(element, value, prefix)));
+        if (!isXmlPrefix) {
+            xmlNs *declared = q_check_ptr(xmlNewNs(nullptr, value, prefix));
+            declared->next = std::exchange(element->nsDef, declared);
+            m_scope.add(declared);
+        }
         return {};
     }
     const Result<xmlNs *> found = namespaceOf(element, name);
     if (!found)
         return found.error();
     xmlNs *ns = name.prefix.empty() ? nullptr : *found;
-    if (ns && xmlHasNsProp(element, libxml::chars(local), ns->href))
+    if (ns
+        && !m_prefixedAttributes.emplace(name.local, reinterpret_cast<const char *>(ns->href))
+                .second)
         return malformed(offset, "the attribute " + std::string(name.local) + " appears twice");
-    q_check_ptr(xmlNewNsProp(element, ns, libxml::chars(local), value));
+    xmlAttr *following = std::exchange(element->properties, nullptr);
+    xmlAttr *added = q_check_ptr(xmlNewNsProp(element, ns, libxml::chars(local), value));
+    added->next = following;
+    if (following)
+        following->prev = added;
     return {};
 }
 
@@ -233,18 +262,16 @@ Result<xmlNs *> XmlBatchReader::namespaceOf(xmlNode *element, const XmlQualified
         return malformed(offset, "a name is expected");
     if (name.prefix == "xml")
         return xmlSearchNs(m_document.get(), element, BAD_CAST "xml");
-    const auto found = std::find_if(m_scope.rbegin(), m_scope.rend(), [&name](const xmlNs *ns) {
-        return libxml::view(ns->prefix) == QByteArrayView(name.prefix);
-    });
-    if (found == m_scope.rend() && !name.prefix.empty())
+    xmlNs *found = m_scope.find(name.prefix);
+    if (!found && !name.prefix.empty())
         return malformed(offset, "the prefix \"" + std::string(name.prefix) + "\" is not declared");
-    return found == m_scope.rend() || libxml::view((*found)->href).isEmpty() ? nullptr : *found;
+    return found && *found->href ? found : nullptr;
 }
 
 libxml::Ptr<xmlNode> XmlBatchReader::closeElement()
 {
     libxml::Ptr<xmlNode> element = std::move(m_open.back().node);
-    m_scope.resize(m_open.back().outerScopeSize);
+    m_scope.truncate(m_open.back().outerScopeSize);
     m_open.pop_back();
     return element;
 }

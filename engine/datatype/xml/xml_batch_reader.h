@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/byte_source.h"
+#include "engine/datatype/batch_splitter.h"
+#include "engine/datatype/xml/namespace_scope.h"
 #include "engine/xml/libxml.h"
 #include "engine/xml/xml_escaping.h"
+
+#include <set>
 
 namespace millrace {
 
@@ -19,8 +22,8 @@ public:
     /// The maximum depth of a tree from readElement(), which callers may traverse recursively.
     static constexpr int maxDepth = 1000;
 
-    /// `source` must outlive the reader.
-    explicit XmlBatchReader(ByteSource &source);
+    /// Reading fails if a token or a selected element exceeds the size limit of `input`.
+    explicit XmlBatchReader(const SplitterInput &input);
 
     /// Advances to the next start tag. Returns false at the end of the document, or if the input is
     /// blank.
@@ -35,6 +38,8 @@ public:
     /// attributes and namespace declarations sorted by name. The reader owns the document. It is
     /// valid until the next call of nextElement() or, at level 0, as long as the reader.
     Result<xmlDoc *> readElement();
+    /// Returns the size of that element in the input.
+    qint64 elementBytes() const { return m_elementBytes; }
 
 private:
     using Token = XmlTokenizer::Token;
@@ -58,7 +63,8 @@ private:
     Result<void> decode(QByteArrayView raw, XmlContent content);
     Error malformed(qsizetype offset, const std::string &reason) const;
 
-    ByteSource &m_source;
+    const SplitterInput m_input;
+    qint64 m_elementBytes = 0;
     bool m_sourceEnded = false;
     std::optional<Error> m_sourceError; // Reported after the tokens that precede it.
     QByteArray m_buffer;
@@ -70,7 +76,9 @@ private:
     bool m_endPending = false; // Whether the last token was an empty-element tag.
     libxml::Ptr<xmlDoc> m_document;
     std::vector<OpenElement> m_open;
-    std::vector<xmlNs *> m_scope; // The declarations of the open elements, innermost last.
+    NamespaceScope m_scope;
+    // The local names and namespaces of the current tag's prefixed attributes.
+    std::set<std::pair<std::string_view, std::string_view>> m_prefixedAttributes;
 };
 
 } // namespace millrace

@@ -6,6 +6,7 @@
 #include "engine/script/e4x/xml_constructors.h"
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/e4x/xml_writer.h"
+#include "engine/script/native_guard.h"
 
 namespace millrace::e4x {
 
@@ -476,17 +477,17 @@ void defineOperators(JSContext *ctx, JSValueConst global)
     const JSValue object = JS_NewObjectProto(ctx, JS_NULL);
     for (const OperatorRow &row : operators)
         JS_DefinePropertyValueStr(ctx, object, row.name,
-                                  JS_NewCFunction(ctx, row.function, row.name, row.length), 0);
+                                  js::newFunction(ctx, row.function, row.name, row.length), 0);
     JS_PreventExtensions(ctx, object);
     // Configurable so that the host can move it along with the other built-ins.
     JS_DefinePropertyValueStr(ctx, global, "__e4x", object, JS_PROP_CONFIGURABLE);
     JS_DefinePropertyValueStr(ctx, global, "isXMLName",
-                              JS_NewCFunction(ctx, isXmlNameFunction, "isXMLName", 1),
+                              js::newFunction(ctx, isXmlNameFunction, "isXMLName", 1),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     const JSValue functions = JS_GetPropertyStr(ctx, global, "Function");
     const JSValue prototype = JS_GetPropertyStr(ctx, functions, "prototype");
     JS_DefinePropertyValueStr(ctx, prototype, "toString",
-                              JS_NewCFunction(ctx, functionText, "toString", 0),
+                              js::newFunction(ctx, functionText, "toString", 0),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_FreeValue(ctx, prototype);
     JS_FreeValue(ctx, functions);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/e4x_runtime.h"
 
+#include "engine/base/budget.h"
 #include "engine/script/e4x/e4x_operators.h"
 #include "engine/script/e4x/e4x_state.h"
 #include "engine/script/e4x/qname_object.h"
@@ -73,6 +74,13 @@ public:
         : m_form(form), m_items(std::move(items)), m_text(std::move(text))
     {}
     QString text() const override { return m_text; }
+    qint64 memoryUse() const override
+    {
+        qint64 total = 2 * m_text.size();
+        for (const Item &item : m_items)
+            total += qint64(sizeof item + item.attributeName.size() + item.text.size());
+        return total;
+    }
     Form form() const { return m_form; }
     const std::vector<Item> &items() const { return m_items; }
 
@@ -88,6 +96,7 @@ XmlScriptObject::Item itemFrom(const XmlNode &node)
     if (node.isAttribute())
         item.attributeName = "@" + std::string(node.name().uri.text())
             + "::" + std::string(node.name().local.text());
+    Budget::charge(qint64(item.attributeName.size() + node.text().size()));
     if (node.isAttribute() || node.isText())
         item.text = node.text();
     else

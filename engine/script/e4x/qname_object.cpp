@@ -2,6 +2,7 @@
 #include "engine/script/e4x/qname_object.h"
 
 #include "engine/script/e4x/xml_object.h"
+#include "engine/script/native_guard.h"
 #include "engine/xml/xml_tokenizer.h"
 
 namespace millrace::e4x {
@@ -117,7 +118,7 @@ JSValue defineClass(JSContext *ctx, JSValueConst global, JSClassID id, const cha
 {
     const JSValue prototype = JS_NewObject(ctx);
     JS_DefinePropertyValueStr(ctx, prototype, "toString",
-                              JS_NewCFunction(ctx, toString, "toString", 0),
+                              js::newFunction(ctx, toString, "toString", 0),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     const JSValue function = JS_NewCFunction2(ctx, constructor, name, 2,
                                               JS_CFUNC_constructor_or_func, 0);
@@ -141,11 +142,11 @@ void defineQNameClasses(JSContext *ctx, JSValueConst global)
         JS_NewClass(rt, ids.qname, &qname);
         JS_NewClass(rt, ids.ns, &ns);
     }
-    const JSValue qname = defineClass(ctx, global, ids.qname, "QName", constructQName,
+    const JSValue qname = defineClass(ctx, global, ids.qname, "QName", js::guarded<constructQName>,
                                       qnameToString);
     JS_FreeValue(ctx, qname);
-    const JSValue ns = defineClass(ctx, global, ids.ns, "Namespace", constructNamespace,
-                                   namespaceToString);
+    const JSValue ns = defineClass(ctx, global, ids.ns, "Namespace",
+                                   js::guarded<constructNamespace>, namespaceToString);
     JS_FreeValue(ctx, ns);
 }
 

@@ -2,6 +2,7 @@
 #include "engine/script/e4x/xml_constructors.h"
 
 #include "engine/script/e4x/xml_object.h"
+#include "engine/script/native_guard.h"
 #include "engine/text/byte_order_mark.h"
 
 namespace millrace::e4x {
@@ -200,11 +201,11 @@ void defineSettings(JSContext *ctx, JSValueConst function)
     }
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
     JS_DefinePropertyValueStr(ctx, function, "settings",
-                              JS_NewCFunction(ctx, getSettings, "settings", 0), flags);
+                              js::newFunction(ctx, getSettings, "settings", 0), flags);
     JS_DefinePropertyValueStr(ctx, function, "setSettings",
-                              JS_NewCFunction(ctx, setSettings, "setSettings", 1), flags);
+                              js::newFunction(ctx, setSettings, "setSettings", 1), flags);
     JS_DefinePropertyValueStr(ctx, function, "defaultSettings",
-                              JS_NewCFunction(ctx, getDefaultSettings, "defaultSettings", 0),
+                              js::newFunction(ctx, getDefaultSettings, "defaultSettings", 0),
                               flags);
 }
 
@@ -254,12 +255,12 @@ void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xml
                            JSValueConst listPrototype)
 {
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
-    const JSValue xml = JS_NewCFunction2(ctx, constructXml, "XML", 1, JS_CFUNC_constructor_or_func,
-                                         0);
+    const JSValue xml = JS_NewCFunction2(ctx, js::guarded<constructXml>, "XML", 1,
+                                         JS_CFUNC_constructor_or_func, 0);
     JS_SetConstructor(ctx, xml, xmlPrototype);
     defineSettings(ctx, xml);
     JS_DefinePropertyValueStr(ctx, global, "XML", xml, flags);
-    const JSValue list = JS_NewCFunction2(ctx, constructList, "XMLList", 1,
+    const JSValue list = JS_NewCFunction2(ctx, js::guarded<constructList>, "XMLList", 1,
                                           JS_CFUNC_constructor_or_func, 0);
     JS_SetConstructor(ctx, list, listPrototype);
     JS_DefinePropertyValueStr(ctx, global, "XMLList", list, flags);

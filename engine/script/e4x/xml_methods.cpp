@@ -3,6 +3,7 @@
 
 #include "engine/script/e4x/xml_method_call.h"
 #include "engine/script/e4x/xml_object.h"
+#include "engine/script/native_guard.h"
 
 #include <unordered_map>
 
@@ -102,9 +103,9 @@ void defineXmlMethods(JSContext *ctx, JSValueConst prototype)
     for (size_t i = 0; i < methods().size(); ++i) {
         const XmlMethod &method = methods()[i];
         JS_DefinePropertyValueStr(ctx, prototype, method.name,
-                                  JS_NewCFunctionMagic(ctx, callAsFunction, method.name,
-                                                       method.length, JS_CFUNC_generic_magic,
-                                                       int(i)),
+                                  JS_NewCFunctionMagic(ctx, js::guarded<callAsFunction>,
+                                                       method.name, method.length,
+                                                       JS_CFUNC_generic_magic, int(i)),
                                   JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_node.h"
 
+#include "engine/base/budget.h"
+
 #include <algorithm>
 #include <cassert>
 #include <cstring>
@@ -243,12 +245,14 @@ void XmlNode::declare(const XmlNamespace &ns)
 {
     if (!m_declarations)
         m_declarations = std::make_unique<std::vector<XmlNamespace>>();
-    undeclare(ns.prefix);
     const auto place = std::lower_bound(m_declarations->begin(), m_declarations->end(), ns,
                                         [](const XmlNamespace &a, const XmlNamespace &b) {
                                             return a.prefix.text() < b.prefix.text();
                                         });
-    m_declarations->insert(place, ns);
+    if (place != m_declarations->end() && place->prefix == ns.prefix)
+        *place = ns;
+    else
+        m_declarations->insert(place, ns);
 }
 
 void XmlNode::undeclare(const XmlSymbolRef &prefix)
@@ -419,6 +423,9 @@ XmlSymbolRef XmlPool::intern(std::string_view text)
         if (m_symbols[at]->hash == hash && m_symbols[at]->text == text)
             return XmlSymbolRef(m_symbols[at]);
     }
+    // Symbols stay until the run ends, which it does at its next check if this one does not fit.
+    if (Budget *budget = Budget::current())
+        budget->tryRetain(qint64(sizeof(XmlSymbol) + text.size()));
     XmlSymbolRef result(m_symbols[at] = new XmlSymbol{std::string(text), hash, 0});
     if (++m_symbolCount * 2 > m_symbols.size())
         rehash(m_symbols.size() * 2);

@@ -4,6 +4,7 @@
 #include "engine/script/e4x/xml_constructors.h"
 #include "engine/script/e4x/xml_methods.h"
 #include "engine/script/e4x/xml_writer.h"
+#include "engine/script/native_guard.h"
 
 #include <algorithm>
 
@@ -281,15 +282,30 @@ void finalizeScope(JSRuntime *rt, JSValue value)
 
 void registerClasses(JSRuntime *rt)
 {
-    static JSClassExoticMethods xmlHooks{
-        getOwnProperty, getOwnPropertyNames, deleteProperty, defineOwnProperty, hasProperty,
-        getProperty,    setProperty,         nullptr,        nullptr,           nullptr,
-        nullptr};
-    static JSClassExoticMethods scopeHooks{
-        nullptr,          nullptr, nullptr, nullptr, scopeHasProperty, scopeGetProperty,
-        scopeSetProperty, nullptr, nullptr, nullptr, nullptr};
+    static JSClassExoticMethods xmlHooks{js::guarded<getOwnProperty>,
+                                         js::guarded<getOwnPropertyNames>,
+                                         js::guarded<deleteProperty>,
+                                         js::guarded<defineOwnProperty>,
+                                         js::guarded<hasProperty>,
+                                         js::guarded<getProperty>,
+                                         js::guarded<setProperty>,
+                                         nullptr,
+                                         nullptr,
+                                         nullptr,
+                                         nullptr};
+    static JSClassExoticMethods scopeHooks{nullptr,
+                                           nullptr,
+                                           nullptr,
+                                           nullptr,
+                                           js::guarded<scopeHasProperty>,
+                                           js::guarded<scopeGetProperty>,
+                                           js::guarded<scopeSetProperty>,
+                                           nullptr,
+                                           nullptr,
+                                           nullptr,
+                                           nullptr};
     const JSClassDef xml{"XML", finalizeNode, nullptr, nullptr, &xmlHooks};
-    const JSClassDef list{"XMLList", finalizeList, nullptr, callList, &xmlHooks};
+    const JSClassDef list{"XMLList", finalizeList, nullptr, js::guarded<callList>, &xmlHooks};
     const JSClassDef scope{"XMLScope", finalizeScope, nullptr, nullptr, &scopeHooks};
     JS_NewClass(rt, e4xClasses().xml, &xml);
     JS_NewClass(rt, e4xClasses().list, &list);
@@ -429,8 +445,8 @@ void defineXmlClasses(JSContext *ctx, JSValueConst global)
     const JSValue xml = JS_NewObject(ctx);
     defineXmlMethods(ctx, xml);
     defineSymbol(ctx, xml, "toPrimitive",
-                 JS_NewCFunction(ctx, toPrimitive, "[Symbol.toPrimitive]", 1));
-    defineSymbol(ctx, xml, "iterator", JS_NewCFunction(ctx, iterate, "[Symbol.iterator]", 0));
+                 js::newFunction(ctx, toPrimitive, "[Symbol.toPrimitive]", 1));
+    defineSymbol(ctx, xml, "iterator", js::newFunction(ctx, iterate, "[Symbol.iterator]", 0));
     defineSymbol(ctx, xml, "toStringTag", JS_NewString(ctx, "XML"));
     const JSValue list = JS_NewObjectProto(ctx, xml); // a list is an instance of XML too
     defineSymbol(ctx, list, "toStringTag", JS_NewString(ctx, "XMLList"));

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_parser.h"
 
+#include "engine/base/budget.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/xml_escaping.h"
+
+#include <algorithm>
 
 namespace millrace::e4x {
 
@@ -63,6 +66,7 @@ private:
     std::vector<OpenElement> m_open;
     std::vector<XmlNamespace> m_scope;
     XmlSymbolRef m_defaultUri;
+    std::vector<XmlTokenizer::Attribute> m_attributes;
     std::string m_decoded;
     XmlParseResult m_result;
 };
@@ -183,6 +187,7 @@ bool TreeBuilder::resolvePrefix(const XmlQualifiedName &raw, XmlName &name)
         name.uri = m_pool.xmlUri();
         return true;
     }
+    Budget::spend(qint64(m_scope.size()));
     for (auto ns = m_scope.rbegin(); ns != m_scope.rend(); ++ns) {
         if (ns->prefix == name.prefix) {
             name.uri = ns->uri;
@@ -220,7 +225,12 @@ bool TreeBuilder::declareNamespaces()
 
 bool TreeBuilder::addAttributes(XmlNode &element)
 {
-    for (const XmlTokenizer::Attribute &attribute : m_tokenizer.attributes()) {
+    // In descending order, each attribute is inserted at the front of the sorted list.
+    m_attributes = m_tokenizer.attributes();
+    std::ranges::sort(m_attributes, std::greater<>(), [](const XmlTokenizer::Attribute &attribute) {
+        return std::string_view(attribute.name.data(), size_t(attribute.name.size()));
+    });
+    for (const XmlTokenizer::Attribute &attribute : m_attributes) {
         const XmlQualifiedName raw(attribute.name);
         if (raw.isDeclaration())
             continue;

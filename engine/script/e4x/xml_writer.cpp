@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_writer.h"
 
+#include "engine/base/budget.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <algorithm>
@@ -17,10 +18,16 @@ constexpr XmlEscaper attributeEscaper("&<>\"\t\n\r", XmlEscaper::Range::Suppleme
 class Sink
 {
 public:
-    explicit Sink(std::string &out) : m_out(out), m_at(out.data() + out.size()), m_end(m_at) {}
+    explicit Sink(std::string &out)
+        : m_out(out), m_start(out.size()), m_at(out.data() + out.size()), m_end(m_at)
+    {}
     Sink(const Sink &) = delete;
     Sink &operator=(const Sink &) = delete;
-    ~Sink() { m_out.resize(size()); }
+    ~Sink()
+    {
+        Budget::refund(m_end - m_at);
+        m_out.resize(size());
+    }
 
     size_t size() const { return size_t(m_at - m_out.data()); }
     char &back() { return m_at[-1]; }
@@ -50,13 +57,19 @@ private:
     void grow(size_t count)
     {
         const size_t written = size();
-        m_out.resize(
-            std::max({written + count, written < 65536 ? 4 * written : 2 * written, size_t(256)}));
+        // Only a slice is initialized; the string's capacity still grows geometrically. A list is
+        // written item by item, so spare space in proportion to the output would take quadratic
+        // time.
+        const size_t wanted = written + count
+            + std::clamp<size_t>(3 * (written - m_start), 256, 65536);
+        Budget::charge(qint64(wanted - m_out.size()));
+        m_out.resize(wanted);
         m_at = m_out.data() + written;
         m_end = m_out.data() + m_out.size();
     }
 
     std::string &m_out; // Includes spare space after the output.
+    const size_t m_start;
     char *m_at;
     char *m_end;
 };
@@ -108,6 +121,7 @@ private:
 
 XmlSymbolRef Writer::uriOf(const XmlSymbolRef &prefix) const
 {
+    Budget::spend(qint64(m_scope.size()));
     for (auto ns = m_scope.rbegin(); ns != m_scope.rend(); ++ns) {
         if (ns->prefix == prefix)
             return ns->uri;

@@ -7,6 +7,7 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 
 #include <algorithm>
 
@@ -213,7 +214,7 @@ void addAttachmentFunctions(JSContext *context, JSValueConst native)
 {
     for (const Function &f : attachmentFunctions)
         JS_DefinePropertyValueStr(context, native, f.name,
-                                  JS_NewCFunction(context, f.function, f.name, f.length),
+                                  js::newFunction(context, f.function, f.name, f.length),
                                   JS_PROP_C_W_E);
 }
 

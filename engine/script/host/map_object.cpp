@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/map_object.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 
 #include <algorithm>
 
@@ -138,10 +140,11 @@ public:
         if (!converted)
             return JS_EXCEPTION;
         js::Owned previous(m_context, get(key));
+        if (!store(key, *converted))
+            return js::throwExhausted(m_context);
         dropLive(key);
         if (live)
             m_host.run()->live.push_back({m_kind, key, JS_DupValue(m_context, value)});
-        store(key, *converted);
         // As in OIE, the global maps do not return the previous value.
         return m_store.shared ? JS_UNDEFINED : previous.release();
     }
@@ -154,8 +157,8 @@ public:
         dropLive(key);
         if (m_store.shared)
             m_store.shared->remove(key);
-        else
-            m_store.writable->remove(key);
+        else if (contains(key))
+            retain(-entryMemoryUse(key, m_store.writable->take(key)));
         return previous.release();
     }
 
@@ -166,17 +169,38 @@ public:
                               : QStringList();
     }
 
-    void store(const QString &key, const Value &value)
+    // Returns false, with the reason in the budget, if there is no room for the value.
+    bool store(const QString &key, const Value &value)
     {
         if (m_store.shared)
-            m_store.shared->put(key, value);
-        else
-            m_store.writable->insert(key, value);
+            return storeShared(key, value);
+        const auto old = m_store.writable->constFind(key);
+        if (!retain(entryMemoryUse(key, value)
+                    - (old == m_store.writable->constEnd() ? 0 : entryMemoryUse(key, *old))))
+            return false;
+        m_store.writable->insert(key, value);
+        return true;
     }
 
     bool isWritable() const { return m_store.writable || m_store.shared; }
 
 private:
+    // Maps are writable only during a run, and every run has a budget.
+    static bool retain(qint64 bytes) { return Budget::current()->tryRetain(bytes); }
+
+    // A global map outlives the run, so the limit applies to its total size.
+    bool storeShared(const QString &key, const Value &value)
+    {
+        const auto limit = qint64(m_host.environment().memoryLimit);
+        if (m_store.shared->put(key, value, limit))
+            return true;
+        Budget::current()->fail(
+            u"The %1 would exceed the Script memory limit (scriptMegabytes) of %2 MB"_s
+                .arg(m_kind == MapKind::Global ? u"global map"_s : u"global channel map"_s)
+                .arg(limit >> 20));
+        return false;
+    }
+
     LiveValue *findLive(const QString &key)
     {
         if (m_isView || !m_host.run())
@@ -311,7 +335,7 @@ JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
     if (!object)
         return JS_EXCEPTION;
     MapAccess map(context, *object);
-    const JSValue array = JS_NewArray(context);
+    js::Owned array(context, JS_NewArray(context));
     uint32_t index = 0;
     const QStringList keys = map.keys();
     for (const QString &key : keys) {
@@ -319,7 +343,7 @@ JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
         JS_DefinePropertyValueUint32(context, array, index++, name, JS_PROP_C_W_E);
         JS_DefinePropertyValueUint32(context, array, index++, map.get(key), JS_PROP_C_W_E);
     }
-    return array;
+    return array.release();
 }
 
 bool isMethod(const MapObject &object, JSAtom name)
@@ -456,11 +480,11 @@ void installMapObjects(JSContext *context)
 {
     static JSClassExoticMethods exotic = [] {
         JSClassExoticMethods m{};
-        m.get_own_property = getOwnProperty;
-        m.get_own_property_names = getOwnPropertyNames;
-        m.delete_property = deleteProperty;
-        m.define_own_property = defineOwnProperty;
-        m.set_property = setProperty;
+        m.get_own_property = js::guarded<getOwnProperty>;
+        m.get_own_property_names = js::guarded<getOwnPropertyNames>;
+        m.delete_property = js::guarded<deleteProperty>;
+        m.define_own_property = js::guarded<defineOwnProperty>;
+        m.set_property = js::guarded<setProperty>;
         return m;
     }();
     const JSClassDef definition{"Map", finalizeMap, nullptr, nullptr, &exotic};
@@ -469,7 +493,7 @@ void installMapObjects(JSContext *context)
     const JSValue prototype = JS_NewObject(context);
     for (const NativeFunction &m : mapMethods)
         JS_DefinePropertyValueStr(context, prototype, m.name,
-                                  JS_NewCFunction(context, m.function, m.name, m.length),
+                                  js::newFunction(context, m.function, m.name, m.length),
                                   JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
     JS_SetClassProto(context, mapClass(), prototype);
 }
@@ -529,10 +553,10 @@ void installMapShortcuts(JSContext *context, JSValueConst target)
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
     for (const Shortcut &s : shortcuts)
         JS_DefinePropertyValueStr(context, target, s.name,
-                                  JS_NewCFunctionMagic(context, shortForm, s.name, 2,
+                                  JS_NewCFunctionMagic(context, js::guarded<shortForm>, s.name, 2,
                                                        JS_CFUNC_generic_magic, int(s.kind)),
                                   flags);
-    JS_DefinePropertyValueStr(context, target, "$", JS_NewCFunction(context, anyMap, "$", 1),
+    JS_DefinePropertyValueStr(context, target, "$", js::newFunction(context, anyMap, "$", 1),
                               flags);
 }
 
@@ -548,6 +572,8 @@ void storeLiveValues(Host &host, LiveValues after)
         std::optional<Value> value = valueFromScript(host, entry.value);
         if (!value) {
             JS_FreeValue(context, JS_GetException(context));
+            if (Budget::current()->error())
+                continue; // The run fails, and the map keeps its last value.
             value = Value(u"[object Object]"_s);
         }
         if (map.isWritable() && map.contains(entry.key))

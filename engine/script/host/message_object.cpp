@@ -8,6 +8,7 @@
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 
 namespace millrace {
 
@@ -328,24 +329,26 @@ void installMessageObjects(JSContext *context)
                                                   "ConnectorMessage");
     for (const Getter &g : connectorMessageGetters) {
         JS_DefinePropertyValueStr(context, connectorMessage, g.method,
-                                  JS_NewCFunctionMagic(context, getItem, g.method, 0,
+                                  JS_NewCFunctionMagic(context, js::guarded<getItem>, g.method, 0,
                                                        JS_CFUNC_generic_magic, int(g.item)),
                                   flags);
         const js::OwnedAtom property(context, g.property);
-        JS_DefinePropertyGetSet(context, connectorMessage, property,
-                                js::newGetter(context, itemProperty, g.property, int(g.item)),
-                                JS_UNDEFINED, JS_PROP_CONFIGURABLE);
+        JS_DefinePropertyGetSet(
+            context, connectorMessage, property,
+            js::newGetter(context, js::guarded<itemProperty>, g.property, int(g.item)),
+            JS_UNDEFINED, JS_PROP_CONFIGURABLE);
     }
     JS_DefinePropertyValueStr(context, connectorMessage, "toString",
-                              JS_NewCFunction(context, connectorMessageToString, "toString", 0),
+                              js::newFunction(context, connectorMessageToString, "toString", 0),
                               flags);
     JS_SetClassProto(context, classes().connectorMessage, connectorMessage);
 
     const JSValue message = newPrototype(context, classes().message, "Message");
     for (const MessageGetter &g : messageGetters)
         JS_DefinePropertyValueStr(context, message, g.method,
-                                  JS_NewCFunctionMagic(context, getMessageItem, g.method, 0,
-                                                       JS_CFUNC_generic_magic, int(g.item)),
+                                  JS_NewCFunctionMagic(context, js::guarded<getMessageItem>,
+                                                       g.method, 0, JS_CFUNC_generic_magic,
+                                                       int(g.item)),
                                   flags);
     JS_SetClassProto(context, classes().message, message);
 }

@@ -12,6 +12,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
+#include "engine/script/native_guard.h"
 #include "engine/script/script_program.h"
 #include "engine/xml/xml_escaping.h"
 
@@ -292,7 +293,6 @@ const std::vector<NativeFunction> functions = {
     {"alert", alert, 1},
     {"isSharedMap", isSharedMapObject, 1},
     {"scriptPlace", scriptPlace, 1},
-    {"noteThrow", noteThrow, 1},
 };
 
 } // namespace
@@ -302,13 +302,16 @@ void addNatives(JSContext *context, JSValueConst native,
 {
     for (const NativeFunction &f : functions)
         JS_DefinePropertyValueStr(context, native, f.name,
-                                  JS_NewCFunction(context, f.function, f.name, f.length),
+                                  js::newFunction(context, f.function, f.name, f.length),
                                   JS_PROP_C_W_E);
 }
 
 void addNativeFunctions(JSContext *context, JSValueConst native)
 {
     addNatives(context, native, functions);
+    // QuickJS records a stack at once only for a function that has a frame of its own.
+    JS_SetPropertyStr(context, native, "noteThrow",
+                      JS_NewCFunction(context, js::guarded<noteThrow>, "noteThrow", 1));
     addAttachmentFunctions(context, native);
     addCodecFunctions(context, native);
     addMailFunctions(context, native);

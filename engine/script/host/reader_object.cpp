@@ -6,6 +6,7 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 
 namespace millrace {
 
@@ -150,7 +151,7 @@ void installReaderObjects(JSContext *context)
     const JSValue prototype = JS_NewObject(context);
     for (const NativeFunction &m : readerMethods)
         JS_DefinePropertyValueStr(context, prototype, m.name,
-                                  JS_NewCFunction(context, m.function, m.name, m.length),
+                                  js::newFunction(context, m.function, m.name, m.length),
                                   JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_SetClassProto(context, id, prototype);
 }

@@ -3,6 +3,7 @@
 
 #include "engine/script/host/host.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 
 #include <array>
 
@@ -194,11 +195,11 @@ void installStatusClass(JSContext *context)
     const JSClassDef definition{"Status", nullptr, nullptr, nullptr, nullptr};
     JS_NewClass(JS_GetRuntime(context), responseClasses().status, &definition);
     const JSValue prototype = JS_NewObject(context);
-    method(context, prototype, "toString", JS_NewCFunction(context, statusToString, "toString", 0));
-    method(context, prototype, "name", JS_NewCFunction(context, statusToString, "name", 0));
-    method(context, prototype, "toJSON", JS_NewCFunction(context, statusToString, "toJSON", 0));
-    method(context, prototype, "equals", JS_NewCFunction(context, statusEquals, "equals", 1));
-    method(context, prototype, "ordinal", JS_NewCFunction(context, statusOrdinal, "ordinal", 0));
+    method(context, prototype, "toString", js::newFunction(context, statusToString, "toString", 0));
+    method(context, prototype, "name", js::newFunction(context, statusToString, "name", 0));
+    method(context, prototype, "toJSON", js::newFunction(context, statusToString, "toJSON", 0));
+    method(context, prototype, "equals", js::newFunction(context, statusEquals, "equals", 1));
+    method(context, prototype, "ordinal", js::newFunction(context, statusOrdinal, "ordinal", 0));
     JS_SetClassProto(context, responseClasses().status, prototype);
 }
 
@@ -218,19 +219,19 @@ void installResponseClass(JSContext *context)
          {"error", "getError", "setError"}}};
     for (int field = 0; field < int(properties.size()); ++field) {
         const Property &p = properties[size_t(field)];
-        method(
-            context, prototype, p.getter,
-            JS_NewCFunctionMagic(context, callGetter, p.getter, 0, JS_CFUNC_generic_magic, field));
-        method(
-            context, prototype, p.setter,
-            JS_NewCFunctionMagic(context, callSetter, p.setter, 1, JS_CFUNC_generic_magic, field));
+        method(context, prototype, p.getter,
+               JS_NewCFunctionMagic(context, js::guarded<callGetter>, p.getter, 0,
+                                    JS_CFUNC_generic_magic, field));
+        method(context, prototype, p.setter,
+               JS_NewCFunctionMagic(context, js::guarded<callSetter>, p.setter, 1,
+                                    JS_CFUNC_generic_magic, field));
         const js::OwnedAtom atom(context, p.name);
         JS_DefinePropertyGetSet(
-            context, prototype, atom, js::newGetter(context, getField, p.name, field),
-            js::newSetter(context, setField, p.name, field), JS_PROP_CONFIGURABLE);
+            context, prototype, atom, js::newGetter(context, js::guarded<getField>, p.name, field),
+            js::newSetter(context, js::guarded<setField>, p.name, field), JS_PROP_CONFIGURABLE);
     }
     method(context, prototype, "toString",
-           JS_NewCFunction(context, responseToString, "toString", 0));
+           js::newFunction(context, responseToString, "toString", 0));
     JS_SetClassProto(context, responseClasses().response, prototype);
 }
 
@@ -273,8 +274,8 @@ std::optional<MessageStatus> statusOf(JSValueConst value)
 
 JSValue newResponseConstructor(JSContext *context)
 {
-    const JSValue constructor = JS_NewCFunction2(context, constructResponse, "Response", 4,
-                                                 JS_CFUNC_constructor_or_func, 0);
+    const JSValue constructor = JS_NewCFunction2(context, js::guarded<constructResponse>,
+                                                 "Response", 4, JS_CFUNC_constructor_or_func, 0);
     const js::Owned prototype(context, JS_GetClassProto(context, responseClasses().response));
     JS_SetConstructor(context, constructor, prototype);
     return constructor;

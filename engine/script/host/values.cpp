@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/values.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/response.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
 #include "engine/script/script_array.h"
 
 #include <algorithm>
 #include <cmath>
 #include <vector>
+
+#include <QScopeGuard>
 
 namespace millrace {
 
@@ -65,12 +69,12 @@ JSValue nestedToScript(Host &host, const Value &value);
 JSValue listToArray(Host &host, const ValueList &list)
 {
     JSContext *context = host.context();
-    const JSValue array = JS_NewArray(context);
+    js::Owned array(context, JS_NewArray(context));
     uint32_t i = 0;
     for (const Value &item : list)
         JS_DefinePropertyValueUint32(context, array, i++, nestedToScript(host, item),
                                      JS_PROP_C_W_E);
-    return array;
+    return array.release();
 }
 
 JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
@@ -120,6 +124,16 @@ public:
             JS_ThrowRangeError(m_context, "the value is too large for a map");
             return std::nullopt;
         }
+        const int before = m_values;
+        std::optional<Value> result = convertByTag(value, depth);
+        // The parts of a container have been charged already.
+        Budget::charge(result && m_values == before ? result->memoryUse() : qint64(sizeof(Value)));
+        return result;
+    }
+
+private:
+    std::optional<Value> convertByTag(JSValueConst value, int depth)
+    {
         switch (JS_VALUE_GET_NORM_TAG(value)) {
         case JS_TAG_NULL: return Value();
         case JS_TAG_UNDEFINED: return Value(u"undefined"_s);
@@ -131,7 +145,6 @@ public:
         }
     }
 
-private:
     std::optional<Value> text(JSValueConst value)
     {
         QString result;
@@ -287,6 +300,7 @@ private:
             if (item.isException())
                 return std::nullopt;
             if (JS_IsUndefined(item) || JS_IsFunction(m_context, item)) {
+                ++m_values;
                 list.emplace_back(); // Null, as in JSON.
                 continue;
             }
@@ -310,6 +324,8 @@ private:
         const QByteArray bytes = bytesFromScript(m_context, value).value_or(QByteArray());
         if (depth == 0)
             return bytes;
+        const Budget::Scope scope;
+        Budget::charge(bytes.size() * qint64(sizeof(Value)));
         ValueList numbers;
         for (const char byte : bytes)
             numbers.emplace_back(double(qint8(byte)));
@@ -336,25 +352,24 @@ private:
                                    JS_GPN_STRING_MASK | JS_GPN_ENUM_ONLY)
             < 0)
             return std::nullopt;
+        const auto freeNames = qScopeGuard([&] {
+            for (uint32_t i = 0; i < count; ++i)
+                JS_FreeAtom(m_context, names[i].atom);
+            js_free(m_context, names);
+        });
         ValueObject object;
-        bool failed = false;
         for (uint32_t i = 0; i < count; ++i) {
-            if (!failed) {
-                const js::Owned item(m_context, JS_GetProperty(m_context, value, names[i].atom));
-                failed = item.isException();
-                if (!failed && !JS_IsUndefined(item) && !JS_IsFunction(m_context, item)) {
-                    if (std::optional<Value> converted = convert(item, depth + 1))
-                        object.emplace_back(js::atomText(m_context, names[i].atom),
-                                            std::move(*converted));
-                    else
-                        failed = true;
-                }
-            }
-            JS_FreeAtom(m_context, names[i].atom);
+            const js::Owned item(m_context, JS_GetProperty(m_context, value, names[i].atom));
+            if (item.isException())
+                return std::nullopt;
+            if (JS_IsUndefined(item) || JS_IsFunction(m_context, item))
+                continue;
+            std::optional<Value> converted = convert(item, depth + 1);
+            if (!converted)
+                return std::nullopt;
+            object.emplace_back(js::atomText(m_context, names[i].atom), std::move(*converted));
+            Budget::charge(2 * object.back().first.size());
         }
-        js_free(m_context, names);
-        if (failed)
-            return std::nullopt;
         if (depth > 0)
             return Value(std::move(object)); // Part of its parent's JSON.
         return Value(
@@ -412,7 +427,7 @@ struct ToScript
     }
     JSValue operator()(const std::shared_ptr<const ValueObject> &v) const
     {
-        const JSValue object = JS_NewObject(context);
+        js::Owned object(context, JS_NewObject(context));
         for (const auto &[key, item] : *v) {
             const QByteArray name = key.toUtf8();
             const js::OwnedAtom atom(context,
@@ -420,7 +435,7 @@ struct ToScript
             JS_DefinePropertyValue(context, object, atom, nestedToScript(host, item),
                                    JS_PROP_C_W_E);
         }
-        return object;
+        return object.release();
     }
     JSValue operator()(const std::shared_ptr<const ScriptObject> &v) const
     {
@@ -464,7 +479,13 @@ JSValue valueToScript(Host &host, const Value &value)
 
 std::optional<Value> valueFromScript(Host &host, JSValueConst value)
 {
-    return FromScript(host).convert(value, 0);
+    try {
+        const Budget::Scope scope;
+        return FromScript(host).convert(value, 0);
+    } catch (const std::bad_alloc &) {
+        js::throwExhausted(host.context());
+        return std::nullopt;
+    }
 }
 
 std::optional<qint64> integerOfValue(const Value &value)

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/xml_output.h"
 
+#include "engine/base/budget.h"
 #include "engine/xml/xml_escaping.h"
+
+#include <utility>
 
 namespace millrace {
 
@@ -28,6 +31,7 @@ public:
 
     void node(const xmlNode *node, int depth)
     {
+        Budget::charge(out.size() - std::exchange(m_charged, out.size()));
         switch (node->type) {
         case XML_ELEMENT_NODE: return element(node, depth);
         case XML_TEXT_NODE: return text(libxml::view(node->content));
@@ -138,6 +142,7 @@ private:
     void attributeText(QByteArrayView content) { xmlAttributeEscaper.append(out, content); }
 
     const bool m_indents;
+    qsizetype m_charged = 0;
 };
 
 } // namespace

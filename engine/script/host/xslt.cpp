@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/xslt.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/script/host/xml_output.h"
 #include "engine/xml/libxml.h"
@@ -156,8 +157,13 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
     context->opLimit = maxOperations;
     for (const auto &[name, value] : request.parameters)
         xsltQuoteOneUserParam(context.get(), BAD_CAST name.constData(), BAD_CAST value.constData());
+    const libxml::BudgetWatch watch([&context] {
+        context->opLimit = context->opCount = 1;
+        libxml::interrupt(*context->xpathCtxt);
+    });
     const libxml::Ptr<xmlDoc> result(xsltApplyStylesheetUser(stylesheet.get(), source, nullptr,
                                                              nullptr, nullptr, context.get()));
+    Budget::check();
     if (!result || context->state != XSLT_STATE_OK)
         return invalid(u"The transformation failed"_s, errors);
     return written(request, result.get(), stylesheet.get());

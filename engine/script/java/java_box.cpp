@@ -2,6 +2,7 @@
 #include "engine/script/java/java_box.h"
 
 #include "engine/model/value.h"
+#include "engine/script/native_guard.h"
 
 #include <array>
 
@@ -109,13 +110,13 @@ void installJavaBoxes(JSContext *context)
         const JSValue prototype = JS_NewObject(context);
         constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
         JS_DefinePropertyValueStr(context, prototype, "valueOf",
-                                  JS_NewCFunction(context, valueOf, "valueOf", 0), flags);
+                                  js::newFunction(context, valueOf, "valueOf", 0), flags);
         JS_DefinePropertyValueStr(context, prototype, "toJSON",
-                                  JS_NewCFunction(context, valueOf, "toJSON", 0), flags);
+                                  js::newFunction(context, valueOf, "toJSON", 0), flags);
         JS_DefinePropertyValueStr(context, prototype, "toString",
-                                  JS_NewCFunction(context, toString, "toString", 0), flags);
+                                  js::newFunction(context, toString, "toString", 0), flags);
         JS_DefinePropertyValue(context, prototype, toPrimitiveAtom,
-                               JS_NewCFunction(context, toPrimitive, "[Symbol.toPrimitive]", 1),
+                               js::newFunction(context, toPrimitive, "[Symbol.toPrimitive]", 1),
                                flags);
         JS_SetClassProto(context, id, prototype);
     }

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Parsing, XPath, schema validation and XSLT for xml.js and dom.js. Input size is bounded by the
 // script's memory limit. External entities and network access are disabled.
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/libxml.h"
+
+#include <QHash>
 
 #include <algorithm>
 #include <cctype>
@@ -148,27 +151,44 @@ std::vector<xmlNode *> elementsOf(xmlDoc *document)
     return elements;
 }
 
+// Maps each element to its index in the document, and each other child to its index among the
+// siblings that are not elements.
+using NodeNumbers = QHash<const xmlNode *, qint64>;
+
+NodeNumbers numberNodes(const std::vector<xmlNode *> &elements)
+{
+    NodeNumbers numbers;
+    const auto numberSiblings = [&numbers](const xmlNode *node) {
+        for (qint64 number = 0; node; node = node->next) {
+            if (node->type != XML_ELEMENT_NODE && node->type != XML_DTD_NODE)
+                numbers.insert(node, number++);
+        }
+    };
+    numberSiblings(elements.front()->doc->children);
+    for (size_t i = 0; i < elements.size(); ++i) {
+        numbers.insert(elements[i], qint64(i));
+        numberSiblings(elements[i]->children);
+    }
+    return numbers;
+}
+
 // Locates a node as ['element', number], ['attribute', number, name], ['child', number, index among
 // non-element children] or ['document', -1].
-JSValue nodeLocation(JSContext *context, xmlNode *node, const std::vector<xmlNode *> &elements)
+JSValue nodeLocation(JSContext *context, xmlNode *node, const NodeNumbers &numbers)
 {
     const xmlNode *element = node->type == XML_ELEMENT_NODE ? node : node->parent;
-    const auto found = std::find(elements.begin(), elements.end(), element);
+
     const JSValue place = JS_NewArray(context);
     const char *kind = node->type == XML_ATTRIBUTE_NODE ? "attribute"
         : node->type == XML_ELEMENT_NODE                ? "element"
         : node->type == XML_DOCUMENT_NODE               ? "document"
                                                         : "child";
     put(context, place, 0, JS_NewString(context, kind));
-    put(context, place, 1,
-        JS_NewInt64(context, found == elements.end() ? -1 : found - elements.begin()));
+    put(context, place, 1, JS_NewInt64(context, numbers.value(element, -1)));
     if (node->type == XML_ATTRIBUTE_NODE) {
         put(context, place, 2, js::newUtf8(context, libxml::qualifiedName(node->ns, node->name)));
     } else if (qstrcmp(kind, "child") == 0) {
-        int number = 0;
-        for (const xmlNode *before = node->prev; before; before = before->prev)
-            number += before->type == XML_ELEMENT_NODE || before->type == XML_DTD_NODE ? 0 : 1;
-        put(context, place, 2, JS_NewInt32(context, number));
+        put(context, place, 2, JS_NewInt64(context, numbers.value(node)));
     }
     return place;
 }
@@ -187,12 +207,13 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result,
         put(context, array, 1, JS_NewFloat64(context, result.floatval));
         break;
     case XPATH_NODESET: {
+        const NodeNumbers numbers = numberNodes(elements);
         const JSValue nodes = JS_NewArray(context);
         uint32_t index = 0;
         for (int i = 0; result.nodesetval && i < result.nodesetval->nodeNr; ++i) {
             if (result.nodesetval->nodeTab[i]->type != XML_NAMESPACE_DECL)
                 put(context, nodes, index++,
-                    nodeLocation(context, result.nodesetval->nodeTab[i], elements));
+                    nodeLocation(context, result.nodesetval->nodeTab[i], numbers));
         }
         put(context, array, 0, JS_NewString(context, "nodes"));
         put(context, array, 1, nodes);
@@ -234,8 +255,10 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
             break;
         xmlXPathRegisterNs(evaluation.get(), libxml::chars(prefixText), libxml::chars(uriText));
     }
+    const libxml::BudgetWatch watch(*evaluation);
     const libxml::Ptr<xmlXPathObject> result(
         xmlXPathEvalExpression(libxml::chars(*expression), evaluation.get()));
+    Budget::check();
     if (!result)
         return throwJava(context, "javax.xml.xpath.XPathExpressionException",
                          errors.entries().empty()
