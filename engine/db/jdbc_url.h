@@ -5,6 +5,8 @@
 
 #include <QString>
 
+#include <map>
+
 namespace millrace {
 
 /// The parts of a JDBC URL such as `jdbc:sqlite:/path` or
@@ -19,12 +21,17 @@ struct JdbcUrl
     int port = 0; ///< 0 selects the default port.
     QString user;
     QString password;
+    std::map<QString, QString> properties = {}; ///< The other properties, by their JDBC names.
 
-    /// Parses `url`. Fails with Invalid if the driver is unsupported or a PostgreSQL URL names no
-    /// database. `driverClass` is used only in the error message and may be empty.
+    /// Parses `url`. Fails with Invalid if the driver or a property is unsupported, or a PostgreSQL
+    /// URL names no database. `driverClass` is used only in the error message and may be empty.
     static Result<JdbcUrl> parse(const QString &url, const QString &driverClass);
-    /// Applies the connection property "user" or "password". Other properties have no effect.
-    void apply(const QString &name, const QString &value);
+    /// Sets a connection property. Fails with Invalid, naming it, if it is unsupported, malformed
+    /// or contradicts an earlier value.
+    Result<void> apply(const QString &name, const QString &value);
+
+    /// Returns `properties` in the form of QSqlDatabase::setConnectOptions().
+    QString connectOptions() const;
 };
 
 } // namespace millrace

@@ -98,7 +98,8 @@ Result<std::map<QByteArray, QByteArray>> partsOf(const QString &address)
     if (!options)
         return Error{
             ErrorCode::Invalid,
-            u"the database's address is not of the form postgresql://user@host:port/database"_s};
+            u"the database's address is not of the form postgresql://user@host:port/database, "
+            "or has an unknown option"_s};
     std::map<QByteArray, QByteArray> parts;
     for (const PQconninfoOption *option = options.get(); option->keyword; ++option) {
         if (option->val)
@@ -227,8 +228,6 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     db.setDatabaseName(take("dbname"));
     db.setUserName(take("user"));
     db.setPassword(take("password"));
-    if (const QString port = take("port"); !port.isEmpty())
-        db.setPort(port.toInt());
     // Detect a dead peer within 30 seconds.
     const std::pair<const char *, const char *> defaults[] = {{"application_name", "millrace"},
                                                               {"connect_timeout", "10"},

@@ -111,6 +111,9 @@ private:
             if (!value.isEmpty())
                 refuse(path, u"this must contain elements, not text."_s);
             checkChildren(element, key + '/', path + '/');
+        } else if (rule.form == Form::Pair) {
+            if (element.children.size() != 2)
+                refuse(path, u"this must have a key and a value."_s);
         } else if (rule.form != Form::Opaque && !element.children.empty()) {
             refuse(path, u"this must contain text, not elements."_s);
         } else if (!value.isEmpty()) {
@@ -239,7 +242,7 @@ SettingSchema &SettingSchema::properties(const std::vector<PropertySpec> &specs,
         case PropertyKind::NumberList: numbers({item}); continue;
         case PropertyKind::WeekDays: flags({item}); continue;
         case PropertyKind::CronJobs: texts({item + "/description", item + "/expression"}); continue;
-        case PropertyKind::NameValues: texts({item + "/string", item + "/list/*"}); continue;
+        case PropertyKind::NameValues: declare({item}, {.form = Form::Pair}); continue;
         case PropertyKind::Port:
         case PropertyKind::Number:
         case PropertyKind::Duration:

@@ -55,7 +55,7 @@ public:
 
 private:
     class Checker;
-    enum class Form { Group, Text, Number, Choice, Opaque };
+    enum class Form { Group, Text, Number, Choice, Pair, Opaque };
     struct Rule
     {
         Form form = Form::Group;

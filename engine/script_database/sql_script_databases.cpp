@@ -89,6 +89,7 @@ public:
             m_database.setPort(url.port);
         m_database.setUserName(url.user);
         m_database.setPassword(url.password);
+        m_database.setConnectOptions(url.connectOptions());
         m_database.setNumericalPrecisionPolicy(QSql::HighPrecision); // a numeric keeps its digits
     }
     ~SqlScriptDatabase() override { close(); }
@@ -211,8 +212,10 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(const Addres
     Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
     if (!url)
         return url.error();
-    for (const auto &[name, value] : address.properties)
-        url->apply(name, value);
+    for (const auto &[name, value] : address.properties) {
+        if (const Result<void> applied = url->apply(name, value); !applied)
+            return applied.error();
+    }
     if (!address.user.isEmpty())
         url->user = address.user;
     if (!address.password.isEmpty())

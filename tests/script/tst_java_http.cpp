@@ -165,6 +165,27 @@ private Q_SLOTS:
              "C.execute(new "
              "org.apache.http.client.methods.HttpGet('@URL@/')).getStatusLine().getStatusCode();",
              "200"},
+            {"uses a proxy",
+             HTTP
+             "C.getParams().setParameter('http.route.default-proxy', new "
+             "org.apache.http.HttpHost('127.0.0.1', new java.net.URL('@URL@').getPort())); return "
+             "U.toString(C.execute(new M.HttpGet('http://127.0.0.1:1/a')).getEntity());",
+             "GET http://127.0.0.1:1/a type=- x=- auth=- body="},
+            {"keeps credentials within their scope",
+             HTTP
+             "var A = org.apache.http.auth, I = org.apache.http.impl.client; return ['lab.test', "
+             "'127.0.0.1'].map(function (host) { var P = new I.BasicCredentialsProvider(); "
+             "P.setCredentials(new A.AuthScope(host, -1), new A.UsernamePasswordCredentials('u', "
+             "'p')); C = I.HttpClients.custom().setDefaultCredentialsProvider(P).build(); return "
+             "/Basic/.test(U.toString(C.execute(new M.HttpGet('@URL@/401')).getEntity())); "
+             "}).join();",
+             "false,true"},
+            {"does not mistake a trust store for trusting everyone",
+             "return [new java.io.File('a.jks'), function (chain) { return chain.length == 2; }, "
+             "function () { return true; }].map(function (trust) { try { "
+             "org.apache.http.ssl.SSLContexts.custom().loadTrustMaterial(trust); return "
+             "'accepted'; } catch (e) { return /not supported/.test(e); } }).join();",
+             "true,true,accepted"},
             {"nobody there",
              HTTP "try { C.execute(new M.HttpGet('http://127.0.0.1:1/')); } catch (e) { return "
                   "e.javaException.getClass().getName(); }",

@@ -159,6 +159,16 @@ private Q_SLOTS:
         QVERIFY2(text.contains(QLatin1String("java.lang.SecurityException")), qPrintable(text));
     }
 
+    void unknownSecurityIsRefused()
+    {
+        ScriptFixture f;
+        const QString text = f.returned(
+            "try { SMTPConnectionFactory.createSMTPConnection('127.0.0.1', 1, false, 'smtps', '', "
+            "'', 'me@example.org').send('x@example.org', '', 's', 'b'); } catch (e) { return "
+            "String(e); }");
+        QVERIFY2(text.contains(u"secure must be"_s), qPrintable(text));
+    }
+
     void failuresCanBeCaught()
     {
         MailServer server(MailServer::Recipients::Refused);

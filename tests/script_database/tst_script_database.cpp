@@ -207,6 +207,23 @@ private Q_SLOTS:
                     .startsWith(QLatin1Char('<')));
     }
 
+    void propertiesAreHonoredOrRefused()
+    {
+        const auto options = [](const char *query) {
+            const auto url = JdbcUrl::parse(u"jdbc:postgresql:lab?"_s + QLatin1String(query), {});
+            return url ? url->connectOptions() : u"refused"_s;
+        };
+        QCOMPARE(options("password=a#b&sslmode=require"), u"sslmode='require'"_s);
+        QCOMPARE(options("ssl"), u"sslmode='verify-full'"_s);
+        QCOMPARE(options("ssl=true&sslmode=verify-ca"), u"sslmode='verify-ca'"_s);
+        QCOMPARE(options("currentSchema=lab"), u"options=' -c search_path=lab'"_s);
+        QCOMPARE(options("ApplicationName=a'b"), u"application_name='a\\'b'"_s);
+        for (const char *query : {"sslMode=require", "sslmode=required", "ssl=yes",
+                                  "sslfactory=a.B", "sslmode=require&sslmode=disable"})
+            QCOMPARE(options(query), u"refused"_s);
+        QVERIFY(!JdbcUrl::parse(u"jdbc:sqlite:a.db?cipher=aes"_s, {}));
+    }
+
     void urls()
     {
         const auto url = JdbcUrl::parse(
@@ -217,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(url->database, u"lab"_s);
         QCOMPARE(url->user + url->password, u"anna&b"_s);
         QCOMPARE(JdbcUrl::parse(u"jdbc:postgresql:lab"_s, {})->host, u"localhost"_s);
-        QCOMPARE(JdbcUrl::parse(u"jdbc:sqlite:/a/b.db?x=1"_s, {})->database, u"/a/b.db"_s);
+        QCOMPARE(JdbcUrl::parse(u"jdbc:sqlite:/a/b.db?mode=ro"_s, {})->database, u"/a/b.db"_s);
         QVERIFY(!JdbcUrl::parse(u"jdbc:postgresql://host"_s, {}));
     }
 

@@ -27,6 +27,12 @@ class SMTPConnection {
     // body)
     send(to, cc, ...rest) {
         const [from, subject, body, charset] = rest.length > 2 ? rest : [this.from, ...rest];
+        const refuse =
+            (reason) => { throw javaException('java.lang.IllegalArgumentException', reason); };
+        if (!/^(|none|SSL|TLS|STARTTLS)$/i.test(this.secure))
+            refuse('secure must be none, TLS, STARTTLS or SSL, not "' + this.secure + '"');
+        if (this.useAuthentication && this.username === '')
+            refuse('Authentication requires a user name');
         native.sendMail(
             [
                 this.host, this.port, this.secure, this.useAuthentication ? this.username : '',

@@ -9,6 +9,9 @@ const {Array, Number, Object, String, Symbol} = kit.builtIns;
 const {fail, int} = java;
 const use = (name) => java.use(name);
 const {encoded, decoded} = java.part('javaNet');
+const isGiven = (value) => value !== null && value !== undefined;
+const unsupported = (what) =>
+    fail('java.lang.UnsupportedOperationException', what + ' is not supported');
 
 java.throwables({
     'org.apache.http.client.ClientProtocolException': 'java.io.IOException',
@@ -280,14 +283,40 @@ class UsernamePasswordCredentials {
     getUserName() { return this.#user; }
     getPassword() { return this.#password; }
 }
+class HttpHost {
+    #uri;
+    constructor(host, port = -1, scheme = 'http') {
+        this.#uri = String(scheme) + '://' + host + (int(port) < 0 ? '' : ':' + int(port));
+    }
+    getHostName() { return this.#uri.replace(/^.*:\/\//, '').replace(/:\d+$/, ''); }
+    toURI() { return this.#uri; }
+    toString() { return this.#uri; }
+}
 class AuthScope {
-    constructor(host) { define(this, {host: host === undefined ? null : String(host)}); }
+    constructor(host, port, realm, scheme) {
+        if (isGiven(realm) || isGiven(scheme) || (host instanceof HttpHost && isGiven(port)))
+            unsupported('An AuthScope with a realm or scheme');
+        if (host instanceof HttpHost)
+            [host, port] = [host.getHostName(), use('java.net.URL')(host.toURI()).getPort()];
+        define(this, {
+            host: isGiven(host) ? String(host).toLowerCase() : null,
+            port: isGiven(port) ? int(port) : -1
+        });
+    }
     static ANY = new AuthScope();
 }
 class BasicCredentialsProvider {
     #all = [];
     setCredentials(scope, credentials) { this.#all.push([scope, credentials]); }
-    getCredentials() { return this.#all.length ? this.#all.at(-1)[1] : null; }
+    // Returns the credentials of the most specific matching scope.
+    getCredentials(wanted) {
+        const rank = (scope) => (scope.host === null ? 0 : 2) + (scope.port < 0 ? 0 : 1);
+        const matches = ([scope]) =>
+            (scope.host === null || wanted.host === null || scope.host === wanted.host)
+            && (scope.port < 0 || wanted.port < 0 || scope.port === wanted.port);
+        const found = this.#all.filter(matches).sort(([a], [b]) => rank(a) - rank(b)).at(-1);
+        return found ? found[1] : null;
+    }
     clear() { this.#all = []; }
 }
 
@@ -330,7 +359,7 @@ const ClientBuilder = builder(
         'setUserAgent', 'setSSLSocketFactory', 'setSSLContext', 'setSSLHostnameVerifier',
         'setConnectionManager', 'setMaxConnTotal', 'setMaxConnPerRoute', 'setRetryHandler',
         'setKeepAliveStrategy', 'disableRedirectHandling', 'useSystemProperties',
-        'setDefaultCookieStore'
+        'setDefaultCookieStore', 'setProxy'
     ],
     (settings) => new CloseableHttpClient({...settings}));
 for (const name of ['disableRedirectHandling', 'disableAutomaticRetries', 'disableCookieManagement',
@@ -341,6 +370,28 @@ for (const name of ['disableRedirectHandling', 'disableAutomaticRetries', 'disab
             return this;
         }
     });
+
+const endpoint = (address) => {
+    const url = use('java.net.URL')(String(address));
+    const port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
+    return {scheme: String(url.getProtocol()), host: String(url.getHost()), port};
+};
+
+// Scripts cannot inspect certificates, so only a callback that ignores its arguments can be
+// honored. Returns its constant result.
+const constantVerdict = (callback, method, what) => {
+    try {
+        return String(call(callback, method)(null, null)) === 'true';
+    } catch (error) {
+        return unsupported(what);
+    }
+};
+const checkHostnameVerifier = (verifier) => {
+    const what = 'A HostnameVerifier that rejects hosts';
+    if (isGiven(verifier) && !(verifier instanceof NoopHostnameVerifier)
+        && !constantVerdict(verifier, 'verify', what))
+        unsupported(what);
+};
 
 class CloseableHttpClient {
     static implements = ['org.apache.http.client.HttpClient', 'java.lang.AutoCloseable'];
@@ -364,12 +415,17 @@ class CloseableHttpClient {
                  'URI does not specify a valid host name: ' + uri);
         use('java.net.URI')(uri); // Throws if the URI is invalid.
         const config = request.config || this.settings.defaultRequestConfig || null;
-        const get = (name) => (config === null ? undefined : config.settings[name]);
-        if (get('proxy'))
-            fail('java.lang.UnsupportedOperationException',
-                 'A proxy is not supported by the HTTP client of scripts');
-        const provider = this.settings.defaultCredentialsProvider,
-              credentials = provider ? provider.getCredentials() : null;
+        const get = (name) =>
+            (config === null ? undefined : config.settings[name]) ?? this.settings[name];
+        const isOn = (name) => String(get(name)) !== 'false';
+        const proxy = isGiven(get('proxy')) ? endpoint(get('proxy')) : null;
+        if (proxy !== null && proxy.scheme !== 'http')
+            unsupported('A proxy with the scheme ' + proxy.scheme);
+        checkHostnameVerifier(this.settings.sSLHostnameVerifier);
+        const target = endpoint(uri);
+        const provider = isOn('authenticationEnabled') && this.settings.defaultCredentialsProvider;
+        const credentials =
+            provider ? provider.getCredentials(new AuthScope(target.host, target.port)) : null;
         const headers =
             [...Array.from(this.settings.defaultHeaders || []), ...request.headers].map(String);
         const has = (name) => headers.some((header) => header.toLowerCase().startsWith(name + ':'));
@@ -387,7 +443,8 @@ class CloseableHttpClient {
             body: entity === null ? null : java.bytes(entity.content),
             // As in Java, only GET and HEAD follow redirects.
             followsRedirects: ['GET', 'HEAD'].includes(String(request.getMethod()))
-                && get('redirectsEnabled') !== false && !this.settings.disableRedirectHandling,
+                && isOn('redirectsEnabled') && !this.settings.disableRedirectHandling,
+            proxy: proxy === null ? null : proxy.host + ':' + proxy.port,
             trustsAll: Boolean(trustsAll(this.settings)),
             connectTimeout: Number(get('connectTimeout') || 0),
             readTimeout: Number(get('socketTimeout') || 0),
@@ -397,7 +454,21 @@ class CloseableHttpClient {
         return new CloseableHttpResponse(lines, body);
     }
     getParams() {
-        return {setParameter() {}, setIntParameter() {}};
+        const names = {
+            'http.route.default-proxy': 'proxy',
+            'http.connection.timeout': 'connectTimeout',
+            'http.socket.timeout': 'socketTimeout',
+            'http.protocol.handle-redirects': 'redirectsEnabled',
+            'http.useragent': 'userAgent'
+        };
+        const {settings} = this;
+        function setParameter(name, value) {
+            if (!Object.hasOwn(names, String(name)))
+                unsupported('The HttpClient parameter ' + name);
+            settings[names[String(name)]] = value;
+            return this;
+        }
+        return {setParameter, setIntParameter: setParameter};
     }
     getConnectionManager() {
         return {shutdown() {}};
@@ -414,8 +485,14 @@ class SSLContext {
 class SSLContextBuilder {
     #all = false;
     static create() { return new SSLContextBuilder(); }
-    loadTrustMaterial(first, second) {
-        this.#all = second !== undefined || (first !== null && first !== undefined);
+    loadTrustMaterial(...args) {
+        const what =
+            'SSLContextBuilder.loadTrustMaterial with a trust store or a selective TrustStrategy';
+        const strategy = args.pop();
+        if (args.some(isGiven))
+            unsupported(what);
+        this.#all = strategy instanceof TrustSelfSignedStrategy
+            || (isGiven(strategy) && constantVerdict(strategy, 'isTrusted', what));
         return this;
     }
     build() { return new SSLContext(this.#all); }
@@ -426,7 +503,15 @@ class SSLContexts {
     static createDefault() { return new SSLContext(false); }
 }
 class SSLConnectionSocketFactory {
-    constructor(context) { define(this, {trustsAll: Boolean(context && context.trustsAll)}); }
+    // (context), (context, verifier) and (context, protocols, ciphers, verifier)
+    constructor(context, ...rest) {
+        checkHostnameVerifier(rest.pop());
+        const [protocols, ciphers] = rest;
+        if (isGiven(ciphers)
+            || (isGiven(protocols) && !Array.from(protocols, String).includes('TLSv1.2')))
+            unsupported('An SSLConnectionSocketFactory with cipher suites or without TLSv1.2');
+        define(this, {trustsAll: Boolean(context && context.trustsAll)});
+    }
 }
 class TrustSelfSignedStrategy {}
 class NoopHostnameVerifier {
@@ -457,15 +542,6 @@ class BasicResponseHandler {
         return response.getEntity() === null ? null
                                              : String(EntityUtils.toString(response.getEntity()));
     }
-}
-class HttpHost {
-    #uri;
-    constructor(host, port = -1, scheme = 'http') {
-        this.#uri = String(scheme) + '://' + host + (int(port) < 0 ? '' : ':' + int(port));
-    }
-    getHostName() { return this.#uri.replace(/^.*:\/\//, '').replace(/:\d+$/, ''); }
-    toURI() { return this.#uri; }
-    toString() { return this.#uri; }
 }
 class URIBuilder {
     #parts = {scheme: null, user: null, host: null, port: -1, path: null, fragment: null};

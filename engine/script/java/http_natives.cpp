@@ -47,6 +47,7 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
     };
     text("method", request.method);
     text("url", request.url);
+    text("proxy", request.proxy);
     text("user", request.credentials.userName);
     text("password", request.credentials.password);
     if (!request.credentials.userName.isEmpty())

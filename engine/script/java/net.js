@@ -194,7 +194,10 @@ class URL {
     }
     toURI() { return new URI(this.#text); }
     toExternalForm() { return this.#text; }
-    openConnection() {
+    openConnection(proxy) {
+        if (proxy !== undefined)
+            fail('java.lang.UnsupportedOperationException',
+                 'java.net.URL.openConnection(Proxy) is not supported');
         if (!/^https?$/i.test(this.#parts[1]))
             fail('java.lang.UnsupportedOperationException',
                  'Only http and https are supported: ' + this.#text);
