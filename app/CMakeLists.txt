@@ -26,6 +26,7 @@ millrace_add_module(millrace_app AUTOMOC
         commands/serve.cpp
         commands/workspace.cpp
         control_protocol.cpp
+        control_request.cpp
         control_server.cpp
         message_selection.cpp
         workspace_actions.cpp

@@ -29,17 +29,22 @@ constexpr Operands fileList{" FILE...", 1, std::numeric_limits<int>::max()};
 // Adds options to one command.
 struct OptionBuilder
 {
-    // Every option can be repeated, and takes exactly one value each time.
+    // An option takes one value each time. It may have several only if `help` says "(repeatable)".
     OptionBuilder option(const char *name, const char *valueName, const char *help) const
     {
         app->add_option(name)->description(help)->type_name(valueName)->take_all();
         return *this;
     }
 
-    // Rejects a value, so that "--all=false" cannot be mistaken for "--all".
     OptionBuilder flag(const char *name, const char *help) const
     {
-        app->add_flag(name)->description(help)->disable_flag_override();
+        app->add_flag(name)->description(help)->take_all();
+        return *this;
+    }
+
+    OptionBuilder exclusive(const char *first, const char *second) const
+    {
+        app->get_option(first)->excludes(app->get_option(second));
         return *this;
     }
 
@@ -111,6 +116,13 @@ Result<void> collectArguments(const CLI::App &app, CommandLine &line)
         const QString name = QString::fromStdString(option->get_name());
         for (const std::string &value : option->results())
             line.options[name] << QString::fromStdString(value);
+        // CLI11 records "true" for a flag without a value.
+        const QStringList values = line.values(name);
+        if (option->get_expected_max() == 0 && values.count(u"true"_s) != values.size())
+            return usageError(u"%1 takes no value; omit it to turn it off"_s.arg(name));
+        const bool isRepeatable = option->get_description().ends_with("(repeatable)");
+        if (!isRepeatable && values.count(values.value(0)) != values.size())
+            return usageError(u"%1 can be given only once"_s.arg(name));
     }
     const bool isCommand = app.get_parent() != nullptr;
     for (const std::string &leftover : app.remaining()) {
@@ -224,7 +236,8 @@ void CommandParser::addMessageCommands()
     add("messages", "Print stored messages, one JSON object per line")
         .channel()
         .option("--id", "N", "Only the message with this ID")
-        .option("--since", "N", "Start at this ID");
+        .option("--since", "N", "Start at this ID")
+        .exclusive("--id", "--since");
     add("attachment", "Write an attachment to standard output")
         .channel()
         .option("--id", "N", "The message ID (required)")
@@ -257,7 +270,10 @@ void CommandParser::addWorkspaceCommands()
         .option("--archive", "FOLDER", "Archive messages here before pruning them")
         .flag("--no-archive", "Do not archive messages")
         .option("--event-days", "N", "Prune events older than this many days")
-        .flag("--keep-events", "Do not prune events");
+        .flag("--keep-events", "Do not prune events")
+        .exclusive("--enable", "--disable")
+        .exclusive("--archive", "--no-archive")
+        .exclusive("--event-days", "--keep-events");
     add("events", "Print the event log, one JSON object per line")
         .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
         .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z");

@@ -2,6 +2,7 @@
 #include "app/control_server.h"
 
 #include "app/control_protocol.h"
+#include "app/control_request.h"
 #include "app/message_selection.h"
 #include "app/workspace_actions.h"
 #include "engine/base/actor.h"
@@ -127,14 +128,17 @@ void ControlServer::accept()
         connect(socket, &QLocalSocket::readyRead, this, [this, socket, peer] {
             const ActorScope scope(*peer);
             while (socket->canReadLine()) {
-                const QJsonDocument request = QJsonDocument::fromJson(socket->readLine());
+                const Result<QJsonObject> request = parseControlRequest(socket->readLine());
                 const Reply reply = [socket = QPointer(socket)](const QJsonObject &object) {
                     if (!socket)
                         return;
                     socket->write(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
                     socket->flush(); // The event loop may exit before it writes the reply.
                 };
-                answer(request.object(), reply);
+                if (request)
+                    answer(*request, reply);
+                else
+                    reply(errorResponse(request.error()));
             }
         });
     }
@@ -382,6 +386,10 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
             errorResponse({ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
         return;
     }
+    if (operation->second == ChannelAction::Deploy) {
+        deploy(id, reply);
+        return;
+    }
     const QJsonValue destination = request.value(QLatin1String("destination"));
     const auto task = [&] {
         if (!destination.isDouble())
@@ -391,6 +399,26 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
             : m_services.deployment.stopConnector(id, destination.toInt());
     };
     replyWhenDone(task(), reply);
+}
+
+void ControlServer::deploy(const ChannelId &id, const Reply &reply)
+{
+    const auto replyWithWarnings = [reply](const std::vector<ChannelProblem> &problems) {
+        QJsonArray warnings;
+        for (const ChannelProblem &problem : problems) {
+            if (problem.kind == ProblemKind::Setting)
+                warnings.append(problem.sentence());
+        }
+        reply(successResponse(warnings));
+    };
+    whenReady(this, m_services.deployment.apply(ChannelAction::Deploy, id),
+              [this, id, reply, replyWithWarnings](const Result<void> &deployed) {
+                  const Result<ChannelConfig> config = m_services.channels.channelConfig(id);
+                  if (deployed && config)
+                      whenReady(this, m_services.channels.checkChannel(*config), replyWithWarnings);
+                  else
+                      reply(errorResponse(deployed ? config.error() : deployed.error()));
+              });
 }
 
 void ControlServer::replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply)

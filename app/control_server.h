@@ -32,6 +32,7 @@ private:
     void replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply);
     void messageJob(const QString &command, const ChannelId &id, const QJsonObject &request,
                     const Reply &reply);
+    void deploy(const ChannelId &id, const Reply &reply);
     void prune(const Reply &reply);
     void prunerSettings(const QJsonObject &changes, const Reply &reply);
     void lifecycle(const QString &command, const QJsonObject &request, const Reply &reply);

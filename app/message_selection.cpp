@@ -7,6 +7,7 @@
 #include <QJsonArray>
 
 #include <map>
+#include <utility>
 
 namespace millrace {
 
@@ -23,8 +24,9 @@ Result<std::vector<Number>> numbers(const CommandLine &line, const QString &opti
     std::vector<Number> found;
     for (const QString &text : line.values(option)) {
         bool ok = false;
-        found.push_back(Number(text.toLongLong(&ok)));
-        if (!ok)
+        const qint64 number = text.toLongLong(&ok);
+        found.push_back(Number(number));
+        if (!ok || !std::in_range<Number>(number))
             return badValue(option, u"a number"_s, text);
     }
     return found;
@@ -98,14 +100,20 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
     query.receivedBefore = *before;
     if (const QString text = line.value(u"--text"_s); !text.isEmpty())
         query.contents.push_back({text});
+    else if (line.has(u"--text"_s))
+        return badValue(u"--text"_s, u"text to search for"_s, text);
     query.connectors = *connectors;
     if (!since->empty())
         query.since = since->back();
     if (!ids->empty())
         selection.ids = *ids;
-    const bool narrows = selection.ids || query.since || !query.statuses.empty()
-        || query.receivedFrom || query.receivedBefore || !query.contents.empty();
-    if (narrows == line.has(u"--all"_s))
+    const bool hasFilter = query.since || !query.statuses.empty() || query.receivedFrom
+        || query.receivedBefore || !query.contents.empty();
+    // With --content, --connector chooses the content instead of filtering.
+    const bool filtersByConnector = !connectors->empty() && !line.has(u"--content"_s);
+    if (selection.ids && (hasFilter || filtersByConnector))
+        return Error{ErrorCode::Invalid, u"--id can't be combined with filters"_s};
+    if ((selection.ids || hasFilter) == line.has(u"--all"_s))
         return Error{ErrorCode::Invalid,
                      u"%1: say which messages (--id, --since, --status, --from, "
                      "--before, --text), or --all"_s.arg(line.command)};
@@ -143,15 +151,19 @@ Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine
 QJsonObject selectionToJson(const MessageSelection &selection)
 {
     const MessageQuery &query = selection.query;
-    QJsonObject json{{u"text"_s, query.contents.empty() ? QString() : query.contents.front().text}};
+    QJsonObject json;
+    if (!query.contents.empty())
+        json.insert(u"text"_s, query.contents.front().text);
     QJsonArray statuses;
     for (const MessageStatus status : query.statuses)
         statuses.append(statusName(status));
-    json.insert(u"statuses"_s, statuses);
+    if (!statuses.isEmpty())
+        json.insert(u"statuses"_s, statuses);
     QJsonArray connectors;
     for (const MetaDataId connector : query.connectors)
         connectors.append(connector);
-    json.insert(u"connectors"_s, connectors);
+    if (!connectors.isEmpty())
+        json.insert(u"connectors"_s, connectors);
     if (query.since)
         json.insert(u"since"_s, *query.since);
     if (query.receivedFrom)

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 
 #include <cerrno>
@@ -64,6 +65,8 @@ ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
     if (!*asked)
         return failed(asked->error());
     const QJsonValue &answer = **asked;
+    for (const QJsonValue &warning : answer.toArray()) // A result that is a list holds warnings.
+        printError(u"warning: "_s + warning.toString());
     if (answer.isObject())
         printOut(QJsonDocument(answer.toObject()).toJson(QJsonDocument::Compact));
     return ExitCode::Done;

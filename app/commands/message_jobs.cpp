@@ -61,6 +61,7 @@ ExitCode reprocess(const CommandLine &line)
     if (!destinations)
         return wrongUsage(destinations.error());
     QJsonObject request{{u"messages"_s, selectionToJson(*selection)},
+                        {u"all"_s, line.has(u"--all"_s)},
                         {u"overwrite"_s, line.has(u"--overwrite"_s)}};
     if (!destinations->empty())
         request.insert(u"destinations"_s, toJson(*destinations));
@@ -81,6 +82,8 @@ ExitCode deleteMessages(const CommandLine &line)
             {ErrorCode::Invalid, u"--restart and --clear-statistics go with --all"_s});
     if (all && !destinations->empty())
         return wrongUsage({ErrorCode::Invalid, u"--destination does not go with --all"_s});
+    if (all && line.has(u"--connector"_s))
+        return wrongUsage({ErrorCode::Invalid, u"--connector does not go with --all"_s});
     QJsonObject request{{u"all"_s, all},
                         {u"restart"_s, line.has(u"--restart"_s)},
                         {u"clearStatistics"_s, line.has(u"--clear-statistics"_s)},

@@ -138,6 +138,10 @@ ExitCode serve(const CommandLine &line)
     EngineOptions options;
     options.dataDir = line.dataDir;
     options.database = line.value(u"--database"_s);
+    if (line.has(u"--database"_s) && options.database.isEmpty()) {
+        printError(u"--database is empty"_s);
+        return ExitCode::Usage;
+    }
     if (line.has(maxFrameOption)) {
         bool ok = false;
         options.maxFrameBytes = line.value(maxFrameOption).toInt(&ok);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/channel_config.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <limits>
 
@@ -35,6 +37,18 @@ std::optional<MetaDataColumnType> metaDataColumnTypeFromName(QByteArrayView name
         std::begin(columnTypeNames), std::end(columnTypeNames),
         [name](const auto &row) { return name == QByteArrayView(row.first); });
     return found == std::end(columnTypeNames) ? std::nullopt : std::optional(found->second);
+}
+
+bool isColumnIdentifier(const QString &name)
+{
+    static const QRegularExpression identifier(u"^[A-Za-z][A-Za-z0-9_]*\\z"_s);
+    return identifier.match(name).hasMatch();
+}
+
+bool isReservedColumnName(const QString &name)
+{
+    const QString upper = name.toUpper();
+    return upper == "MESSAGE_ID"_L1 || upper == "METADATA_ID"_L1;
 }
 
 bool TransformerConfig::hasEnabledStep() const

@@ -28,6 +28,11 @@ enum class MetaDataColumnType { String, Number, Boolean, Timestamp };
 QByteArray metaDataColumnTypeName(MetaDataColumnType type);
 /// The inverse of metaDataColumnTypeName(). Returns nothing for an unknown name.
 std::optional<MetaDataColumnType> metaDataColumnTypeFromName(QByteArrayView name);
+/// Returns whether `name` has only ASCII letters, digits and underscores, and starts with a letter.
+bool isColumnIdentifier(const QString &name);
+/// Returns whether the message store uses this column name itself. Ignores case.
+bool isReservedColumnName(const QString &name);
+
 /// How a filter rule is combined with the rules before it.
 enum class RuleOperator { None, And, Or };
 

@@ -80,6 +80,11 @@ std::optional<std::vector<MetaDataColumn>> columnsFrom(const QString &text)
             value[QLatin1String("type")].toString(u"STRING"_s).toLatin1());
         if (!value.isObject() || !type)
             return std::nullopt;
+        for (const QString &key : value.toObject().keys()) {
+            if (!value[key].isString()
+                || (key != "name"_L1 && key != "type"_L1 && key != "mapping"_L1))
+                return std::nullopt;
+        }
         columns.push_back({value[QLatin1String("name")].toString().toUpper(), *type,
                            value[QLatin1String("mapping")].toString()});
     }
@@ -173,6 +178,9 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
         if (column.name.isEmpty() || !names.insert(column.name.toUpper()).second)
             return invalid(
                 u"A default metadata column needs a unique name, not \"%1\""_s.arg(column.name));
+        if (!isColumnIdentifier(column.name) || isReservedColumnName(column.name))
+            return invalid(u"\"%1\" is reserved or not a valid column name. "
+                           "Use letters, digits and _, beginning with a letter"_s.arg(column.name));
     }
     return {};
 }

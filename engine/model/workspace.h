@@ -114,7 +114,7 @@ std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
 WorkspaceSettings settingsFrom(const std::map<QString, QString> &values,
                                WorkspaceSettings known = {});
 /// Fails with Invalid if a time limit is negative, a memory limit is below its minimum, or
-/// a column name is empty or not unique (ignoring case).
+/// a column name is invalid, reserved or not unique (ignoring case).
 Result<void> checkSettings(const WorkspaceSettings &settings);
 
 /// Returns a pointer to the group that contains `channel`, or null.

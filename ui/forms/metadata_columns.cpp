@@ -10,7 +10,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QRegularExpression>
 #include <QStyledItemDelegate>
 #include <QTableWidget>
 #include <QVBoxLayout>
@@ -76,17 +75,16 @@ public:
 
 QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns)
 {
-    static const QRegularExpression identifier(u"^[A-Za-z][A-Za-z0-9_]*$"_s);
     std::set<QString> names;
     for (const MetaDataColumn &column : columns) {
         const QString name = column.name.toUpper();
         if (name.isEmpty())
             return MetaDataColumnsTable::tr("A column has no name. Use letters, digits and _.");
-        if (!identifier.match(name).hasMatch())
+        if (!isColumnIdentifier(name))
             return MetaDataColumnsTable::tr("%1 is not a valid column name. Use letters, digits "
                                             "and _, beginning with a letter.")
                 .arg(name);
-        if (name == QLatin1String("MESSAGE_ID") || name == QLatin1String("METADATA_ID"))
+        if (isReservedColumnName(name))
             return MetaDataColumnsTable::tr("%1 is a reserved column name. Use another name.")
                 .arg(name);
         if (!names.insert(name).second)
