@@ -28,6 +28,7 @@ millrace_add_module(millrace_app AUTOMOC
         control_protocol.cpp
         control_request.cpp
         control_server.cpp
+        engine_process.cpp
         message_selection.cpp
         workspace_actions.cpp
 )

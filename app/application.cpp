@@ -42,7 +42,19 @@ QString askForAnotherFolder(const QString &folder, const QString &reason)
 
 } // namespace
 
-Application::Application() = default;
+Application::Application()
+{
+    connect(&m_process, &EngineProcess::stopRequested, this, [this] {
+        // Nobody may be there to answer a question, so unsaved edits are kept for the next start.
+        if (m_window)
+            m_window->documents().writeRecoveryCopies();
+        QCoreApplication::exit();
+    });
+    connect(&m_process, &EngineProcess::haltRequested, this, [this] {
+        if (m_engine)
+            m_engine->deployment().interruptAll();
+    });
+}
 
 Application::~Application()
 {
@@ -76,6 +88,7 @@ Result<void> Application::openWorkspace(const QString &folder)
 {
     EngineOptions options;
     options.dataDir = folder;
+    options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
     if (!opened)
         return opened.error();

@@ -3,6 +3,7 @@
 
 #include "app/command_line.h"
 #include "app/control_server.h"
+#include "app/engine_process.h"
 #include "engine/services/engine.h"
 
 #include <QObject>
@@ -39,6 +40,7 @@ private:
     void showWindow();
     void close();
 
+    EngineProcess m_process;
     std::unique_ptr<Engine> m_engine;
     std::unique_ptr<ControlServer> m_control;
     std::unique_ptr<ui::MainWindow> m_window;

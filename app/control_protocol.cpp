@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/control_protocol.h"
 
+#include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 
 #include <QCryptographicHash>
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -11,6 +13,7 @@
 
 #include <array>
 #include <sys/stat.h>
+#include <thread>
 #include <unistd.h>
 
 namespace millrace {
@@ -38,21 +41,46 @@ bool isPrivateFolder(const QByteArray &path)
         && info.st_uid == ::getuid() && (info.st_mode & 077) == 0;
 }
 
+// The lock file names only the folder, so a copy of a workspace never reaches the original's
+// engine.
+bool connectToEngine(QLocalSocket &socket, const QString &dataDir)
+{
+    const QDeadlineTimer deadline(3 * controlSocketCheckInterval);
+    for (;;) {
+        const QString published = FolderLock::publishedAddress(dataDir);
+        const QString folder = published.isEmpty() ? controlSocketFolder() : published;
+        if (isPrivateFolder(QFile::encodeName(folder))) {
+            socket.connectToServer(controlSocketPath(folder, dataDir));
+            if (socket.waitForConnected(5000))
+                return true;
+            socket.abort();
+        }
+        if (published.isEmpty() || deadline.hasExpired())
+            return false;
+        std::this_thread::sleep_for(std::chrono::milliseconds(50)); // The socket may come back.
+    }
+}
+
 } // namespace
 
-QString controlSocketPath(const QString &dataDir)
+QString controlSocketFolder()
+{
+    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
+    if (!runtime.isEmpty() && isPrivateFolder(QFile::encodeName(runtime)))
+        return runtime;
+    const QString own = QDir::tempPath() + u"/millrace-%1"_s.arg(::getuid());
+    ::mkdir(QFile::encodeName(own).constData(), 0700);
+    return isPrivateFolder(QFile::encodeName(own)) ? own : QString();
+}
+
+QString controlSocketPath(const QString &folder, const QString &dataDir)
 {
     QString canonical = QFileInfo(dataDir).canonicalFilePath();
     if (canonical.isEmpty())
         canonical = dataDir;
-    const QString name = u"millrace-%1.sock"_s.arg(QString::fromLatin1(
-        QCryptographicHash::hash(canonical.toUtf8(), QCryptographicHash::Sha256).toHex().left(16)));
-    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
-    if (!runtime.isEmpty() && isPrivateFolder(QFile::encodeName(runtime)))
-        return runtime + QLatin1Char('/') + name;
-    const QString own = QDir::tempPath() + u"/millrace-%1"_s.arg(::getuid());
-    ::mkdir(QFile::encodeName(own).constData(), 0700);
-    return isPrivateFolder(QFile::encodeName(own)) ? own + QLatin1Char('/') + name : QString();
+    const QByteArray hash = QCryptographicHash::hash(canonical.toUtf8(),
+                                                     QCryptographicHash::Sha256);
+    return u"%1/millrace-%2.sock"_s.arg(folder, QString::fromLatin1(hash.toHex().left(16)));
 }
 
 QString errorCodeName(ErrorCode code)
@@ -86,14 +114,9 @@ QJsonObject errorResponse(const Error &error)
 
 Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request)
 {
-    const Error none{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
-    const QString path = controlSocketPath(dataDir);
-    if (path.isEmpty())
-        return none;
     QLocalSocket socket;
-    socket.connectToServer(path);
-    if (!socket.waitForConnected(5000))
-        return none;
+    if (!connectToEngine(socket, dataDir))
+        return Error{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
     socket.write(QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n');
     QByteArray answer;
     while (!answer.endsWith('\n')) {

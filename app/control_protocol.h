@@ -13,12 +13,19 @@
 #include <QJsonObject>
 #include <QString>
 
+#include <chrono>
+
 namespace millrace {
 
-/// Returns the socket path of a workspace, or an empty string if there is no private folder for it.
-/// Socket paths must be short, so it is a hash of `dataDir` in the user's runtime or temporary
-/// folder.
-QString controlSocketPath(const QString &dataDir);
+/// How often an engine checks that its socket still exists.
+inline constexpr std::chrono::milliseconds controlSocketCheckInterval{1000};
+
+/// Returns a private runtime or temporary folder for sockets, or an empty string if there is none.
+/// It depends on the environment, so an engine publishes its choice in the workspace's lock file.
+QString controlSocketFolder();
+/// Returns the path of a workspace's socket in `folder`. Socket paths must be short, so the name is
+/// a hash of `dataDir`.
+QString controlSocketPath(const QString &folder, const QString &dataDir);
 
 /// Returns the name of `code` in the protocol.
 QString errorCodeName(ErrorCode code);

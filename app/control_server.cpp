@@ -10,6 +10,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLocalSocket>
@@ -100,20 +101,29 @@ ControlServer::ControlServer(const EngineServices &services) : m_services(servic
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &ControlServer::accept);
+    // QLocalServer removes its socket when accept() fails, for example for lack of descriptors.
+    // So do the programs that clean up temporary folders.
+    connect(&m_socketCheck, &QTimer::timeout, this, [this] {
+        if (!QFileInfo::exists(m_server.fullServerName()) && listen())
+            Log::warning("app", u"The control socket had disappeared and was reopened"_s);
+    });
 }
 
 Result<void> ControlServer::listen()
 {
-    const QString path = controlSocketPath(m_services.dataDir);
-    if (path.isEmpty())
+    const QString folder = controlSocketFolder();
+    if (folder.isEmpty())
         return Error{ErrorCode::Io,
                      u"There is no private folder for the control socket (set XDG_RUNTIME_DIR)"_s};
+    const QString path = controlSocketPath(folder, m_services.dataDir);
+    m_server.close();
     QLocalServer::removeServer(path);
     if (!m_server.listen(path))
         return Error{
             ErrorCode::Io,
             u"The control socket %1 can't be opened: %2"_s.arg(path, m_server.errorString())};
-    return {};
+    m_socketCheck.start(controlSocketCheckInterval);
+    return FolderLock::publishAddress(m_services.dataDir, folder);
 }
 
 void ControlServer::accept()
@@ -430,4 +440,6 @@ void ControlServer::replyWhenDone(const QFuture<Result<void>> &future, const Rep
 
 } // namespace millrace
 
+#include "engine/base/folder_lock.h"
+#include "engine/base/log.h"
 #include "moc_control_server.cpp"

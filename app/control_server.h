@@ -5,6 +5,7 @@
 
 #include <QJsonObject>
 #include <QLocalServer>
+#include <QTimer>
 
 #include <functional>
 
@@ -21,7 +22,8 @@ class ControlServer : public QObject
 public:
     explicit ControlServer(const EngineServices &services);
 
-    /// Starts listening, replacing any socket left by a killed engine. Fails with Io.
+    /// Starts listening, replacing any socket left by a killed engine. Fails with Io. The socket
+    /// is reopened if it disappears later.
     Result<void> listen();
 
 private:
@@ -39,6 +41,7 @@ private:
 
     const EngineServices m_services;
     QLocalServer m_server;
+    QTimer m_socketCheck;
 };
 
 /// Returns the output of `millrace status`.

@@ -2,6 +2,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/control_server.h"
+#include "app/engine_process.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
@@ -9,16 +10,11 @@
 #include "engine/services/engine.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
 
 #include <algorithm>
 #include <atomic>
-#include <csignal>
-#include <fcntl.h>
 #include <optional>
-#include <set>
 #include <thread>
-#include <unistd.h>
 #include <utility>
 
 namespace millrace::commands {
@@ -26,37 +22,6 @@ namespace millrace::commands {
 namespace {
 
 const QString maxFrameOption = u"--max-frame-bytes"_s; // The default is 128 MB.
-
-// The signal handler only writes a byte, which is async-signal-safe. The event loop does the rest.
-int signalPipe[2] = {-1, -1};
-
-void onSignal(int)
-{
-    const char byte = 1;
-    [[maybe_unused]] const ssize_t written = ::write(signalPipe[1], &byte, 1);
-}
-
-// The first SIGTERM or SIGINT shuts down gracefully. The second interrupts message processing.
-void stopOnSignals(Engine &engine, QCoreApplication &application)
-{
-    if (::pipe2(signalPipe, O_CLOEXEC | O_NONBLOCK) != 0)
-        return;
-    auto *notifier = new QSocketNotifier(signalPipe[0], QSocketNotifier::Read, &application);
-    QObject::connect(notifier, &QSocketNotifier::activated, &application,
-                     [&engine, &application, isStopping = false]() mutable {
-                         char byte = 0;
-                         [[maybe_unused]] const ssize_t taken = ::read(signalPipe[0], &byte, 1);
-                         if (std::exchange(isStopping, true))
-                             engine.deployment().interruptAll();
-                         else
-                             whenReady(&application, engine.deployment().undeployAll(),
-                                       [](const Result<void> &) { QCoreApplication::quit(); });
-                     });
-    struct sigaction action = {};
-    action.sa_handler = onSignal;
-    ::sigaction(SIGTERM, &action, nullptr);
-    ::sigaction(SIGINT, &action, nullptr);
-}
 
 // Returns the imported channels, or prints the error and returns std::nullopt.
 std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &name)
@@ -94,41 +59,24 @@ Imported importAll(Engine &engine, const QStringList &names)
     return imported;
 }
 
-// Returns true if all the enabled channels were deployed.
-bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
-{
-    std::vector<ChannelId> enabled;
-    for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
-        if (channel.enabled && std::find(ids.begin(), ids.end(), channel.id) != ids.end())
-            enabled.push_back(channel.id);
-    }
-    if (enabled.empty())
-        return true;
-    const std::vector<ChannelFailure> failures =
-        engine.deployment().applyToSet(ChannelAction::Deploy, enabled).result();
-    for (const ChannelFailure &failure : failures)
-        printError(failure.error.message);
-    return failures.empty();
-}
-
 // Deploys the imported channels file by file, since later files may depend on earlier ones, and
 // then the other enabled channels.
 bool deployAll(Engine &engine, const Imported &imported)
 {
     if (!engine.configuration().workspaceSettings().deployAtStart)
         return true;
-    std::set<ChannelId> done;
-    bool all = true;
-    for (const std::vector<ChannelId> &ids : imported.files) {
-        all = deploy(engine, ids) && all;
-        done.insert(ids.begin(), ids.end());
-    }
-    std::vector<ChannelId> others;
+    std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
-        if (!done.contains(channel.id))
-            others.push_back(channel.id);
+        const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
+            return std::ranges::find(ids, channel.id) != ids.end();
+        });
+        if (channel.enabled)
+            groups[size_t(file - imported.files.begin())].push_back(channel.id);
     }
-    return deploy(engine, others) && all;
+    const std::vector<ChannelFailure> failures = engine.deployment().deployInOrder(groups).result();
+    for (const ChannelFailure &failure : failures)
+        printError(failure.error.message);
+    return failures.empty();
 }
 
 } // namespace
@@ -151,6 +99,8 @@ ExitCode serve(const CommandLine &line)
             return ExitCode::Usage;
         }
     }
+    const EngineProcess process;
+    options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
     if (!opened) {
         printError(opened.error().message);
@@ -162,7 +112,14 @@ ExitCode serve(const CommandLine &line)
         Log::setConfidentialFields(Log::ConfidentialFields::Written);
     warnIfWorkspaceIsShared(line.dataDir);
     QCoreApplication &application = *QCoreApplication::instance();
-    stopOnSignals(*engine, application);
+    std::atomic<bool> isStopping = false;
+    QObject::connect(&process, &EngineProcess::stopRequested, &process, [&] {
+        isStopping = true;
+        whenReady(&application, engine->deployment().undeployAll(),
+                  [](const Result<void> &) { QCoreApplication::quit(); });
+    });
+    QObject::connect(&process, &EngineProcess::haltRequested, &process,
+                     [&engine] { engine->deployment().interruptAll(); });
     ControlServer control(engine->services());
     if (const auto listening = control.listen(); !listening)
         return failed(listening.error());
@@ -172,7 +129,10 @@ ExitCode serve(const CommandLine &line)
     std::thread starter([&] {
         const bool keepGoing = line.has(u"--keep-going"_s);
         const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
-        const bool deployed = (imported.all || keepGoing) && deployAll(*engine, imported);
+        const bool deployed = !isStopping && (imported.all || keepGoing)
+            && deployAll(*engine, imported);
+        if (isStopping)
+            return;
         if (keepGoing || (imported.all && deployed)) {
             printOut("ready");
         } else {

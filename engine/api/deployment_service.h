@@ -28,6 +28,8 @@ public:
 
     /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
     /// channel and resumes a paused one. Halt interrupts processing without waiting for its turn.
+    /// If a thread cannot be woken, Halt succeeds with the channel STOPPING and names the thread in
+    /// the channel's problem.
     /// Fails with NotFound, Stopped (not deployed), Invalid (the channel has errors), or the error
     /// of its deploy script or a connector.
     virtual QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) = 0;
@@ -42,6 +44,10 @@ public:
     /// destination without a queue.
     virtual QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) = 0;
 
+    /// Deploys each group as a set, one after another. Messages routed to a later group wait for
+    /// it.
+    virtual QFuture<std::vector<ChannelFailure>> deployInOrder(
+        const std::vector<std::vector<ChannelId>> &groups) = 0;
     /// Deploys all enabled channels.
     virtual QFuture<std::vector<ChannelFailure>> deployAll() = 0;
     /// Undeploys all channels, clears the global map if the settings ask for it, and deploys the

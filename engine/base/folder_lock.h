@@ -21,9 +21,18 @@ public:
     FolderLock(const FolderLock &) = delete;
     FolderLock &operator=(const FolderLock &) = delete;
 
+    /// Returns whether the previous holder ended without releasing the lock, as in a crash.
+    bool wasAbandoned() const { return m_wasAbandoned; }
+
+    /// Tells other processes where to reach the holder, which must be this process. Fails with Io.
+    static Result<void> publishAddress(const QString &folder, const QString &address);
+    /// Returns the published address, or an empty string if there is none or its process is gone.
+    static QString publishedAddress(const QString &folder);
+
 private:
     explicit FolderLock(int descriptor) : m_descriptor(descriptor) {}
     const int m_descriptor;
+    bool m_wasAbandoned = false;
 };
 
 } // namespace millrace

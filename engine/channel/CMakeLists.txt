@@ -14,12 +14,14 @@ millrace_add_module(millrace_channel
         attachment/attachment_handler.cpp
         attachment/attachment_tokens.cpp
         attachment/script_attachments.cpp
+        attempt_journal.cpp
         batch.cpp
         channel.cpp
         channel_builder.cpp
         channel_connector_context.cpp
         channel_tasks.cpp
         content_removal.cpp
+        counted_attempt.cpp
         destination.cpp
         destination_chain.cpp
         destination_processor.cpp
@@ -48,4 +50,5 @@ millrace_add_module(millrace_channel
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp
+        wait_graph.cpp
 )

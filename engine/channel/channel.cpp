@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/attempt_journal.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/destination.h"
@@ -191,9 +192,12 @@ Result<void> Channel::startPipeline()
                                                                  started.error().message)});
     }
     warnOfBacklog();
+    if (m_parts.attempts)
+        m_parts.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
         return abandonStart(recovered.error());
+    m_admitsAwaited = true;
     for (const auto &destination : m_parts.destinations) {
         if (auto started = destination->startQueue(m_parts, haltToken()); !started)
             return abandonStart(started.error());
@@ -233,6 +237,8 @@ void Channel::warnOfBacklog() const
 
 Error Channel::abandonStart(Error error)
 {
+    m_admitsAwaited = false;
+    waitUntilEmpty();
     stopPipeline();
     m_state = ChannelState::Stopped;
     return error;
@@ -244,7 +250,13 @@ Result<void> Channel::recover()
     Result<void> recovered;
     auto task = m_pool->run([&] {
         const ThreadName name(u"Recovery Task Thread on "_s + m_parts.threadSuffix);
-        recovered = recoverMessages(m_parts, *m_pool, haltToken());
+        recovered = recoverMessages(m_parts, *m_pool, haltToken(), [this] {
+            m_admitsAwaited = true; // Recovery has chosen its messages and ignores new ones.
+            const std::lock_guard lock(m_mutex);
+            m_recoveringSince = std::chrono::steady_clock::now();
+        });
+        const std::lock_guard lock(m_mutex);
+        m_recoveringSince.reset();
     });
     if (!task.valid())
         return Error{ErrorCode::Busy, u"No thread could be started for recovery"_s};
@@ -254,6 +266,12 @@ Result<void> Channel::recover()
     Log::error("channel", u"Messages could not be recovered: "_s + recovered.error().message,
                {{"channel", m_parts.config.name}});
     return {};
+}
+
+std::optional<std::chrono::steady_clock::time_point> Channel::recoveringSince() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_recoveringSince;
 }
 
 Result<void> Channel::start()
@@ -282,12 +300,28 @@ Result<void> Channel::startPaused()
     return {};
 }
 
+void Channel::drain()
+{
+    if (m_state == ChannelState::Stopped || m_state == ChannelState::Stopping)
+        return;
+    m_admitsAwaited = m_state == ChannelState::Started;
+    m_state = ChannelState::Stopping;
+    m_parts.source->stop();
+    waitUntilEmpty();
+    if (m_sourceQueue)
+        m_sourceQueue->stop();
+    for (const auto &destination : m_parts.destinations) {
+        if (destination->queue())
+            destination->stop();
+    }
+}
+
 void Channel::stop()
 {
     if (m_state == ChannelState::Stopped)
         return;
-    m_state = ChannelState::Stopping;
-    m_parts.source->stop();
+    drain();
+    m_admitsAwaited = false;
     waitUntilEmpty();
     stopPipeline();
     waitForDeliveryCommits();
@@ -304,6 +338,7 @@ void Channel::interrupt()
     }
     halt.request_stop(); // Runs callbacks, so it must be outside the lock.
     m_parts.scripts->requestStop();
+    m_parts.source->interrupt();
 }
 
 void Channel::halt()
@@ -314,6 +349,7 @@ void Channel::halt()
     }
     m_state = ChannelState::Stopping;
     interrupt();
+    m_admitsAwaited = false;
     m_parts.source->halt();
     for (const auto &destination : m_parts.destinations)
         destination->halt();
@@ -478,9 +514,13 @@ bool Channel::isOpenFor(Admission admission) const
     case ChannelState::Started:
     case ChannelState::Pausing: // A receiving thread may finish its current message.
         return true;
-    case ChannelState::Paused: return admission != Admission::Normal;
+    case ChannelState::Paused:
+        return admission == Admission::Forced || admission == Admission::NextOfBatch;
+    case ChannelState::Starting:
     case ChannelState::Stopping:
-        return admission == Admission::NextOfBatch && !m_halt.stop_requested();
+        return (admission == Admission::NextOfBatch
+                || (admission == Admission::Awaited && m_admitsAwaited))
+            && !m_halt.stop_requested();
     default: return false;
     }
 }
@@ -497,34 +537,48 @@ Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission ad
         halted = m_halt.get_token();
         ++m_activeDispatches;
     }
-    const auto leave = [this] {
+    auto permit = waitForPermit(*permits, raw.trail.get(), halted);
+    if (!permit) {
         const std::lock_guard lock(m_mutex);
         --m_activeDispatches;
         m_left.notify_all();
-    };
-    const auto &held = raw.heldChannels;
-    if (std::find(held.begin(), held.end(), m_parts.config.id) != held.end()) {
-        if (auto permit = permits->tryAcquire())
-            return std::move(*permit);
-        leave();
-        return Error{ErrorCode::Busy,
-                     u"Channel \"%1\" is waiting for this message: routing it back would "
-                     "deadlock. Raise its Max Processing Threads or use another channel."_s.arg(
-                         m_parts.config.name)};
     }
-    if (auto permit = permits->acquire(halted))
-        return std::move(*permit);
-    leave();
-    return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
+    return permit;
 }
 
-Result<std::unique_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission admission)
+Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
+                                                     const MessageTrail *sender,
+                                                     const std::stop_token &halted) const
+{
+    auto permit = sender ? permits.tryAcquire() : permits.acquire(halted);
+    if (!permit && sender) {
+        const WaitGraph::Wait wait(*m_parts.waits, sender, WaitGraph::Wait::For::Permit,
+                                   {m_parts.config.id});
+        if (wait.closesCycle()) {
+            return Error{
+                ErrorCode::Busy,
+                u"Channel \"%1\" is waiting for this message: routing to it would "
+                "deadlock. Turn on its source queue or the sending destination's queue."_s.arg(
+                    m_parts.config.name)};
+        }
+        std::stop_source either;
+        const auto giveUp = [&either] { either.request_stop(); };
+        const std::stop_callback onHalt(halted, giveUp);
+        const std::stop_callback onSenderHalt(sender->halted, giveUp);
+        permit = permits.acquire(either.get_token());
+    }
+    if (!permit || halted.stop_requested())
+        return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
+    return std::move(*permit);
+}
+
+Result<std::shared_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission admission)
 {
     const std::lock_guard lock(m_mutex);
     if (!isOpenFor(admission))
         return notOpen();
     ++m_activeDispatches;
-    return std::make_unique<ActiveDispatch>(*this);
+    return std::make_shared<ActiveDispatch>(*this);
 }
 
 Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admission)

@@ -39,8 +39,10 @@ public:
     Result<void> start();
     /// Like start(), but leaves the source stopped.
     Result<void> startPaused();
-    /// Stops the source, waits for messages in progress, then stops the source queue and the
-    /// destinations.
+    /// Ends all work that the channel begins by itself: stops the source, waits for messages in
+    /// progress and stops the queues. It remains STOPPING and admits Awaited messages until stop().
+    void drain();
+    /// Drains the channel, then stops the destinations.
     void stop();
     /// Interrupts running scripts, sends, waits and start(), without blocking. The channel cannot
     /// start again until halt() is called. Messages keep their last committed state.
@@ -66,7 +68,12 @@ public:
     /// The states in which a message is admitted. Normal needs a running source. Forced, for
     /// messages sent by the user, is also admitted while paused. NextOfBatch continues a batch or
     /// poll in progress and is admitted even while the channel is stopping.
-    enum class Admission { Normal, Forced, NextOfBatch };
+    /// Awaited is a routed message without which the channel's start or stop cannot finish.
+    enum class Admission { Normal, Forced, NextOfBatch, Awaited };
+    class ActiveDispatch;
+    /// Keeps the channel open for NextOfBatch messages while the result exists. Does not block.
+    /// Fails with Stopped if the channel's state does not allow `admission`.
+    Result<std::shared_ptr<ActiveDispatch>> enterBatch(Admission admission);
     /// Processes one message on the calling thread, without splitting it. An error (such as
     /// Stopped, Busy or Io) means that it was not stored and must not be acknowledged.
     Result<DispatchResult> dispatch(RawMessage raw, Admission admission);
@@ -83,6 +90,10 @@ public:
     const ChannelConfig &config() const { return m_parts.config; }
     const CompiledChannel &parts() const { return m_parts; }
     Timestamp lastMessageDate() const { return m_lastMessageDate; }
+    /// Returns the token that the next interrupt() triggers.
+    std::stop_token haltToken();
+    /// Returns when recovery began its current message, or nothing if it is not running.
+    std::optional<std::chrono::steady_clock::time_point> recoveringSince() const;
     /// Returns the number of dispatches waiting for a processing permit.
     int waitingCount() const;
     /// Returns the number of messages in the source queue, or 0 if it is off.
@@ -94,8 +105,6 @@ public:
     void invalidateQueues();
 
 private:
-    class ActiveDispatch;
-
     explicit Channel(CompiledChannel parts);
     Result<void> startPipeline();
     Result<void> recover();
@@ -104,12 +113,12 @@ private:
     void stopPipeline();
     void endHalt();
     Result<Destination *> destinationToSwitch(MetaDataId metaDataId) const;
-    std::stop_token haltToken();
+    Result<FairSemaphore::Permit> waitForPermit(FairSemaphore &permits, const MessageTrail *sender,
+                                                const std::stop_token &halted) const;
     Result<FairSemaphore::Permit> admit(const RawMessage &raw, Admission admission);
     // Requires m_mutex.
     bool isOpenFor(Admission admission) const;
     Error notOpen() const;
-    Result<std::unique_ptr<ActiveDispatch>> enterBatch(Admission admission);
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
     void waitUntilEmpty();
@@ -119,9 +128,11 @@ private:
     std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
+    std::atomic<bool> m_admitsAwaited = false; ///< Applies while starting or stopping.
 
     mutable std::mutex m_mutex;
     std::condition_variable m_left;
+    std::optional<std::chrono::steady_clock::time_point> m_recoveringSince; ///< Guarded by m_mutex.
     int m_activeDispatches = 0; ///< Admitted, reply pending. Guarded by m_mutex.
     std::shared_ptr<FairSemaphore> m_permits; ///< Replaced on start. Guarded by m_mutex.
     std::unique_ptr<WorkerPool> m_pool; ///< Replaced on start.

@@ -91,6 +91,8 @@ public:
         m_parts.host = &services.host;
         m_parts.store = &services.store;
         m_parts.events = services.events;
+        m_parts.waits = services.waits;
+        m_parts.attempts = services.attempts;
         m_parts.scriptServices = services.scriptServices;
         for (const ConnectorConfig &destination : config.destinations)
             m_parts.destinationNames.push_back({destination.metaDataId, destination.name});

@@ -56,7 +56,7 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
         return script.error();
     if (!script->valid())
         return std::vector<RawMessage>();
-    ScriptContext scope = readerScriptContext(channel().parts());
+    ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
     auto outcome = channel().parts().scripts->runReader(*script, scope);
     if (!outcome.failure)
         return std::move(*outcome.value);

@@ -7,6 +7,7 @@
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "engine/channel/wait_graph.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"
@@ -18,6 +19,7 @@
 
 namespace millrace {
 
+class AttemptJournal;
 class EventBus;
 
 /// The engine facilities that a channel uses. Everything referenced must outlive the channel.
@@ -34,6 +36,9 @@ struct ChannelServices
     EventBus *events = nullptr; ///< May be null.
     ScriptServices scriptServices = {};
     std::vector<CodeTemplate> codeTemplates = {}; ///< Available to the channel's scripts.
+    /// Shared by all channels that can route to each other.
+    std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
+    AttemptJournal *attempts = nullptr; ///< May be null.
 };
 
 /// Destinations that run one after another. Different chains run in parallel.
@@ -86,6 +91,8 @@ struct CompiledChannel
     MessageStore *store = nullptr;
     EventBus *events = nullptr;
     ScriptServices scriptServices;
+    std::shared_ptr<WaitGraph> waits;
+    AttemptJournal *attempts = nullptr;
 };
 
 } // namespace millrace

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/counted_attempt.h"
 #include "engine/channel/destination_processor.h"
 #include "engine/channel_xml/xml_tree.h"
 
@@ -58,7 +59,16 @@ Result<void> Destination::startQueue(const CompiledChannel &parts, std::stop_tok
     if (!m_compiled.queue)
         return {};
     const auto attempt = [this, &parts, halted](ConnectorMessage &message) {
-        return attemptQueued(parts, *this, message, halted);
+        using Outcome = DestinationQueue::Outcome;
+        std::optional<Outcome> outcome; // Stays empty if the message is set aside.
+        const auto send = [&](std::shared_ptr<Attempt> counted) -> Result<void> {
+            outcome = attemptQueued(parts, *this, message, halted, std::move(counted));
+            if (outcome == Outcome::Halted)
+                return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+            return {};
+        };
+        const Result<void> done = runCountedAttempt(parts, message, halted, send);
+        return outcome.value_or(done ? Outcome::Ended : Outcome::Failed);
     };
     return m_compiled.queue->start(*parts.store, attempt, halted);
 }

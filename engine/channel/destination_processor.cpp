@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/attempt_journal.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/metadata_columns.h"
@@ -125,6 +126,7 @@ FilterTransformer::Verdict DestinationProcessor::transform()
 
 PropertyTree DestinationProcessor::build()
 {
+    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     PropertyTree properties = m_destination.outgoingProperties({&m_message, sharedMaps(m_parts)});
     m_message.sent = Content{m_destination.toSent(properties), {}};
     m_isBuilt = true;
@@ -137,7 +139,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     m_withAttachments = m_destination.withAttachments(m_parts, m_message, properties);
     outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
     outgoing.message = &m_message;
-    outgoing.heldChannels = m_processing.heldChannels;
+    outgoing.trail = m_processing.trail;
     outgoing.scriptScope = [this] {
         return scriptContext(m_parts, m_message, m_processing, m_pending);
     };
@@ -165,6 +167,7 @@ Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
         publishError(m_parts, m_message, ErrorEventType::DestinationConnector, response.error);
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent) {
+        const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
         const TemplateScope scope{&m_message, sharedMaps(m_parts)};
         response = m_destination.responseTransformer().inbound().validateResponse(
             std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
@@ -385,9 +388,12 @@ void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,
 }
 
 DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
-                                        ConnectorMessage &message, std::stop_token halted)
+                                        ConnectorMessage &message, std::stop_token halted,
+                                        std::shared_ptr<Attempt> attempt)
 {
-    ProcessingContext processing; // no permits are held here
+    ProcessingContext processing;
+    processing.trail = std::make_shared<MessageTrail>(
+        MessageTrail{parts.config.id, 0, halted, std::move(attempt)});
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
     processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;

@@ -81,8 +81,9 @@ private:
 };
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that
-/// completes the message. Called by queue threads.
+/// completes the message. Called by queue threads. For `attempt`, see runCountedAttempt().
 DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
-                                        ConnectorMessage &message, std::stop_token halted);
+                                        ConnectorMessage &message, std::stop_token halted,
+                                        std::shared_ptr<Attempt> attempt);
 
 } // namespace millrace

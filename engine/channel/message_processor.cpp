@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/attempt_journal.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/metadata_columns.h"
@@ -38,10 +39,12 @@ void merge(ValueMap &into, const ValueMap &from)
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool,
-                                   std::stop_token stop)
+                                   std::stop_token stop, std::shared_ptr<Attempt> attempt)
     : m_parts(parts), m_pool(pool), m_pending(*parts.store)
 {
     m_processing.stop = std::move(stop);
+    m_processing.trail = std::make_shared<MessageTrail>(
+        MessageTrail{parts.config.id, 0, m_processing.stop, std::move(attempt)});
     m_processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
@@ -49,7 +52,6 @@ Result<void> MessageProcessor::run(RawMessage raw)
 {
     if (auto created = create(std::move(raw)); !created)
         return created;
-    m_processing.heldChannels.push_back(m_parts.config.id); // the permit is held to the end
     storeReceived();
     if (auto processed = processToTheEnd(); !processed)
         return processed;
@@ -119,7 +121,9 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_chosenDestinations = raw.destinationIds;
 
     m_processing.messageId = *id;
-    m_processing.heldChannels = std::move(raw.heldChannels);
+    m_processing.trail = std::make_shared<MessageTrail>(
+        MessageTrail{m_parts.config.id, m_parts.sourceSettings.processingThreads, m_processing.stop,
+                     raw.trail ? raw.trail->attempt : nullptr, raw.trail});
 
     m_source.messageId = *id;
     m_source.channelId = m_parts.config.id;
@@ -446,6 +450,7 @@ void MessageProcessor::finish()
 // immediately.
 void MessageProcessor::reply()
 {
+    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     auto selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
     if (selected) {
         m_response = std::move(*selected);

@@ -31,8 +31,9 @@ namespace millrace {
 class MessageProcessor
 {
 public:
-    /// `parts` and `pool` must outlive this object.
-    MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop);
+    /// `parts` and `pool` must outlive this object. For `attempt`, see runCountedAttempt().
+    MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop,
+                     std::shared_ptr<Attempt> attempt = {});
 
     /// Processes a new message completely. After an error it must not be acknowledged. A halt
     /// leaves it unprocessed and without a response.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/channel/message_trail.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
 
@@ -69,9 +70,7 @@ private:
 struct ProcessingContext
 {
     MessageId messageId = 0;
-    /// Channels whose permit this message holds, including this one. Routing back into one of them
-    /// could deadlock.
-    std::vector<ChannelId> heldChannels;
+    std::shared_ptr<const MessageTrail> trail; ///< Ends in this channel.
     std::stop_token stop; ///< Requested when the channel is halted.
     Durability durability = Durability::Durable; ///< For all commits after the first.
 };

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/counted_attempt.h"
 #include "engine/channel/message_processor.h"
 
 #include <algorithm>
@@ -88,7 +89,7 @@ public:
               pendingPage, pendingPage)
     {}
 
-    Result<void> run()
+    Result<void> run(const std::function<void()> &beforeEach)
     {
         MessageId last = 0;
         for (;;) {
@@ -112,6 +113,7 @@ public:
                           {{"channel", m_parts.config.name}, {"message", QString::number(last)}});
                 return {};
             }
+            beforeEach();
             recover(last);
         }
         if (m_attempted > 0) {
@@ -150,21 +152,35 @@ private:
     void recover(MessageId id)
     {
         ++m_attempted;
-        MessageProcessor path(m_parts, m_pool, m_halted);
         Result<void> done;
-        if (id == m_received.id())
-            done = path.process(m_received.take());
-        else if (auto message = m_reader->load(m_parts.config.id, id); !message)
+        if (id == m_received.id()) {
+            ConnectorMessage received = m_received.take();
+            done = attempt(received, [&](MessageProcessor &path) {
+                return path.process(std::move(received));
+            });
+        } else if (auto message = m_reader->load(m_parts.config.id, id); !message) {
             done = message.error();
-        else
-            done = id == m_unfinished.id() ? path.resume(*message) : path.finishPending(*message);
-        if (done && path.response())
-            done = respond(path);
+        } else if (!message->connectorMessages.empty()) {
+            done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
+                return id == m_unfinished.id() ? path.resume(*message)
+                                               : path.finishPending(*message);
+            });
+        }
         if (done)
             ++m_recovered;
         else if (!m_halted.stop_requested())
             Log::error("channel", u"A message could not be recovered: "_s + done.error().message,
                        {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
+    }
+
+    Result<void> attempt(const ConnectorMessage &source,
+                         const std::function<Result<void>(MessageProcessor &)> &process)
+    {
+        return runCountedAttempt(m_parts, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
+            MessageProcessor path(m_parts, m_pool, m_halted, std::move(counted));
+            const Result<void> done = process(path);
+            return done && path.response() ? respond(path) : done;
+        });
     }
 
     Result<void> respond(MessageProcessor &path)
@@ -188,7 +204,8 @@ private:
 
 } // namespace
 
-Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted)
+Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
+                             const std::function<void()> &beforeEach)
 {
     if (!parts.storage.enabled)
         return {};
@@ -196,7 +213,7 @@ Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std
     const auto highest = reader->highestId(parts.config.id);
     if (!highest)
         return highest.error();
-    return Recovery(parts, pool, std::move(halted), std::move(reader), *highest).run();
+    return Recovery(parts, pool, std::move(halted), std::move(reader), *highest).run(beforeEach);
 }
 
 } // namespace millrace

@@ -4,16 +4,18 @@
 #include "engine/base/worker_pool.h"
 #include "engine/channel/compiled_channel.h"
 
+#include <functional>
 #include <stop_token>
 
 namespace millrace {
 
 /// Finishes the messages that a crash or halt left incomplete, lowest ID first. Channel::start()
 /// calls this before admitting new messages, which preserves their order. Blocks until done.
+/// `beforeEach` is called as each message is begun.
 ///
 /// A message that cannot be recovered is logged and skipped. Fails with Stopped if halted, or Io if
 /// the store cannot be read; the remaining messages wait for the next start.
-Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool,
-                             std::stop_token halted);
+Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
+                             const std::function<void()> &beforeEach);
 
 } // namespace millrace

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/script_attachments.h"
+#include "engine/channel/attempt_journal.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/spi/template_text.h"
 
@@ -15,12 +16,16 @@ Response failed(const Error &error)
     return {MessageStatus::Error, {}, {}, error.message, ResponseCheck::None};
 }
 
-Response route(ConnectorHost &host, const QString &target, bool byId, RawMessage message)
+Response route(const CompiledChannel &parts, const QString &target, bool byId, RawMessage message)
 {
-    const ChannelId id = byId ? target : host.channelIdByName(target);
+    const ChannelId id = byId ? target : parts.host->channelIdByName(target);
     if (id.isEmpty())
         return failed({ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
-    const auto outcome = host.routeMessage(id, std::move(message));
+    const std::stop_token halted = message.trail->halted;
+    const auto outcome = parts.host->routeMessage(id, std::move(message));
+    // A halt reaches scripts a moment later. This one must not carry on as if it had routed.
+    if (!outcome && halted.stop_requested())
+        parts.scripts->requestStop();
     return outcome ? outcome->value_or(Response{}) : failed(outcome.error());
 }
 
@@ -59,7 +64,6 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.maps.channel = &message.channelMap;
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
-    context.heldChannels = processing.heldChannels;
     context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
     context.report = [&parts, &message](ErrorEventType type, const QString &error) {
         publishError(parts, message, type, error);
@@ -67,23 +71,27 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.replacer = [maps = context.maps, &message](const QByteArray &text) {
         return TemplateText(text).render({&message, maps});
     };
-    ConnectorHost *host = parts.host;
-    context.router = [host, &pending, &processing](const QString &target, bool byId,
-                                                   RawMessage raw) {
+    // The message is being worked on for as long as this context exists, except while routing.
+    std::shared_ptr<Attempt::Scope> work;
+    if (processing.trail->attempt)
+        work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
+    context.router = [&parts, &pending, &processing, work](const QString &target, bool byId,
+                                                           RawMessage raw) {
+        const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
         if (const auto settled = pending.waitForAll(); !settled)
             return failed(settled.error());
-        raw.heldChannels = processing.heldChannels;
-        return route(*host, target, byId, std::move(raw));
+        raw.trail = processing.trail;
+        return route(parts, target, byId, std::move(raw));
     };
     return context;
 }
 
-ScriptContext readerScriptContext(const CompiledChannel &parts)
+ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted)
 {
     ScriptContext context = scriptContext(parts);
-    ConnectorHost *host = parts.host;
-    context.router = [host](const QString &target, bool byId, RawMessage message) {
-        return route(*host, target, byId, std::move(message));
+    context.router = [&parts, halted](const QString &target, bool byId, RawMessage message) {
+        message.trail = std::make_shared<MessageTrail>(MessageTrail{parts.config.id, 0, halted});
+        return route(parts, target, byId, std::move(message));
     };
     return context;
 }

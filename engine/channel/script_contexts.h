@@ -16,7 +16,7 @@ namespace millrace {
 ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending);
 /// Returns the context for a source connector's script, which has no message yet.
-ScriptContext readerScriptContext(const CompiledChannel &parts);
+ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted);
 /// Returns the context for the deploy and undeploy scripts.
 ScriptContext scriptContext(const CompiledChannel &parts);
 

@@ -15,6 +15,7 @@
 #include <QFlags>
 #include <QString>
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -45,6 +46,8 @@ struct Reprocessing
     Target target = Target::NewMessage;
 };
 
+struct MessageTrail;
+
 /// The input that a source connector passes to its channel.
 struct RawMessage
 {
@@ -52,9 +55,8 @@ struct RawMessage
     ContentForm form = ContentForm::Text;
     ValueMap sourceMap;
     std::optional<std::vector<MetaDataId>> destinationIds; ///< Unset means all enabled ones.
-    /// The channels whose processing permit this message holds, outermost first. Routing back into
-    /// one of them could deadlock.
-    std::vector<ChannelId> heldChannels;
+    /// Set if another channel routed the message here and is waiting for the response.
+    std::shared_ptr<const MessageTrail> trail = {};
     std::optional<BatchPosition> batch = {};
     std::optional<Reprocessing> reprocessing = {};
 };

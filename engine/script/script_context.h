@@ -179,8 +179,6 @@ struct ScriptContext
     ScriptErrorReport report;
     /// In the global postprocessor, the response of the channel's postprocessor.
     const std::optional<Response> *postprocessorResponse = nullptr;
-    /// Channels whose permit this message holds. Routing back into one could deadlock.
-    std::vector<ChannelId> heldChannels;
     ValueMap variables; ///< Extra variables that the data type gives a batch script.
 
     void reportError(ErrorEventType type, const QString &error) const

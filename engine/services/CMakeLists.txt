@@ -19,6 +19,7 @@ millrace_add_module(millrace_services
         channel_deployer.cpp
         channel_operations.cpp
         channel_repository.cpp
+        channel_transitions.cpp
         connection_log.cpp
         deployment_registry.cpp
         destination_check.cpp

@@ -3,9 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/thread_name.h"
 #include "engine/channel/channel_tasks.h"
 #include "engine/services/channel_compiler.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/channel_transitions.h"
 #include "engine/services/connection_log.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/event_log.h"
@@ -34,6 +36,7 @@ TaskInfo taskInfo(ChannelDeployer::Task task)
     case Deploy: return {u"Deploy"_s, ChannelState::Deploying};
     case Undeploy: return {u"Undeploy"_s, ChannelState::Undeploying};
     case Start: return {u"Start"_s, ChannelState::Starting};
+    case Drain:
     case Stop: return {u"Stop"_s, ChannelState::Stopping};
     case Pause: return {u"Pause"_s, ChannelState::Pausing};
     case Halt: return {u"Halt"_s, ChannelState::Stopping};
@@ -69,9 +72,12 @@ struct ChannelDeployer::Worker
 
 ChannelDeployer::ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
                                  const ChannelCompiler &compiler, GlobalScripts &globalScripts,
-                                 ConnectionLog &connections, MessageStore &store, EventBus &events)
+                                 ConnectionLog &connections, MessageStore &store, EventBus &events,
+                                 ChannelTransitions &transitions,
+                                 std::chrono::milliseconds haltTimeout)
     : m_repository(repository), m_deployments(deployments), m_compiler(compiler),
-      m_globalScripts(globalScripts), m_connections(connections), m_store(store), m_events(events)
+      m_globalScripts(globalScripts), m_connections(connections), m_store(store), m_events(events),
+      m_transitions(transitions), m_haltTimeout(haltTimeout)
 {}
 
 ChannelDeployer::~ChannelDeployer()
@@ -144,17 +150,55 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
                            MetaDataId connector)
 {
     if (task == Task::Halt)
-        interrupt(id);
-    const auto work = [this, task, scope, connector,
+        interrupt({id});
+    ChannelTransitions::Guard starting;
+    if (task == Task::Deploy || task == Task::Start)
+        starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {id});
+    const auto work = [this, task, scope, connector, starting,
                        actor = Actor::current()](const ChannelConfig &config) {
         const ActorScope requester(actor);
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         Result<void> outcome = run(config, task, scope, connector);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
-        report(config, task, outcome);
+        if (task != Task::Drain)
+            report(config, task, outcome);
         return outcome;
     };
-    enqueue(id, taskInfo(task).name, work, done);
+    enqueue(id, taskInfo(task).name, work, task == Task::Halt ? withHaltTimeout(id, done) : done);
+}
+
+// Returns a callback for the halt task. `done` is called when the task ends or its time is up. The
+// task itself keeps waiting, so blocked threads never outlive their channel or meet a restart.
+ChannelDeployer::Done ChannelDeployer::withHaltTimeout(const ChannelId &id, const Done &done)
+{
+    const auto promise = std::make_shared<std::promise<Result<void>>>();
+    const auto timer = [this, id, done, halted = promise->get_future().share()] {
+        if (halted.wait_for(m_haltTimeout) == std::future_status::ready)
+            return done(halted.get());
+        reportBlockedThreads(id);
+        done({});
+    };
+    if (!m_haltTimers.run(timer).valid())
+        return done;
+    return [promise](const Result<void> &outcome) { promise->set_value(outcome); };
+}
+
+void ChannelDeployer::reportBlockedThreads(const ChannelId &id)
+{
+    QStringList threads;
+    for (const QString &thread : ThreadName::all()) {
+        if (thread.contains(u"(%1)"_s.arg(id)) && thread != taskThreadName(u"Halt"_s, id))
+            threads << thread;
+    }
+    const QString text =
+        u"The channel is halted, and stops when these blocked threads return: %1"_s.arg(
+            threads.isEmpty() ? taskThreadName(u"Halt"_s, id) : threads.join(u"; "_s));
+    const auto config = m_repository.find(id);
+    const QString name = config ? config->name : id;
+    m_deployments.setTaskProblem(id, text);
+    Log::warning("engine", text, {{"channel", name}});
+    m_events.publish(auditEvent(u"Threads left behind"_s, Error{ErrorCode::Timeout, text},
+                                {{u"channel"_s, name}, {u"channelId"_s, id}}));
 }
 
 Result<void> ChannelDeployer::runJob(const ChannelId &id, const QString &name, const Job &job)
@@ -162,6 +206,8 @@ Result<void> ChannelDeployer::runJob(const ChannelId &id, const QString &name, c
     const auto promise = std::make_shared<std::promise<Result<void>>>();
     std::future<Result<void>> future = promise->get_future();
     const auto work = [this, &job](const ChannelConfig &config) {
+        // The job may restart the channel.
+        const auto starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {config.id});
         return job(m_deployments.channel(config.id).get());
     };
     enqueue(id, name, work,
@@ -183,6 +229,10 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
         if (channel->state() == ChannelState::Started)
             return {};
         return channel->state() == ChannelState::Paused ? channel->resume() : channel->start();
+    case Task::Drain:
+        if (channel)
+            channel->drain();
+        return {};
     case Task::Stop:
     case Task::Halt:
         if (!channel)
@@ -226,6 +276,8 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
     }
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
+    if (config.initialState != InitialState::Stopped)
+        m_deployments.beginTask(config.id, ChannelState::Starting);
     if (config.initialState == InitialState::Started)
         started = channel->start();
     else if (config.initialState == InitialState::Paused)
@@ -286,16 +338,18 @@ void ChannelDeployer::publishState(const ChannelConfig &config, ChannelState sta
         DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), config.id, config.name, state});
 }
 
-void ChannelDeployer::interrupt(const ChannelId &id)
+void ChannelDeployer::interrupt(const std::vector<ChannelId> &ids)
 {
-    if (const auto channel = m_deployments.channel(id))
-        channel->interrupt();
+    const auto halting = m_transitions.begin(ChannelTransitions::Kind::Halting, ids);
+    for (const ChannelId &id : ids) {
+        if (const auto channel = m_deployments.channel(id))
+            channel->interrupt();
+    }
 }
 
 void ChannelDeployer::interruptAll()
 {
-    for (const ChannelId &id : m_repository.ids())
-        interrupt(id);
+    interrupt(m_repository.ids());
     m_globalScripts.interrupt();
 }
 

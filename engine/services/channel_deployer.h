@@ -2,10 +2,12 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/base/worker_pool.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 
+#include <chrono>
 #include <condition_variable>
 #include <functional>
 #include <map>
@@ -17,6 +19,7 @@ namespace millrace {
 class Channel;
 class ChannelCompiler;
 class ChannelRepository;
+class ChannelTransitions;
 class ConnectionLog;
 class DeploymentRegistry;
 class EventBus;
@@ -35,6 +38,7 @@ public:
         Deploy,
         Undeploy,
         Start,
+        Drain, ///< The first step in stopping a set; see Channel::drain(). Is not logged.
         Stop,
         Pause,
         Halt,
@@ -48,10 +52,11 @@ public:
     /// Receives the channel if it is deployed, and null otherwise.
     using Job = std::function<Result<void>(Channel *)>;
 
-    /// The arguments must outlive this object.
+    /// The arguments must outlive this object. See EngineOptions for `haltTimeout`.
     ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
                     const ChannelCompiler &compiler, GlobalScripts &globalScripts,
-                    ConnectionLog &connections, MessageStore &store, EventBus &events);
+                    ConnectionLog &connections, MessageStore &store, EventBus &events,
+                    ChannelTransitions &transitions, std::chrono::milliseconds haltTimeout);
     /// Rejects new tasks, waits for the queued ones and undeploys all channels.
     ~ChannelDeployer();
 
@@ -65,8 +70,8 @@ public:
     /// Runs `job` between the channel's tasks, so that its state cannot change, and waits for the
     /// result. Is rejected like post(). Must not be called from a task.
     Result<void> runJob(const ChannelId &id, const QString &name, const Job &job);
-    /// Interrupts message processing and running scripts in a channel, if it is deployed.
-    void interrupt(const ChannelId &id);
+    /// Interrupts message processing and running scripts in those channels that are deployed.
+    void interrupt(const std::vector<ChannelId> &ids);
     /// Interrupts message processing and running scripts in all channels.
     void interruptAll();
 
@@ -95,6 +100,8 @@ private:
     Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector);
     Result<void> deploy(const ChannelConfig &config, Scope scope);
     void undeploy(const ChannelId &id, Scope scope);
+    Done withHaltTimeout(const ChannelId &id, const Done &done);
+    void reportBlockedThreads(const ChannelId &id);
     Result<void> remove(const ChannelId &id);
     void report(const ChannelConfig &config, Task task, const Result<void> &outcome);
     void publishState(const ChannelConfig &config, ChannelState state);
@@ -106,6 +113,9 @@ private:
     ConnectionLog &m_connections;
     MessageStore &m_store;
     EventBus &m_events;
+    ChannelTransitions &m_transitions;
+    const std::chrono::milliseconds m_haltTimeout;
+    WorkerPool m_haltTimers;
 
     mutable std::mutex m_mutex; ///< Guards the members below.
     std::condition_variable m_taskFinished;

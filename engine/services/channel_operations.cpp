@@ -2,16 +2,24 @@
 #include "engine/services/channel_operations.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel/channel.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/deployment_registry.h"
 #include "engine/services/global_scripts.h"
 
 #include <algorithm>
 #include <future>
+#include <iterator>
 #include <map>
 
 namespace millrace {
 
 namespace {
+
+// How long an operation waits for the recovery of one message.
+constexpr std::chrono::seconds recoveryPatience{5};
+constexpr std::chrono::milliseconds recoveryPollInterval{50};
 
 // Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
 // when stopping.
@@ -49,19 +57,62 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
 void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)
 {
     // The operation ahead in the queue may be waiting for the very channels to be halted.
-    if (action == ChannelAction::Halt) {
-        for (const ChannelId &id : ids)
-            m_deployer.interrupt(id);
-    }
+    if (action == ChannelAction::Halt)
+        return halt(ids, done);
     post([this, action, ids = std::move(ids)](
              const std::stop_token &stop) { return runAction(action, ids, stop); },
          std::move(done));
 }
 
+void ChannelOperations::halt(const std::vector<ChannelId> &ids, const Done &done)
+{
+    if (ids.empty())
+        return done({});
+    struct Progress
+    {
+        std::mutex mutex;
+        size_t finished = 0;
+        Failures failures;
+    };
+    const auto progress = std::make_shared<Progress>();
+    m_deployer.interrupt(ids);
+    for (const ChannelId &id : ids) {
+        const auto collect = [progress, id, done, count = ids.size()](const Result<void> &outcome) {
+            std::unique_lock lock(progress->mutex);
+            if (!outcome)
+                progress->failures.push_back({id, outcome.error()});
+            const bool isLast = ++progress->finished == count;
+            lock.unlock();
+            if (isLast)
+                done(progress->failures);
+        };
+        m_deployer.post(id, Task::Halt, ChannelDeployer::Scope::PartOfSet, collect);
+    }
+}
+
+void ChannelOperations::deployInOrder(std::vector<std::vector<ChannelId>> groups, Done done)
+{
+    const auto operation = [this, groups = std::move(groups)](const std::stop_token &stop) {
+        std::vector<ChannelId> all;
+        for (const auto &group : groups)
+            all.insert(all.end(), group.begin(), group.end());
+        return bringUp(all, stop, [&] {
+            Failures failures;
+            for (const auto &group : groups)
+                std::ranges::move(deploy(group, stop), std::back_inserter(failures));
+            return failures;
+        });
+    };
+    post(operation, std::move(done));
+}
+
 void ChannelOperations::deployAll(Done done)
 {
-    post([this](const std::stop_token &stop) { return deploy(m_repository.enabledIds(), stop); },
-         std::move(done));
+    post(
+        [this](const std::stop_token &stop) {
+            return runAction(ChannelAction::Deploy, m_repository.enabledIds(), stop);
+        },
+        std::move(done));
 }
 
 void ChannelOperations::redeployAll(GlobalMap map, Done done)
@@ -76,11 +127,13 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
                     failures.begin(), failures.end(),
                     [&id](const ChannelFailure &refused) { return refused.id == id; });
             });
-            undeploy(deployed, stop);
-            if (map == GlobalMap::Clear
-                && failures.empty()) // Channels that keep running still use it.
-                m_globalMap.clear();
-            const Failures others = deploy(std::move(enabled), stop);
+            const Failures others = bringUp(enabled, stop, [&] {
+                undeploy(deployed, stop);
+                // Channels that keep running still use the map.
+                if (map == GlobalMap::Clear && failures.empty())
+                    m_globalMap.clear();
+                return deploy(enabled, stop);
+            });
             failures.insert(failures.end(), others.begin(), others.end());
             return failures;
         },
@@ -95,8 +148,18 @@ void ChannelOperations::undeployAll(Done done)
         superseded = std::exchange(m_superseded, std::stop_source());
     }
     superseded.request_stop();
-    post([this](const std::stop_token &stop) { return undeploy(m_deployer.activeIds(), stop); },
-         std::move(done));
+    const auto operation = [this](const std::stop_token &stop) {
+        std::vector<ChannelId> stuck = m_deployer.activeIds();
+        std::erase_if(stuck, [this](const ChannelId &id) { return !isRecoveryStuck(id); });
+        if (!stuck.empty()) {
+            m_abandoned = m_transitions.begin(Kind::Abandoned, m_repository.ids());
+            halt(stuck, [](const Failures &) {});
+        }
+        Failures failures = undeploy(m_deployer.activeIds(), stop);
+        m_abandoned.reset();
+        return failures;
+    };
+    post(operation, std::move(done));
 }
 
 ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
@@ -104,10 +167,99 @@ ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
                                                          const std::stop_token &stop)
 {
     if (action == ChannelAction::Deploy)
-        return deploy(ids, stop);
+        return bringUp(ids, stop, [&] { return deploy(ids, stop); });
+    if (action == ChannelAction::Start)
+        return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop); });
     if (action == ChannelAction::Undeploy)
         return undeploy(ids, stop);
-    return runTiers(ChannelDeployer::taskFor(action), ids, stop);
+    if (action == ChannelAction::Stop)
+        return drainAndRun(Task::Stop, ids, stop);
+    const auto pausing = m_transitions.begin(Kind::Pausing, ids);
+    return runTiers(Task::Pause, ids, stop);
+}
+
+// Runs `steps`, which start the channels `ids`, while messages routed to them wait.
+ChannelOperations::Failures ChannelOperations::bringUp(const std::vector<ChannelId> &ids,
+                                                       const std::stop_token &stop,
+                                                       const std::function<Failures()> &steps)
+{
+    ChannelTransitions::Guard starting = m_transitions.begin(Kind::Starting, ids);
+    Failures failures = steps();
+    if (stop.stop_requested())
+        m_abandoned = m_transitions.begin(Kind::Abandoned, m_repository.ids());
+    starting.reset();
+
+    const Clock::time_point released = Clock::now();
+    for (auto &[id, outcome] : std::exchange(m_deferred, {})) {
+        bool isStuck = false;
+        while (!isStuck && outcome.wait_for(recoveryPollInterval) != std::future_status::ready)
+            isStuck = isRecoveryStuck(id, released);
+        if (isStuck)
+            reportStuckRecovery(id);
+        else if (const Result<void> started = outcome.get(); !started)
+            failures.push_back({id, started.error()});
+    }
+    return failures;
+}
+
+// Returns false if the operation must go on without the outcome.
+bool ChannelOperations::waitForStart(const ChannelId &id, std::future<Result<void>> &outcome)
+{
+    while (outcome.wait_for(recoveryPollInterval) != std::future_status::ready) {
+        // The channel that it waits for may be one that this operation has yet to start.
+        if (const auto channel = m_deployments.channel(id);
+            channel && channel->parts().waits->waitsForTransition(id)) {
+            m_deferred.emplace_back(id, std::move(outcome));
+            return false;
+        }
+        if (isRecoveryStuck(id)) {
+            reportStuckRecovery(id);
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ChannelOperations::isRecoveryStuck(const ChannelId &id, Clock::time_point notBefore) const
+{
+    const auto channel = m_deployments.channel(id);
+    if (!channel)
+        return false;
+    const auto since = channel->recoveringSince();
+    return since && Clock::now() - std::max(*since, notBefore) >= recoveryPatience;
+}
+
+void ChannelOperations::reportStuckRecovery(const ChannelId &id)
+{
+    const QString text = u"A message is taking long to recover; the channel starts after it"_s;
+    m_deployments.setTaskProblem(id, text);
+    if (const auto config = m_repository.find(id))
+        Log::warning("engine", text, {{"channel", config->name}});
+}
+
+// Drains all channels before it stops any, so that their last messages can still reach each other.
+ChannelOperations::Failures ChannelOperations::drainAndRun(Task task,
+                                                           const std::vector<ChannelId> &ids,
+                                                           const std::stop_token &stop)
+{
+    // Stopping fails for a channel that is not deployed, and then its dependencies keep running.
+    const ChannelDependencies dependencies = m_repository.dependencies();
+    std::vector<ChannelId> draining = ids;
+    for (const ChannelId &id : ids) {
+        if (m_deployer.isDeployed(id))
+            continue;
+        for (const ChannelId &spared : blockedBy(id, task, dependencies))
+            std::erase(draining, spared);
+    }
+    // A channel that starts later in this operation also has to wait for the drain.
+    std::vector<ChannelId> group = draining;
+    for (const ChannelId &id : m_repository.ids()) {
+        if (m_transitions.contains(Kind::Starting, id))
+            group.push_back(id);
+    }
+    const auto stopping = m_transitions.begin(Kind::Stopping, group);
+    runTiers(Task::Drain, draining, stop);
+    return runTiers(task, ids, stop);
 }
 
 // Removes from `ids` the deployed channels whose saved version is invalid, and returns their
@@ -161,7 +313,7 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
 {
     if (ids.empty())
         return {};
-    Failures failures = runTiers(Task::Undeploy, ids, stop);
+    Failures failures = drainAndRun(Task::Undeploy, ids, stop);
     m_globalScripts.runUndeploy();
     return failures;
 }
@@ -178,7 +330,6 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
     Failures failures;
     std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
-    using Running = std::vector<std::pair<ChannelId, std::future<Result<void>>>>;
     const auto begin = [&](const std::vector<ChannelId> &tier) {
         Running running;
         for (const ChannelId &id : tier) {
@@ -195,6 +346,8 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
     };
     const auto end = [&](Running running) {
         for (auto &[id, outcome] : running) {
+            if (isStartup(task) && !waitForStart(id, outcome))
+                continue;
             const Result<void> ended = outcome.get();
             if (ended)
                 continue;

@@ -47,6 +47,13 @@ void DeploymentRegistry::setProblem(const ChannelId &id, const QString &problem)
     m_entries[id].problem = problem;
 }
 
+void DeploymentRegistry::setTaskProblem(const ChannelId &id, const QString &problem)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_entries[id].transition)
+        m_entries[id].problem = problem;
+}
+
 void DeploymentRegistry::setChangedCode(const ChannelId &id, const SharedCode &code, int version,
                                         const QStringList &changed)
 {

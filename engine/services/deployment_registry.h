@@ -48,6 +48,8 @@ public:
     /// Clears the transition and sets the problem in one step.
     void endTask(const ChannelId &id, const QString &problem);
     void setProblem(const ChannelId &id, const QString &problem);
+    /// Sets the problem until the running task ends. Ignored if it has already ended.
+    void setTaskProblem(const ChannelId &id, const QString &problem);
     /// Records the result of comparing `code` with `version` of the saved code. Ignored if the
     /// channel was redeployed or compared with a later version in the meantime.
     void setChangedCode(const ChannelId &id, const SharedCode &code, int version,

@@ -3,6 +3,7 @@
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/channel/attempt_journal.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/script_database/sql_script_databases.h"
@@ -86,7 +87,9 @@ struct Engine::Components
             .configurationMap = workspace.configurationValues(),
             .scriptLimits = {},
             .events = &events,
-            .scriptServices = {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys}};
+            .scriptServices = {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys},
+            .waits = waits,
+            .attempts = &attempts};
     }
 
     const EngineOptions options;
@@ -103,9 +106,12 @@ struct Engine::Components
     WorkspaceRepository workspace{store->configuration()};
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
+    AttemptJournal attempts;
     DeploymentRegistry deployments;
+    ChannelTransitions transitions;
+    const std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     ConnectionLog connections{events};
-    MessageRouter router{repository, deployments, connections};
+    MessageRouter router{repository, deployments, transitions, *waits, connections};
     StatusReporter status{repository, deployments, connections, connectors, *store};
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
@@ -116,12 +122,13 @@ struct Engine::Components
 
     ChannelCompiler compiler{commonChannelServices(), repository, deployments, workspace,
                              globalScripts};
-    ChannelDeployer deployer{repository,  deployments, compiler, globalScripts,
-                             connections, *store,      events};
+    ChannelDeployer deployer{repository, deployments, compiler,    globalScripts,      connections,
+                             *store,     events,      transitions, options.haltTimeout};
     AlertManager alerts{store->configuration(), router, events};
     PruneScheduler pruner{
         repository, {*store, store->configuration(), store->eventStore()}, events};
-    ChannelOperations operations{repository, deployer, globalScripts, globalMap};
+    ChannelOperations operations{repository,  deployer,      deployments,
+                                 transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
     MessageFiles messageFiles{repository, deployments, *store};
@@ -172,7 +179,15 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     if (auto loaded = components->load(); !loaded)
         return loaded.error();
     if (runs) {
+        if (auto opened = components->attempts.open(options.dataDir + u"/millrace.attempts"_s);
+            !opened)
+            return opened.error();
         components->eventLog.emplace(components->events, components->store->eventStore());
+        if (components->lock->wasAbandoned()) {
+            const Error error{ErrorCode::Stopped,
+                              u"The previous run ended without an orderly shutdown"_s};
+            components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
+        }
         components->alerts.start();
         components->pruner.start();
         components->notifier.start();

@@ -4,6 +4,7 @@
 #include "engine/api/engine_services.h"
 #include "engine/base/result.h"
 
+#include <chrono>
 #include <functional>
 #include <memory>
 
@@ -24,6 +25,8 @@ struct EngineOptions
     int maxFrameBytes = 128 << 20; ///< The size limit of a TCP frame or HTTP response.
     /// ChannelService::findFreePort() suggests no port below this one.
     int lowestSuggestedPort = 0;
+    /// How long Halt waits for a channel's threads before it reports them as left behind.
+    std::chrono::milliseconds haltTimeout = std::chrono::minutes(1);
     /// With ReadOnly, passes an audit event to the running engine, whose writes could otherwise
     /// keep the database locked. If it is unset or fails with Stopped, the event is written
     /// directly. Called on a background thread.

@@ -63,6 +63,14 @@ QFuture<Result<void>> LocalDeploymentService::stopConnector(const ChannelId &id,
     return postTask(m_deployer, id, ChannelDeployer::Task::StopConnector, connector);
 }
 
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployInOrder(
+    const std::vector<std::vector<ChannelId>> &groups)
+{
+    const SharedPromise<std::vector<ChannelFailure>> promise;
+    m_operations.deployInOrder(groups, promise);
+    return promise.future();
+}
+
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAll()
 {
     const SharedPromise<std::vector<ChannelFailure>> promise;

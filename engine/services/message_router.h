@@ -7,20 +7,25 @@
 namespace millrace {
 
 class ChannelRepository;
+class ChannelTransitions;
 class ConnectionLog;
 class DeploymentRegistry;
 
 /// Delivers messages to deployed channels by ID, and is the ConnectorHost of all connectors.
 ///
-/// Messages are processed on the calling thread, without a lock held. Delivery fails with NotFound
-/// for an unknown channel, Stopped if it is not deployed, or the channel's own error. Thread-safe.
+/// Calls block until the message is processed. routeMessage() also waits for a channel that is
+/// about to start, and returns as soon as the sender is halted; see docs/threading.md. Delivery
+/// fails with NotFound for an unknown channel, Stopped if it is not deployed, or the channel's own
+/// error. Thread-safe.
 class MessageRouter final : public ConnectorHost
 {
 public:
     /// The arguments must outlive this object.
     MessageRouter(const ChannelRepository &repository, const DeploymentRegistry &deployments,
+                  const ChannelTransitions &transitions, WaitGraph &waits,
                   ConnectionLog &connections)
-        : m_repository(repository), m_deployments(deployments), m_connections(connections)
+        : m_repository(repository), m_deployments(deployments), m_transitions(transitions),
+          m_waits(waits), m_connections(connections)
     {}
 
     /// Delivers a new message, which the channel may split into a batch.
@@ -37,11 +42,26 @@ public:
                            const QString &text) override;
 
 private:
+    using Reply = Result<std::optional<Response>>;
+    /// A channel that stays open for one payload.
+    struct Entrance
+    {
+        std::shared_ptr<Channel> channel;
+        std::shared_ptr<Channel::ActiveDispatch> dispatch;
+    };
+
     Error unavailable(const ChannelId &id) const;
+    Result<Entrance> tryEnter(const ChannelId &id, Channel::Admission admission) const;
+    Result<Entrance> enter(const ChannelId &id, const MessageTrail *sender);
+    Reply deliver(const ChannelId &target, RawMessage message);
+    Reply deliverUnlessHalted(const ChannelId &target, RawMessage message);
 
     const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
+    const ChannelTransitions &m_transitions;
+    WaitGraph &m_waits;
     ConnectionLog &m_connections;
+    WorkerPool m_pool; ///< Declared last because its threads use the other members.
 };
 
 } // namespace millrace

@@ -595,7 +595,7 @@ void TestMessagePath::sendingToItselfIsRefusedNotBlocked()
     h.addDestination(u"loop"_s, [&h](const OutgoingMessage &m, std::stop_token) {
         RawMessage raw;
         raw.content = "again";
-        raw.heldChannels = m.heldChannels;
+        raw.trail = m.trail;
         const auto outcome = h.channel().dispatch(std::move(raw), Channel::Admission::Normal);
         return outcome ? PipelineHarness::sent()
                        : PipelineHarness::failed(MessageStatus::Error, outcome.error().message);

@@ -407,7 +407,7 @@ void TestSourceQueue::theChannelMaySendToItself()
     h.addDestination(u"loop"_s, [&](const OutgoingMessage &m, std::stop_token) {
         RawMessage raw;
         raw.content = m.value("template") + "+";
-        raw.heldChannels = m.heldChannels;
+        raw.trail = m.trail;
         if (raw.content.size() < 5
             && !h.channel().dispatch(std::move(raw), Channel::Admission::Normal))
             ++refused;

@@ -74,7 +74,7 @@ private Q_SLOTS:
     void routesAndReturnsTheAnswer()
     {
         m_properties.set("channelId", " target ");
-        m_outgoing.heldChannels = {text("outer"), text("me")};
+        m_outgoing.trail = std::make_shared<MessageTrail>();
         Response answer;
         answer.status = MessageStatus::Error;
         answer.message = "answer";
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(raw.content, QByteArray("payload"));
         QVERIFY(raw.form == ContentForm::Text);
         QVERIFY(!raw.destinationIds);
-        QCOMPARE(raw.heldChannels, std::vector<ChannelId>({text("outer"), text("me")}));
+        QVERIFY(raw.trail == m_outgoing.trail);
     }
 
     void requestsValidationWhenEnabled()
@@ -224,4 +224,5 @@ MILLRACE_TEST(tst_ChannelConnectors)
 
 } // namespace tst_channel_connectors
 
+#include "engine/channel/message_trail.h"
 #include "tst_channel_connectors.moc"

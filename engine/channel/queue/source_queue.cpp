@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/counted_attempt.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
 
@@ -79,8 +80,12 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         if (!taken->has_value())
             continue;
         const MessageId id = (*taken)->message.messageId;
-        auto processed =
-            MessageProcessor(m_parts, chains, halted).process(std::move((*taken)->message));
+        ConnectorMessage &received = (*taken)->message;
+        const auto process = [&](std::shared_ptr<Attempt> attempt) {
+            return MessageProcessor(m_parts, chains, halted, std::move(attempt))
+                .process(std::move(received));
+        };
+        auto processed = runCountedAttempt(m_parts, received, halted, process);
         while (!processed && !halted.stop_requested()) {
             logFailure(
                 u"A message in the source queue could not be processed and will be retried: "_s,

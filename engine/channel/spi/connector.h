@@ -51,6 +51,9 @@ public:
     {
         return {};
     }
+    /// Makes a stop() in progress abort its connections. Thread-safe, and must not block. The
+    /// effect ends with the next start().
+    virtual void interrupt() {}
     /// Returns the number of connected peers, or -1 if that does not apply. Thread-safe.
     virtual int connectionCount() const { return -1; }
 };

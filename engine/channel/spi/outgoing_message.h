@@ -18,8 +18,8 @@ struct OutgoingMessage
     const PropertyTree *properties = nullptr;
     /// The message being sent. The connector may write to its maps.
     ConnectorMessage *message = nullptr;
-    /// Channels whose permit this message holds. Pass them on when routing, to detect deadlocks.
-    std::vector<ChannelId> heldChannels;
+    /// Pass this on when routing, so that halts and deadlocks are noticed.
+    std::shared_ptr<const MessageTrail> trail = {};
     /// Builds the variables that a script sees for this message. Used by ConnectorContext.
     std::function<ScriptContext()> scriptScope;
 

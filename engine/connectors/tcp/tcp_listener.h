@@ -63,6 +63,7 @@ public:
     Result<void> start() override;
     void stop() override;
     void halt() override;
+    void interrupt() override { m_abort.raise(); }
     Delivery respondToRecovered(const Response &response, const ConnectorMessage &source,
                                 std::stop_token halted) override;
     QString endpoint() const override;

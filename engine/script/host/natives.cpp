@@ -254,6 +254,8 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!message)
         return JS_EXCEPTION;
     const Response response = c->router(channel, JS_ToBool(context, argv[0]), std::move(*message));
+    if (response.status == MessageStatus::Error && Host::of(context).shouldStop())
+        return JS_ThrowInternalError(context, "interrupted");
     return newResponseObject(context, response);
 }
 

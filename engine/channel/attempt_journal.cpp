@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/attempt_journal.h"
+
+#include "engine/base/literals.h"
+
+#include <QCryptographicHash>
+
+#include <algorithm>
+#include <unistd.h>
+
+namespace millrace {
+
+namespace {
+
+// A record is a key followed by one byte with the count.
+constexpr qsizetype attemptKeyBytes = 15;
+constexpr std::chrono::seconds shortestHang{1};
+// The attempt ahead may hang, or may be waiting for this one's channel.
+constexpr std::chrono::seconds longestWaitForTurn{30};
+
+// Includes the date, because IDs start over when all of a channel's messages are removed.
+QByteArray attemptKey(const ConnectorMessage &message)
+{
+    const QString identity = u"%1 %2 %3 %4"_s.arg(message.messageId)
+                                 .arg(message.metaDataId)
+                                 .arg(message.receivedDate)
+                                 .arg(message.channelId);
+    return QCryptographicHash::hash(identity.toUtf8(), QCryptographicHash::Sha256)
+        .left(attemptKeyBytes);
+}
+
+} // namespace
+
+Result<void> AttemptJournal::open(const QString &path)
+{
+    const std::lock_guard lock(m_mutex);
+    m_file.setFileName(path);
+    if (!m_file.open(QIODevice::ReadWrite, QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+        return Error{ErrorCode::Io, u"%1 can't be opened: %2"_s.arg(path, m_file.errorString())};
+    const QByteArray bytes = m_file.readAll();
+    for (qsizetype at = 0; at + attemptKeyBytes < bytes.size(); at += attemptKeyBytes + 1) {
+        const int stored = quint8(bytes[at + attemptKeyBytes]);
+        m_records.push_back({stored > 0 ? bytes.mid(at, attemptKeyBytes) : QByteArray(), stored});
+    }
+    return {};
+}
+
+int AttemptJournal::count(const QByteArray &key) const
+{
+    const auto record = std::ranges::find(m_records, key, &Record::key);
+    return record == m_records.end() ? 0 : record->count;
+}
+
+void AttemptJournal::setCount(const QByteArray &key, int count)
+{
+    auto record = std::ranges::find(m_records, key, &Record::key);
+    if (record == m_records.end()) {
+        if (count == 0)
+            return;
+        record = std::ranges::find(m_records, 0, &Record::count);
+        if (record == m_records.end())
+            record = m_records.emplace(record);
+    }
+    *record = {count > 0 ? key : QByteArray(), count};
+    const QByteArray bytes = key + char(count);
+    [[maybe_unused]] const ssize_t written = ::pwrite(m_file.handle(), bytes.constData(),
+                                                      size_t(bytes.size()),
+                                                      (record - m_records.begin()) * bytes.size());
+}
+
+Attempt::Scope::Scope(std::shared_ptr<Attempt> attempt, Kind kind)
+    : m_attempt(std::move(attempt)), m_kind(kind)
+{
+    if (m_attempt)
+        m_attempt->addWorkers(m_kind);
+}
+
+Attempt::Scope::~Scope()
+{
+    if (m_attempt)
+        m_attempt->addWorkers(-m_kind);
+}
+
+Attempt::Attempt(AttemptJournal &journal, const ConnectorMessage &message, std::stop_token halted)
+    : m_journal(journal), m_key(attemptKey(message)), m_halted(std::move(halted))
+{
+    std::unique_lock lock(journal.m_mutex);
+    m_earlier = journal.count(m_key);
+    if (isLast()) {
+        journal.m_lastAttemptEnded.wait_for(lock, m_halted, longestWaitForTurn,
+                                            [&journal] { return journal.m_lastAttempts == 0; });
+        ++journal.m_lastAttempts;
+    }
+}
+
+void Attempt::addWorkers(int change)
+{
+    const std::lock_guard lock(m_journal.m_mutex);
+    if (m_ended) // A routed message can outlive the attempt of its halted sender.
+        return;
+    detectHang();
+    if (m_workers == 0)
+        m_workingSince = std::chrono::steady_clock::now();
+    m_workers += change;
+    m_journal.setCount(m_key, m_earlier + (m_workers > 0 ? 1 : 0));
+}
+
+void Attempt::detectHang()
+{
+    if (m_workers > 0 && m_halted.stop_requested()
+        && std::chrono::steady_clock::now() - m_workingSince >= shortestHang)
+        m_hung = true;
+}
+
+void Attempt::end(const Result<void> &outcome)
+{
+    const std::lock_guard lock(m_journal.m_mutex);
+    detectHang();
+    m_ended = true;
+    m_journal.setCount(m_key, outcome ? 0 : m_earlier + (m_hung ? 1 : 0));
+    if (isLast()) {
+        --m_journal.m_lastAttempts;
+        m_journal.m_lastAttemptEnded.notify_all();
+    }
+}
+
+} // namespace millrace

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/message.h"
+
+#include <QFile>
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <memory>
+#include <mutex>
+#include <stop_token>
+#include <vector>
+
+namespace millrace {
+
+/// Counts, across restarts, how often a stored message took the process down or hung.
+///
+/// The count is raised before a script or parser works on the message and lowered afterward, so it
+/// stays raised only if the process dies in between. That is too frequent for database commits, and
+/// needs to survive only the process, so the counts are in a small file that is never synced. A
+/// failed write loses a count and nothing else. Thread-safe.
+class AttemptJournal
+{
+public:
+    /// The number of unfinished attempts after which a message is set aside.
+    static constexpr int limit = 3;
+
+    /// Reads or creates the file. Call once, before any attempt. Fails with Io.
+    Result<void> open(const QString &path);
+
+    /// Extends counting to the messages received until `time`. Channels call this when they start,
+    /// so that the first attempt at a new message costs nothing.
+    void coverUpTo(Timestamp time) { m_coveredUpTo = time; }
+    bool covers(const ConnectorMessage &message) const
+    {
+        return message.receivedDate <= m_coveredUpTo;
+    }
+
+private:
+    friend class Attempt;
+    struct Record
+    {
+        QByteArray key; ///< Empty if the record is free.
+        int count = 0;
+    };
+    // These require m_mutex.
+    int count(const QByteArray &key) const;
+    void setCount(const QByteArray &key, int count);
+
+    std::atomic<Timestamp> m_coveredUpTo = 0;
+    std::mutex m_mutex; ///< Guards the members below and the state of all attempts.
+    std::condition_variable_any m_lastAttemptEnded;
+    int m_lastAttempts = 0; ///< Running attempts that are their message's last.
+    QFile m_file;
+    std::vector<Record> m_records; ///< In file order.
+};
+
+/// One attempt to process a stored message. Thread-safe.
+class Attempt
+{
+public:
+    /// Marks, while it exists, that a thread is working on the message or has paused that work.
+    class Scope
+    {
+    public:
+        enum Kind { Work = 1, Pause = -1 };
+        /// Does nothing if `attempt` is null.
+        Scope(std::shared_ptr<Attempt> attempt, Kind kind);
+        ~Scope();
+        Scope(const Scope &) = delete;
+        Scope &operator=(const Scope &) = delete;
+
+    private:
+        const std::shared_ptr<Attempt> m_attempt;
+        const Kind m_kind;
+    };
+
+    /// Begins an attempt. A message's last attempt first waits for those of other messages, so that
+    /// it is not blamed for their crashes. `journal` must outlive this object.
+    Attempt(AttemptJournal &journal, const ConnectorMessage &message, std::stop_token halted);
+
+    /// Returns whether the message has used up its attempts and must not be processed.
+    bool isExhausted() const { return m_earlier >= AttemptJournal::limit; }
+    /// Call once. Success clears the count. Failure adds to it if a halt ended long-running work.
+    void end(const Result<void> &outcome);
+
+private:
+    bool isLast() const { return m_earlier == AttemptJournal::limit - 1; }
+    void addWorkers(int change);
+    void detectHang();
+
+    AttemptJournal &m_journal;
+    const QByteArray m_key;
+    const std::stop_token m_halted;
+    int m_earlier = 0;
+    int m_workers = 0;
+    std::chrono::steady_clock::time_point m_workingSince;
+    bool m_hung = false;
+    bool m_ended = false;
+};
+
+} // namespace millrace
