@@ -163,7 +163,8 @@ void GroupWriter::useConnection(Lock &lock, const Group &group, const std::funct
     m_isWriting = true;
     lock.unlock();
     work();
-    if (!m_nextFlush && m_handler->needsFlush())
+    if (!m_nextFlush
+        && (m_handler->needsFlush() || (m_connection && m_connection->needsLogPurge())))
         m_nextFlush = std::chrono::steady_clock::now() + flushInterval;
     lock.lock();
     m_isWriting = false;
@@ -226,8 +227,7 @@ void GroupWriter::run(std::promise<Result<void>> &opened)
             return;
         runUntilStopped(lock);
     }
-    if (m_handler->needsFlush())
-        flushHandler(); // Only one attempt: a full disk must not prevent shutdown.
+    flushDeferredWork(); // Only one attempt: a full disk must not prevent shutdown.
     m_handler->releaseStatements();
     m_connection.reset();
 }
@@ -242,7 +242,7 @@ void GroupWriter::runUntilStopped(Lock &lock)
         else if (m_isStopping)
             return;
         else if (m_nextFlush && std::chrono::steady_clock::now() >= *m_nextFlush)
-            useConnection(lock, {}, [this] { flushHandler(); });
+            useConnection(lock, {}, [this] { flushDeferredWork(); });
         else if (m_queue.empty() && m_hasIdleWork)
             useConnection(lock, {}, [this] { doIdleWork(); });
         else
@@ -439,9 +439,13 @@ bool GroupWriter::isTransient(const Error &error) const
         && (error.code == ErrorCode::Busy || m_connection->isLost());
 }
 
-void GroupWriter::flushHandler()
+void GroupWriter::flushDeferredWork()
 {
     m_nextFlush.reset();
+    if (m_connection)
+        m_connection->purgeLog();
+    if (!m_handler->needsFlush())
+        return;
     Result<void> state = prepareConnection(Durability::Relaxed);
     if (state)
         state = m_handler->flush(*m_connection);
@@ -456,6 +460,8 @@ void GroupWriter::doIdleWork()
     const Result<void> ready = prepareConnection(Durability::Relaxed);
     const Result<bool> hasMore = ready ? m_options.idleWork(*m_connection) : ready.error();
     m_hasIdleWork = hasMore && *hasMore;
+    if (hasMore && !*hasMore)
+        m_connection->purgeLog();
     if (!hasMore) {
         Log::error("store", u"Database maintenance failed and will be retried at the next start"_s,
                    {{"reason", hasMore.error().message}});

@@ -109,7 +109,7 @@ private:
     void failGroup(const Group &group, const Error &error);
     static void failSeries(const SqlWrite &write);
     bool isTransient(const Error &error) const;
-    void flushHandler();
+    void flushDeferredWork();
     void doIdleWork();
 
     const WriterOptions m_options;

@@ -95,6 +95,14 @@ public:
     /// Sets the durability of subsequent transactions. The default is Durable.
     virtual Result<void> setDurability(Durability durability) = 0;
 
+    /// Returns whether rows deleted through this connection may remain in a log that purgeLog()
+    /// clears.
+    virtual bool needsLogPurge() const { return false; }
+    /// Clears that log if needed, outside a transaction. Never waits: if a reader still uses the
+    /// log or the disk fails, needsLogPurge() stays true. PostgreSQL gives clients no way to do
+    /// this.
+    virtual void purgeLog() {}
+
     /// The modes of lock(). Taking Shared releases this connection's Exclusive lock.
     enum class EngineLock { Exclusive, Shared };
     /// Takes the advisory lock that keeps other engines out, until the connection closes. Fails

@@ -19,6 +19,8 @@ namespace millrace {
 
 namespace {
 
+constexpr int sqliteBusyMilliseconds = 5000; // The default of Qt's driver.
+
 Error sqliteError(sqlite3 *handle, int code)
 {
     ErrorCode kind = ErrorCode::Io;
@@ -166,9 +168,29 @@ Result<void> SqliteConnection::configure(DatabaseAccess access)
         return execute("SELECT count(*) FROM sqlite_master; PRAGMA query_only = ON;");
     if (sqlite3_db_readonly(m_handle, "main") == 1)
         return Error{ErrorCode::Io, u"the file is read-only"_s};
+    m_needsLogPurge = QFileInfo(name() + u"-wal"_s).size() > 0; // Left by a crash.
+    const auto onRowChanged = [](void *self, int change, const char *, const char *,
+                                 sqlite3_int64) {
+        if (change == SQLITE_DELETE)
+            static_cast<SqliteConnection *>(self)->m_needsLogPurge = true;
+    };
+    sqlite3_update_hook(m_handle, onRowChanged, this);
     return execute(
         "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA temp_store = MEMORY;"
-        "PRAGMA cache_size = -32768; PRAGMA secure_delete = OFF;");
+        "PRAGMA cache_size = -32768; PRAGMA secure_delete = ON;");
+}
+
+// secure_delete writes the cleared pages to the log. Their old versions stay in the database until
+// a checkpoint, and in the log until it is truncated.
+void SqliteConnection::purgeLog()
+{
+    if (!m_needsLogPurge)
+        return;
+    sqlite3_busy_timeout(m_handle, 0);
+    const int code = sqlite3_wal_checkpoint_v2(m_handle, "main", SQLITE_CHECKPOINT_TRUNCATE,
+                                               nullptr, nullptr);
+    sqlite3_busy_timeout(m_handle, sqliteBusyMilliseconds);
+    m_needsLogPurge = code != SQLITE_OK;
 }
 
 Error SqliteConnection::failure(const QSqlError &)

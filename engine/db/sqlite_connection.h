@@ -27,6 +27,8 @@ public:
     Result<void> flush() override { return {}; }
     bool inTransaction() const override;
     Result<void> setDurability(Durability durability) override;
+    bool needsLogPurge() const override { return m_needsLogPurge; }
+    void purgeLog() override;
     Result<void> lock(EngineLock) override { return {}; }
 
 protected:
@@ -41,6 +43,7 @@ private:
     Result<void> runPrepared(std::unique_ptr<SqlStatement> &statement, const QByteArray &sql);
 
     sqlite3 *m_handle = nullptr; ///< Owned by m_database.
+    bool m_needsLogPurge = false;
     Durability m_durability = Durability::Durable;
     std::unique_ptr<SqlStatement> m_begin, m_commit; ///< Prepared on first use.
 };

@@ -291,6 +291,8 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                 const Result<RemovedSlice> done = removeSlice(connection, **local, removal, slice);
                 if (!done)
                     return done.error();
+                if (start + slice.size() == ids.size())
+                    connection.purgeLog();
                 counts.messages += done->counts.messages;
                 counts.contents += done->counts.contents;
                 changeStatistics(removal.channelId, [&done](ChannelStatistics &statistics) {
