@@ -9,6 +9,7 @@
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/messages/viewer/patient_mask.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QLabel>
 #include <QTextBrowser>
@@ -32,6 +33,10 @@ private Q_SLOTS:
     void maskHidesThePatient();
     void maskCoversTheSentPanel();
     void maskCoversTheReason();
+    void masksReformattedValues();
+    void masksAcrossAWrap();
+    void keepsTheCategoryOfAnError();
+    void showsCredentialsOnRequest();
     void masksLargeMessageInBackground();
 };
 
@@ -152,6 +157,59 @@ void tst_PatientMask::masksLargeMessageInBackground()
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
     QVERIFY(pane->notice().isEmpty() && shownText(pane).contains(u"TESTFAMILY"_s));
+}
+
+void tst_PatientMask::masksReformattedValues()
+{
+    Message born = message();
+    born.connectorMessages[0].raw->data = raw.chopped(1) + "||197003041200\r";
+    const PatientMask mask(born);
+    for (const QString &form : {u"1970-03-04"_s, u"04.03.1970"_s, u"3/4/1970"_s, u"19700304"_s,
+                                u"March 4, 1970"_s, u"Testfamily"_s})
+        QCOMPARE(mask.hidden(form), masked(form));
+    QCOMPARE(mask.hidden(u"2026-03-02"_s), u"2026-03-02"_s);
+}
+
+void tst_PatientMask::masksAcrossAWrap()
+{
+    const QByteArray line = QByteArray(4092, '-') + "TESTFAMILY end\nnext";
+    DisplayText text = displayText(QByteArrayView(line), TextKind::Plain, Indent::Off);
+    PatientMask(message()).hide(text, TextKind::Plain);
+    QCOMPARE(text.text.mid(4092), QString(masked(u"TEST\nFAMILY"_s) + u" end\nnext"_s));
+}
+
+void tst_PatientMask::keepsTheCategoryOfAnError()
+{
+    QCOMPARE(maskedError(u"Transformer error: TypeError: Doe"_s),
+             u"Transformer error: TypeError: •••"_s);
+    QCOMPARE(maskedError(u"Doe error"_s), u"••• •••••"_s);
+}
+
+void tst_PatientMask::showsCredentialsOnRequest()
+{
+    Message received = message();
+    const Value secret(u"Basic c2VjcmV0"_s);
+    for (ConnectorMessage &row : received.connectorMessages)
+        row.sourceMap.insert(u"headers"_s,
+                             ValueObject{{u"authorization"_s, Value(ValueList(1, secret))},
+                                         {u"host"_s, Value(u"lab"_s)}});
+    const auto headers = [this] {
+        return m_panes->details()
+            ->maps()
+            ->findItems(u"headers"_s, Qt::MatchExactly | Qt::MatchRecursive)
+            .first()
+            ->text(2);
+    };
+    m_panes->setMessage(received);
+    QVERIFY2(headers().contains(u"lab"_s) && !headers().contains(u"c2Vj"_s), qPrintable(headers()));
+    m_panes->findChild<QCheckBox *>(u"showCredentials"_s)->click();
+    QVERIFY(headers().contains(secret.toText()));
+
+    ++received.messageId;
+    for (ConnectorMessage &row : received.connectorMessages)
+        row.messageId = received.messageId;
+    m_panes->setMessage(received);
+    QVERIFY(!headers().contains(u"c2Vj"_s));
 }
 
 MILLRACE_GUI_TEST(tst_PatientMask)

@@ -31,6 +31,8 @@ public:
     virtual QString iconName() const = 0;
     /// Returns the text for the status bar while the page is current.
     virtual QString statusText() const { return {}; }
+    /// Returns whether the page hides patient data, which the tool panes must then do too.
+    virtual bool isMasking() const { return false; }
 
     /// Returns whether there are unsaved edits.
     virtual bool isModified() const { return false; }
@@ -45,6 +47,7 @@ Q_SIGNALS:
     /// Emitted when title(), iconName() or isModified() changes.
     void titleChanged();
     void statusTextChanged();
+    void maskingChanged();
     /// Emitted when the position changes. Adds an entry to the navigation history.
     void moved();
     /// Asks the main window to navigate to a target on any page.

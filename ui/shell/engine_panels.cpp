@@ -7,6 +7,7 @@
 #include "ui/core/value_text.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/display_text.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/text.h"
 
@@ -15,6 +16,8 @@
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QTableView>
+
+#include <utility>
 
 namespace millrace::ui {
 
@@ -128,6 +131,12 @@ MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService 
     connect(model(), &QAbstractItemModel::dataChanged, this, &MapsPanel::showValue);
 }
 
+void MapsPanel::setMasked(bool isMasked)
+{
+    if (std::exchange(m_isMasked, isMasked) != isMasked)
+        showMaps(m_maps);
+}
+
 void MapsPanel::read()
 {
     if (!m_isReading)
@@ -153,9 +162,14 @@ void MapsPanel::showMaps(const std::vector<SharedMapState> &maps)
         for (auto entry = map.values.cbegin(); entry != map.values.cend(); ++entry)
             add(name, entry.key(), entry.value());
     }
+    if (m_isMasked) {
+        for (StateRow &each : rows)
+            each.whole = each.cells.last() = masked(each.cells.last());
+    }
     for (const ConfigurationEntry &entry : m_configurationService.configurationMap())
         add(tr("Configuration map"), entry.key, entry.value);
     m_known = std::move(known);
+    m_maps = maps;
     setRows(std::move(rows));
 }
 

@@ -53,6 +53,9 @@ public:
     MapsPanel(ConfigurationService &configurationService, MonitorService &monitorService,
               const ChannelList &channels, QWidget *parent = nullptr);
 
+    /// Hides the values of the global maps, which may be about any patient.
+    void setMasked(bool isMasked);
+
 protected:
     void read() override;
 
@@ -72,6 +75,8 @@ private:
     MonitorService &m_monitorService;
     const ChannelList &m_channels;
     QPlainTextEdit *m_value;
+    std::vector<SharedMapState> m_maps;
+    bool m_isMasked = false;
     bool m_isReading = false;
 };
 

@@ -321,8 +321,8 @@ void MainWindow::makePanels()
     auto *errors = new CountBadge(CountBadge::Kind::Error);
     auto *log = new LogPanel(m_services.monitor, m_channels);
     addPanel(log, u"log"_s, tr("Log"), tr("Server log"), errors);
-    addPanel(new ConnectionsPanel(m_services.monitor), u"connections"_s, tr("Connections"),
-             tr("Connection log"));
+    auto *connections = new ConnectionsPanel(m_services.monitor);
+    addPanel(connections, u"connections"_s, tr("Connections"), tr("Connection log"));
     errors->setCount(log->model()->count(LogLevel::Error));
     connect(log, &LogPanel::countsChanged, errors,
             [errors](qint64 count) { errors->setCount(count); });
@@ -331,8 +331,16 @@ void MainWindow::makePanels()
     addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
-    addPanel(new MapsPanel(m_services.configuration, m_services.monitor, m_channels), u"maps"_s,
-             tr("Maps"), tr("Global maps and the configuration map"));
+    auto *maps = new MapsPanel(m_services.configuration, m_services.monitor, m_channels);
+    const auto updateMasking = [this, log, connections, maps] {
+        const bool isMasking = std::ranges::any_of(m_pages->pages(), &Page::isMasking);
+        log->model()->setMasked(isMasking);
+        connections->model()->setMasked(isMasking);
+        maps->setMasked(isMasking);
+    };
+    connect(m_pages, &PageArea::maskingChanged, maps, updateMasking);
+    connect(m_pages, &PageArea::currentChanged, maps, updateMasking);
+    addPanel(maps, u"maps"_s, tr("Maps"), tr("Global maps and the configuration map"));
     addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
              tr("Engine threads"));
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {

@@ -119,6 +119,7 @@ void PageArea::watch(Page *page)
 {
     page->installEventFilter(this);
     connect(page, &Page::navigationRequested, this, &PageArea::navigationRequested);
+    connect(page, &Page::maskingChanged, this, &PageArea::maskingChanged);
     connect(page, &Page::moved, this, [this, page] {
         if (page == current() && !m_isNavigating)
             m_history.visit(page->location());
@@ -259,6 +260,7 @@ void PageArea::closeNow(Page *page)
     m_closing.removeAll(page);
     m_panes->remove(page);
     page->deleteLater();
+    Q_EMIT maskingChanged();
     if (pages().isEmpty())
         Q_EMIT emptied();
 }

@@ -69,6 +69,8 @@ Q_SIGNALS:
     void actionsChanged();
     /// Emitted when the last page has closed.
     void emptied();
+    /// Emitted when a page starts or stops masking, or closes.
+    void maskingChanged();
     /// Forwards Page::navigationRequested().
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -73,6 +74,12 @@ void TailModel::clear()
     endResetModel();
 }
 
+void TailModel::setMasked(bool isMasked)
+{
+    if (std::exchange(m_isMasked, isMasked) != isMasked && !m_rows.empty())
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+}
+
 qint64 TailModel::count(LogLevel level) const
 {
     return std::count_if(m_rows.begin(), m_rows.end(),
@@ -93,10 +100,12 @@ QVariant TailModel::data(const QModelIndex &index, int role) const
 {
     const TailRow &row = m_rows[size_t(index.row())];
     const int column = index.column();
+    const QString text = m_isMasked && column == row.cells.size() ? row.maskedText
+                                                                  : row.cells.value(column - 1);
     const bool isLevel = column > 0 && column == 1 && row.cells.value(0) == levelWord(row.level);
     switch (role) {
-    case Qt::DisplayRole: return column == 0 ? clockTime(row.time) : row.cells.value(column - 1);
-    case Qt::ToolTipRole: return column == 0 ? dateAndTime(row.time) : row.cells.value(column - 1);
+    case Qt::DisplayRole: return column == 0 ? clockTime(row.time) : text;
+    case Qt::ToolTipRole: return column == 0 ? dateAndTime(row.time) : text;
     case Qt::TextAlignmentRole:
         return int(column == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter
                                              : Qt::AlignLeft | Qt::AlignVCenter);
@@ -353,10 +362,17 @@ void LogPanel::addEntries(const std::vector<LogEntry> &entries)
                     name.isEmpty() ? m_channels.idOf(channel) : channel,
                     entry.field(u"message").toLongLong()};
         QString text = entry.text;
+        // An entry can be about any patient, so there are no known values to search for.
+        row.maskedText = entry.logger == u"script"_s ? masked(text) : text;
         for (const LogField &field : entry.fields) {
             const QString key = QString::fromLatin1(field.key);
-            if (key != u"channel"_s && key != u"message"_s && key != u"connector"_s)
-                text += u"  %1=%2"_s.arg(key, field.value);
+            // These have their own columns, and the reason includes the category.
+            if (key == u"channel"_s || key == u"message"_s || key == u"connector"_s
+                || key == u"category"_s)
+                continue;
+            text += u"  %1=%2"_s.arg(key, field.value);
+            row.maskedText += u"  %1=%2"_s.arg(
+                key, field.isConfidential ? maskedError(field.value) : field.value);
         }
         row.cells = {levelWord(entry.level), name.isEmpty() ? channel : name,
                      entry.field(u"connector"), row.message > 0 ? grouped(row.message) : QString(),
@@ -403,13 +419,16 @@ void ConnectionsPanel::addEvents(const std::vector<ConnectionEvent> &events)
         m_last = event.number;
         const LogLevel level = event.state == ConnectionState::Failure ? LogLevel::Error
                                                                        : LogLevel::Info;
+        // Errors, file names and URLs may name a patient; peer addresses do not.
+        const bool isConfidential = level == LogLevel::Error || event.text.contains(u'/');
         rows.push_back({event.time,
                         level,
                         {connectionStateLabel(event.state), event.channelName,
                          event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
                          event.text},
                         event.channelId,
-                        0});
+                        0,
+                        isConfidential ? masked(event.text) : event.text});
     }
     addRows(rows);
 }

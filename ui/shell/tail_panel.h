@@ -32,6 +32,7 @@ struct TailRow
     QStringList cells; ///< One for each column after the time.
     ChannelId channel;
     MessageId message = 0;
+    QString maskedText = {}; ///< Replaces the last cell while patient data is masked.
 };
 
 /// A table model of log entries, oldest first. Beyond `limit` rows, the oldest are dropped. UI
@@ -48,6 +49,8 @@ public:
 
     void append(const std::vector<TailRow> &rows);
     void clear();
+    /// Shows TailRow::maskedText instead of the last cell.
+    void setMasked(bool isMasked);
     qint64 count(LogLevel level) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -58,6 +61,7 @@ public:
 private:
     QStringList m_columns;
     int m_messageColumn;
+    bool m_isMasked = false;
     std::deque<TailRow> m_rows;
 };
 

@@ -186,6 +186,9 @@ void MessageBrowser::connectActions()
             [this](MetaDataId connector, const SourceLocation &location) {
                 Q_EMIT scriptRequested(m_channelId, connector, location);
             });
+    connect(m_panes, &MessagePanes::maskBuilt, m_model, [this] {
+        m_model->setPatientMask(m_panes->message()->messageId, *m_panes->patientMask());
+    });
     connect(m_panes, &MessagePanes::maskChanged, m_model, [this](bool isOn) {
         m_model->setTexts(isOn ? MessageTableModel::Texts::Masked
                                : MessageTableModel::Texts::Shown);

@@ -293,6 +293,13 @@ void MessageTableModel::setTexts(Texts texts)
                            {Qt::DisplayRole, Qt::EditRole});
 }
 
+void MessageTableModel::setPatientMask(MessageId message, const PatientMask &mask)
+{
+    m_maskedMessage = message;
+    m_mask = mask;
+    setTexts(m_texts);
+}
+
 void MessageTableModel::setLive(Live live)
 {
     m_live = live;
@@ -656,10 +663,14 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
         const auto value = message.metaData.constFind(m_metaDataColumns[size_t(column - 2)].name);
         if (value == message.metaData.constEnd() || value->isNull())
             return QString();
-        if (const DateValue *date = value->get<DateValue>())
-            return shortTime(date->time);
-        return m_texts == Texts::Masked && value->get<QString>() ? masked(value->toText())
-                                                                 : value->toText();
+        const DateValue *date = value->get<DateValue>();
+        const QString text = date ? shortTime(date->time) : value->toText();
+        // The data type fills these variables from the message's header.
+        static const QStringList headerVariables{u"mirth_source"_s, u"mirth_type"_s,
+                                                 u"mirth_version"_s};
+        const bool isShown = m_texts == Texts::Shown || value->get<bool>()
+            || headerVariables.contains(m_metaDataColumns[size_t(column - 2)].mappingName);
+        return isShown ? text : masked(text);
     }
     case Column::Source:
         return message.connectors.empty()
@@ -673,8 +684,10 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
     }
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
     case Column::Note:
-        return m_texts == Texts::Masked && !message.note.isEmpty() ? masked(message.note)
-                                                                   : messageNote(message);
+        if (m_texts == Texts::Shown || message.note.isEmpty())
+            return messageNote(message);
+        return message.messageId == m_maskedMessage ? m_mask.hidden(message.note)
+                                                    : maskedError(message.note);
     }
     return {};
 }

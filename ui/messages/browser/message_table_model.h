@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
+#include "ui/messages/viewer/patient_mask.h"
 
 #include <QAbstractItemModel>
 #include <QElapsedTimer>
@@ -63,6 +64,9 @@ public:
     /// Whether text in metadata columns and notes, which may identify a patient, is masked.
     enum class Texts { Shown, Masked };
     void setTexts(Texts texts);
+    /// Lets the note of `message` hide only what `mask` knows. Other masked notes show just their
+    /// category.
+    void setPatientMask(MessageId message, const PatientMask &mask);
 
     void setLive(Live live);
     Live live() const { return m_live; }
@@ -151,6 +155,8 @@ private:
 
     const Loader m_loader;
     std::vector<MetaDataColumn> m_metaDataColumns;
+    MessageId m_maskedMessage = 0;
+    PatientMask m_mask;
     MessageQuery m_query;
     std::vector<Row> m_rows; ///< By descending ID.
     bool m_more = false;

@@ -120,6 +120,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_browser);
     setFocusProxy(m_browser);
+    connect(m_browser->panes(), &MessagePanes::maskChanged, this, &Page::maskingChanged);
     connect(m_browser, &MessageBrowser::shownChanged, this, [this] {
         m_wanted = 0;
         Q_EMIT moved();
@@ -172,6 +173,11 @@ QString MessagesPage::title() const
 QString MessagesPage::iconName() const
 {
     return u"search"_s;
+}
+
+bool MessagesPage::isMasking() const
+{
+    return m_browser->panes()->tools()->isOn(PaneTools::Toggle::Mask);
 }
 
 void MessagesPage::listChanged()

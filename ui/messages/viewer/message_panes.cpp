@@ -225,6 +225,7 @@ void MessagePanes::updateMask()
             m_mask = mask;
             m_awaitsMask = false;
             showMessage();
+            Q_EMIT maskBuilt();
         });
 }
 

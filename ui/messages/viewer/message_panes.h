@@ -51,6 +51,8 @@ public:
     /// Highlights the hits of `search` in the panes that it applies to.
     void setSearch(const ContentSearch &search);
     PaneTools *tools() const { return m_tools; }
+    /// Returns the mask of the displayed message, or null.
+    const PatientMask *patientMask() const { return m_mask.get(); }
     /// Removes the message and shows `notice` in every pane.
     void clear(const QString &notice);
 
@@ -87,6 +89,8 @@ Q_SIGNALS:
     /// An attachment is needed. Reply with details()->attachments()->showContent().
     void attachmentRequested(millrace::MessageId message, const QString &id);
     void maskChanged(bool isOn);
+    /// Emitted when the patient of the displayed message has become known to patientMask().
+    void maskBuilt();
     /// The user wants to open the channel's message storage settings.
     void storageRequested();
 

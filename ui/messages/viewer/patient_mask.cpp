@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/patient_mask.h"
 
+#include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/messages/viewer/sent_properties.h"
 
+#include <QDate>
+#include <QLocale>
 #include <QSet>
 
 #include <algorithm>
@@ -37,6 +41,44 @@ const std::array patientFields{
     Fields{"ACC", {5, 11}},
 };
 
+// Returns `value` and the forms that scripts commonly give it.
+QStringList spellingsOf(const QString &value)
+{
+    QStringList forms{value, value.toUpper(), value.toLower(),
+                      value.left(1).toUpper() + value.mid(1).toLower()};
+    if (value.size() < 8 || !value.front().isDigit())
+        return forms;
+    const QDate date(value.left(4).toInt(), value.mid(4, 2).toInt(), value.mid(6, 2).toInt());
+    if (!date.isValid())
+        return forms;
+    for (const QString &format :
+         {u"yyyyMMdd"_s, u"ddMMyyyy"_s, u"MMddyyyy"_s, u"ddMMMyyyy"_s, u"MMM d, yyyy"_s,
+          u"MMM dd, yyyy"_s, u"MMMM d, yyyy"_s, u"MMMM dd, yyyy"_s})
+        forms += QLocale::c().toString(date, format);
+    for (const QString &format : {u"yyyy MM dd"_s, u"yyyy M d"_s, u"dd MM yyyy"_s, u"MM dd yyyy"_s,
+                                  u"d M yyyy"_s, u"M d yyyy"_s, u"dd MM yy"_s, u"MM dd yy"_s,
+                                  u"d MMM yyyy"_s, u"d MMMM yyyy"_s, u"MMM dd yyyy"_s}) {
+        for (const char separator : {' ', '-', '.', '/'})
+            forms += QLocale::c()
+                         .toString(date, format)
+                         .replace(QLatin1Char(' '), QLatin1Char(separator));
+    }
+    return forms;
+}
+
+// Returns the positions of the line breaks that were inserted into long lines.
+std::vector<qsizetype> wrapPositions(const DisplayText &text)
+{
+    std::vector<qsizetype> positions;
+    qsizetype at = -1;
+    for (const LineEnd end : text.ends) {
+        at = text.text.indexOf(u'\n', at + 1);
+        if (end == LineEnd::Broken)
+            positions.push_back(at);
+    }
+    return positions;
+}
+
 } // namespace
 
 bool isPatientField(const QString &segment, int field)
@@ -57,6 +99,13 @@ QString masked(const QString &text)
             c = maskCharacter;
     }
     return hidden;
+}
+
+QString maskedError(const QString &summary)
+{
+    const QString category = errorCategory(summary);
+    const qsizetype kept = category.isEmpty() ? 0 : category.size() + 1; // With the colon.
+    return summary.left(kept) + masked(summary.mid(kept));
 }
 
 PatientMask::PatientMask(const Message &message)
@@ -106,9 +155,13 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
             ? QStringList{displayText(whole.toUtf8(), kind, Indent::Off).text}
             : whole.split(u'&');
         for (const QString &value : QStringList{whole} + parts) {
-            if (value.size() >= shortestValue && !known.contains(value)) {
-                known.insert(value);
-                m_values += value;
+            if (value.size() < shortestValue || known.contains(value))
+                continue;
+            for (const QString &form : spellingsOf(value)) {
+                if (!known.contains(form)) {
+                    known.insert(form);
+                    m_values += form;
+                }
             }
         }
     }
@@ -125,7 +178,23 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
                 text.text[at] = maskCharacter;
         }
     }
-    text.text = hidden(text.text);
+    // A value may cross a wrap, so search the text without those line breaks.
+    std::vector<qsizetype> ends = wrapPositions(text);
+    ends.push_back(text.text.size());
+    QString joined;
+    qsizetype start = 0;
+    for (const qsizetype end : ends) {
+        joined += QStringView(text.text).sliced(start, end - start);
+        start = end + 1;
+    }
+    joined = hidden(joined);
+    start = 0;
+    const QChar *next = joined.constData();
+    for (const qsizetype end : ends) {
+        std::copy_n(next, end - start, text.text.begin() + start);
+        next += end - start;
+        start = end + 1;
+    }
     for (TextFold &fold : text.folds) // Keep embedded documents out of copies.
         fold.hidden = text.text.mid(fold.start, fold.end - fold.start).toUtf8();
 }

@@ -14,7 +14,8 @@ namespace millrace::ui {
 bool isPatientField(const QString &segment, int field);
 
 /// Hides patient identifiers on screen: the HL7 v2 fields that hold them, and the same values
-/// wherever else they occur. Characters are replaced one for one, so offsets stay valid.
+/// wherever else they occur, also in another case or common date format. Characters are replaced
+/// one for one, so offsets stay valid.
 ///
 /// This is not de-identification. It knows only values of three or more characters from the first 1
 /// MiB of each HL7 v2 content (ER7 or XML), and reports no error if it finds none. Immutable, and
@@ -42,5 +43,8 @@ private:
 
 /// Returns `text` with everything except whitespace replaced by bullets.
 QString masked(const QString &text);
+
+/// Masks an errorSummary() except for its category, for use where the patient is not known.
+QString maskedError(const QString &summary);
 
 } // namespace millrace::ui
