@@ -67,6 +67,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         member_path.cpp
         name_uses.cpp
         quickjs_pool.cpp
+        script_access.cpp
         script_check.cpp
         script_compiler.cpp
         script_failure.cpp

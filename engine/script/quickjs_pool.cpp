@@ -10,6 +10,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
+#include "engine/script/step_generator.h"
 
 namespace millrace {
 
@@ -210,6 +211,10 @@ Result<ScriptId, CompileError> QuickJsPool::compile(const QString &name, const S
 Result<ScriptId, CompileError> QuickJsPool::compileFilterTransformer(
     const FilterTransformerSource &source)
 {
+    for (const auto *elements : {&source.rules, &source.steps}) {
+        if (const Result<void> allowed = checkScriptFiles(*elements, m_limits.access); !allowed)
+            return CompileError(allowed.error(), source.name);
+    }
     const bool hasCode = std::ranges::any_of(source.rules, &ScriptElement::enabled)
         || std::ranges::any_of(source.steps, &ScriptElement::enabled);
     return hasCode ? compile(source.name, source) : ScriptId();

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QString>
+
+#include <functional>
+
 namespace millrace {
 
 /// A kind of resource outside the engine.
 enum class AccessKind { Files, Network, Processes };
 
 /// The kinds of external resource that a workspace's scripts may use. Everything is allowed by
-/// default, as in OIE.
+/// default, as in OIE. Denying any kind makes scripts sandboxed: they then also lose access to the
+/// engine's secrets. See docs/security.md.
 ///
 /// A plain value that cannot fail. The functions in host/access.h enforce it by throwing in the
 /// script.
@@ -16,11 +23,27 @@ class ScriptAccess
 public:
     bool allows(AccessKind kind) const { return (m_denied & bit(kind)) == 0; }
     void deny(AccessKind kind) { m_denied |= bit(kind); }
+    bool isSandboxed() const { return m_denied != 0; }
+
+    /// Keeps sandboxed scripts from a file, or from a folder and its contents. Ignores an empty
+    /// path.
+    void protect(const QString &path);
+    /// Returns whether scripts are sandboxed and `path` leads to something protected, following
+    /// symbolic links, or cannot be resolved.
+    bool isProtected(const QByteArray &path) const;
+    /// Returns whether scripts are sandboxed and renaming `path` would move something protected.
+    bool containsProtected(const QByteArray &path) const;
+    /// Returns a test of whether a file may be opened, for libraries that open files themselves. It
+    /// is null if all files may be.
+    std::function<bool(const QByteArray &path)> fileFilter() const;
+    /// Returns whether scripts may read the environment variable `name`.
+    bool allowsVariable(const QByteArray &name) const;
 
 private:
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
 
     unsigned m_denied = 0;
+    QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
 };
 
 } // namespace millrace

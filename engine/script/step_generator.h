@@ -6,6 +6,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
+#include "engine/script/script_access.h"
 
 #include <QByteArray>
 
@@ -25,5 +26,10 @@ std::vector<ScriptElement> childElements(const ScriptElement &element);
 
 /// Returns the element's class name without the package, such as "RuleBuilderRule".
 QByteArray elementKind(const ScriptElement &element);
+
+/// Fails with Invalid if an enabled External Script names a protected file, whose text a script
+/// could otherwise obtain from an error or a function.
+Result<void> checkScriptFiles(const std::vector<ScriptElement> &elements,
+                              const ScriptAccess &access);
 
 } // namespace millrace

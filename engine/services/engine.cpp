@@ -36,7 +36,25 @@
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 
+#include <QDir>
+
 namespace millrace {
+
+namespace {
+
+ScriptAccess accessProtectingSecrets(const EngineOptions &options)
+{
+    ScriptAccess access;
+    access.protect(options.dataDir);
+    access.protect(qEnvironmentVariable("PGPASSFILE"));
+    access.protect(qEnvironmentVariable("PGSERVICEFILE"));
+    access.protect(qEnvironmentVariable("CREDENTIALS_DIRECTORY")); // Set by systemd.
+    for (const QString &name : {u".pgpass"_s, u".pg_service.conf"_s, u".postgresql"_s})
+        access.protect(QDir::home().filePath(name));
+    return access;
+}
+
+} // namespace
 
 // Members depend on those above them and are destroyed in reverse order.
 struct Engine::Components
@@ -103,7 +121,7 @@ struct Engine::Components
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
-    WorkspaceRepository workspace{store->configuration()};
+    WorkspaceRepository workspace{store->configuration(), accessProtectingSecrets(options)};
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
     AttemptJournal attempts;

@@ -136,6 +136,7 @@ ScriptLimits WorkspaceRepository::scriptLimits() const
 {
     const WorkspaceSettings now = settings();
     ScriptLimits limits;
+    limits.access = m_scriptAccess;
     limits.timeout = std::chrono::seconds(now.scriptSeconds);
     limits.memoryBytes = size_t(now.scriptMegabytes) << 20;
     limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;

@@ -22,7 +22,10 @@ class WorkspaceRepository
 {
 public:
     /// `store` must outlive this object.
-    explicit WorkspaceRepository(ConfigurationStore &store) : m_store(store) {}
+    /// `access` has the paths that are protected from sandboxed scripts.
+    WorkspaceRepository(ConfigurationStore &store, ScriptAccess access)
+        : m_store(store), m_scriptAccess(std::move(access))
+    {}
 
     /// Loads everything from the store. Unreadable items are logged and skipped, and later saves
     /// preserve them.
@@ -84,6 +87,7 @@ private:
                   const QString &name, StoredList<T> (*read)(const QByteArray &));
 
     ConfigurationStore &m_store;
+    const ScriptAccess m_scriptAccess;
     ConfigurationValues m_configurationValues;
     /// Serializes changes. Held while writing to the store; locked before m_mutex.
     std::mutex m_saveMutex;

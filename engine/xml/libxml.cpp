@@ -4,8 +4,12 @@
 #include "engine/base/budget.h"
 #include "engine/xml/xml_tokenizer.h"
 
+#include <QDir>
+#include <QUrl>
+
 #include <libxml/SAX2.h>
 #include <libxml/globals.h>
+#include <libxml/parserInternals.h>
 
 #include <climits>
 #include <cstdarg>
@@ -26,6 +30,24 @@ constexpr qsizetype maxTextBytes = 2000;
 ErrorCapture *currentCapture()
 {
     return static_cast<ErrorCapture *>(xmlStructuredErrorContext);
+}
+
+thread_local const FileFilter::Test *currentFileTest = nullptr;
+
+xmlParserInput *loadFilteredFile(const char *url, const char *id, xmlParserCtxt *context)
+{
+    if (!currentFileTest || !*currentFileTest)
+        return xmlNoNetExternalEntityLoader(url, id, context);
+    // Open exactly the path that was tested. The default loader also consults catalogs, which a
+    // document can supply, and libxml2 retries a name with its percent signs decoded.
+    const QUrl location(QString::fromUtf8(url));
+    const QByteArray path = QDir::current().absoluteFilePath(location.path()).toUtf8();
+    if (!(location.isRelative() || location.isLocalFile()) || !path.startsWith('/')
+        || path.contains('%') || !(*currentFileTest)(path)) {
+        ErrorCapture::print(nullptr, "access to %s is denied\n", path.constData());
+        return nullptr;
+    }
+    return xmlNewInputFromFile(context, path.constData());
 }
 
 // An external entity stays undeclared, so a reference to it is an error and nothing is loaded.
@@ -97,8 +119,17 @@ void initialize()
         xmlMemSetup(watchedFree, watchedMalloc, watchedRealloc, xmlMemStrdup);
         xmlInitParser();
         // Schema and stylesheet imports create their own parsers, without XML_PARSE_NONET.
-        xmlSetExternalEntityLoader(xmlNoNetExternalEntityLoader);
+        xmlSetExternalEntityLoader(loadFilteredFile);
     });
+}
+
+FileFilter::FileFilter(Test allows)
+    : m_allows(std::move(allows)), m_outer(std::exchange(currentFileTest, &m_allows))
+{}
+
+FileFilter::~FileFilter()
+{
+    currentFileTest = m_outer;
 }
 
 ErrorCapture::ErrorCapture()

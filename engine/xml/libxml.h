@@ -106,6 +106,23 @@ private:
 /// Makes the running and all later evaluations in `context` fail.
 void interrupt(xmlXPathContext &context);
 
+/// Restricts the files that libxml2 and libxslt load on the current thread during the object's
+/// lifetime: imports, includes, document(), and the entities and DTDs in those files.
+class FileFilter
+{
+public:
+    using Test = std::function<bool(const QByteArray &path)>;
+
+    /// A null test allows all files.
+    explicit FileFilter(Test allows);
+    ~FileFilter();
+    Q_DISABLE_COPY_MOVE(FileFilter)
+
+private:
+    const Test m_allows;
+    const Test *const m_outer;
+};
+
 /// Selects whether parse() creates CDATA nodes or merges their content into text nodes.
 enum class CData { Keep, AsText };
 

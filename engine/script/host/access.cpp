@@ -2,6 +2,7 @@
 #include "engine/script/host/access.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 
@@ -15,8 +16,26 @@ bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
         : kind == AccessKind::Network            ? "the network"
                                                  : "other programs";
     throwJava(context, "java.lang.SecurityException",
-              u"Scripts of this workspace may not use %1 (%2)"_s.arg(QLatin1String(name), what));
+              u"Scripts of this workspace may not use %1 (%2)"_s.arg(QLatin1String(name),
+                                                                     Log::withoutPasswords(what)));
     return false;
+}
+
+bool checkFileAccess(JSContext *context, const QByteArray &path)
+{
+    if (!checkAccess(context, AccessKind::Files, QString::fromUtf8(path)))
+        return false;
+    if (!Host::of(context).environment().access.isProtected(path))
+        return true;
+    throwProtected(context, path);
+    return false;
+}
+
+JSValue throwProtected(JSContext *context, const QByteArray &what)
+{
+    return throwJava(
+        context, "java.lang.SecurityException",
+        u"Scripts with restricted permissions may not use %1"_s.arg(QString::fromUtf8(what)));
 }
 
 } // namespace millrace

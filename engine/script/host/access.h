@@ -13,4 +13,10 @@ namespace millrace {
 /// (the path, URL or command).
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what);
 
+/// Like checkAccess() for files, and also refuses what is protected from sandboxed scripts.
+bool checkFileAccess(JSContext *context, const QByteArray &path);
+
+/// Throws the java.lang.SecurityException for `what`, which is protected from sandboxed scripts.
+JSValue throwProtected(JSContext *context, const QByteArray &what);
+
 } // namespace millrace

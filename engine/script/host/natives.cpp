@@ -3,6 +3,7 @@
 
 #include "engine/base/log.h"
 #include "engine/script/e4x/e4x_runtime.h"
+#include "engine/script/host/access.h"
 #include "engine/script/host/attachment_natives.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -121,6 +122,8 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     QByteArray name;
     if (argc < 1 || !js::toUtf8(context, argv[0], name))
         return JS_EXCEPTION;
+    if (!Host::of(context).environment().access.allowsVariable(name))
+        return throwProtected(context, "the environment variable " + name);
     return qEnvironmentVariableIsSet(name.constData())
         ? js::newString(context, qEnvironmentVariable(name.constData()))
         : JS_NULL;

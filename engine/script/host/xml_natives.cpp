@@ -4,6 +4,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/xml/libxml.h"
 #include "engine/xml/xml_json_util.h"
 
 namespace millrace {
@@ -21,6 +22,7 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     request.stylesheet = stylesheet;
     if (!Host::of(context).environment().access.allows(AccessKind::Files))
         request.files = XsltFiles::Refused;
+    const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const Result<QByteArray> result = transformXml(request);
     return result
         ? js::newUtf8(context, *result)

@@ -241,6 +241,8 @@ JSValue renamePath(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const NativeArguments arguments(context, argc, argv);
     const auto from = arguments.path(0);
     const auto to = from ? arguments.path(1) : std::nullopt;
+    if (to && Host::of(context).environment().access.containsProtected(*from))
+        return throwProtected(context, *from);
     return to ? errnoResult(context, ::rename(from->constData(), to->constData())) : JS_EXCEPTION;
 }
 
@@ -323,6 +325,8 @@ JSValue temporaryFile(JSContext *context, JSValueConst, int argc, JSValueConst *
     if (!suffix)
         return JS_EXCEPTION;
     QByteArray path = *folder + '/' + *prefix + "XXXXXX" + *suffix;
+    if (!checkFileAccess(context, path))
+        return JS_EXCEPTION;
     const Descriptor file(::mkostemps(path.data(), int(suffix->size()), O_CLOEXEC));
     return file.isOpen() ? js::newUtf8(context, path) : throwIo(context, errno);
 }

@@ -56,7 +56,7 @@ public:
     std::optional<QByteArray> path(int index) const
     {
         const std::optional<QByteArray> result = utf8(index);
-        if (!result || !checkAccess(m_context, AccessKind::Files, QString::fromUtf8(*result)))
+        if (!result || !checkFileAccess(m_context, *result))
             return std::nullopt;
         return result;
     }

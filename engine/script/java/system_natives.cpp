@@ -25,9 +25,12 @@ JSValue environmentAll(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     const JSValue object = JS_NewObject(context);
-    for (const QString &name : environment.keys())
+    for (const QString &name : environment.keys()) {
+        if (!Host::of(context).environment().access.allowsVariable(name.toUtf8()))
+            continue;
         JS_DefinePropertyValueStr(context, object, name.toUtf8().constData(),
                                   js::newString(context, environment.value(name)), JS_PROP_C_W_E);
+    }
     return object;
 }
 

@@ -298,6 +298,7 @@ libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arg
     if (reads(xmlDocGetRootElement(document.get()))
         && !checkAccess(context, AccessKind::Files, u"a schema that includes others"_s))
         return nullptr;
+    const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const libxml::Ptr<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));
     libxml::Ptr<xmlSchema> schema(xmlSchemaParse(parser.get()));
     if (!schema)
@@ -358,6 +359,7 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const libxml::ErrorCapture errors;
     const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (document) {
+        const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
         const libxml::Ptr<xmlSchemaValidCtxt> validation(xmlSchemaNewValidCtxt(schema.get()));
         const QByteArray bare = withoutDeclaration(*text);
         TextInPieces pieces{bare, Host::of(context)};
@@ -418,6 +420,7 @@ JSValue checkStylesheetText(JSContext *context, JSValueConst, int argc, JSValueC
     const auto text = xmlArgument(context, NativeArguments(context, argc, argv), 0);
     if (!text)
         return JS_EXCEPTION;
+    const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const Result<void> result = checkStylesheet(*text, filesAllowed(context));
     return result ? JS_UNDEFINED
                   : throwJava(context, "javax.xml.transform.TransformerConfigurationException",
@@ -442,6 +445,7 @@ JSValue transform(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     if (!pairsFrom(context, arguments.value(2), request.parameters)
         || !pairsFrom(context, arguments.value(3), request.outputProperties))
         return JS_EXCEPTION;
+    const libxml::FileFilter filter(Host::of(context).environment().access.fileFilter());
     const Result<QByteArray> result = transformXml(request);
     return result
         ? js::newUtf8(context, *result)
