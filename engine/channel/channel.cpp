@@ -132,6 +132,7 @@ Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
     size_t lost = 0;
     QString why;
     for (RawMessage &message : *messages) {
+        message.outputDurability = Durability::Durable;
         const auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
         if (!result) {
             ++lost;

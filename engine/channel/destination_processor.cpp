@@ -139,6 +139,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     m_withAttachments = m_destination.withAttachments(m_parts, m_message, properties);
     outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
     outgoing.message = &m_message;
+    outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
     outgoing.scriptScope = [this] {
         return scriptContext(m_parts, m_message, m_processing, m_pending);

@@ -61,6 +61,9 @@ Result<void> MessageProcessor::run(RawMessage raw)
         Log::warning(
             "channel", u"A message was not finished and remains in its last committed state"_s,
             {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
+    // Nothing would finish the message later, so its sender must not discard it.
+    if (!m_parts.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
+        return waitForFinalCommits();
     return m_pending.waitForAll(); // Everything must be stored before replying.
 }
 
@@ -121,6 +124,10 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_chosenDestinations = raw.destinationIds;
 
     m_processing.messageId = *id;
+    const bool removesStoredCopy = m_parts.storage.storeRaw
+        && m_parts.config.removeContentOnCompletion;
+    if (!m_parts.storage.durable && !removesStoredCopy)
+        m_processing.outputDurability = raw.outputDurability;
     m_processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{m_parts.config.id, m_parts.sourceSettings.processingThreads, m_processing.stop,
                      raw.trail ? raw.trail->attempt : nullptr, raw.trail});

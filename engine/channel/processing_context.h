@@ -73,6 +73,8 @@ struct ProcessingContext
     std::shared_ptr<const MessageTrail> trail; ///< Ends in this channel.
     std::stop_token stop; ///< Requested when the channel is halted.
     Durability durability = Durability::Durable; ///< For all commits after the first.
+    /// For the files that connectors and scripts write, here and in the channels routed to.
+    Durability outputDurability = Durability::Durable;
 };
 
 } // namespace millrace

@@ -64,6 +64,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.maps.channel = &message.channelMap;
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
+    context.fileDurability = processing.outputDurability;
     context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
     context.report = [&parts, &message](ErrorEventType type, const QString &error) {
         publishError(parts, message, type, error);
@@ -80,6 +81,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
         if (const auto settled = pending.waitForAll(); !settled)
             return failed(settled.error());
+        raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
         return route(parts, target, byId, std::move(raw));
     };
@@ -90,6 +92,7 @@ ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_
 {
     ScriptContext context = scriptContext(parts);
     context.router = [&parts, halted](const QString &target, bool byId, RawMessage message) {
+        message.outputDurability = Durability::Durable; // The script may delete its input next.
         message.trail = std::make_shared<MessageTrail>(MessageTrail{parts.config.id, 0, halted});
         return route(parts, target, byId, std::move(message));
     };

@@ -5,6 +5,7 @@
 /// Messages as they pass through a channel; see docs/message_processing.md. All types are plain
 /// values that are cheap to copy, because content and maps are implicitly shared.
 
+#include "engine/base/durability.h"
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_status.h"
@@ -59,6 +60,9 @@ struct RawMessage
     std::shared_ptr<const MessageTrail> trail = {};
     std::optional<BatchPosition> batch = {};
     std::optional<Reprocessing> reprocessing = {};
+    /// Durable if the sender will delete its copy or record the delivery. The files written for the
+    /// message are then synced in every storage mode.
+    Durability outputDurability = Durability::Relaxed;
 };
 
 /// The content of a message at one processing stage.

@@ -8,6 +8,7 @@
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
+#include "engine/script/java/run_resources.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
@@ -283,6 +284,14 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
         outcome.failure->inFilter = qstrcmp(run.loggerName, "filter") == 0;
     }
     realm->endRun();
+    if (context.fileDurability == Durability::Durable) {
+        const Result<void> synced = realm->host().resources().changedFiles().sync();
+        if (!synced && outcome.value) {
+            outcome.value.reset();
+            outcome.failure = ScriptFailure{
+                ScriptFailure::Kind::Threw, synced.error().message, {}, {}};
+        }
+    }
     const bool isClean = realm->host().end();
     // The interruption may have arrived while the maps were being written.
     if (outcome.value && (realm->wasInterrupted() || budget.error())) {

@@ -180,6 +180,8 @@ struct ScriptContext
     /// In the global postprocessor, the response of the channel's postprocessor.
     const std::optional<Response> *postprocessorResponse = nullptr;
     ValueMap variables; ///< Extra variables that the data type gives a batch script.
+    /// If Durable, the files that the script changed are synced before its run ends.
+    Durability fileDurability = Durability::Durable;
 
     void reportError(ErrorEventType type, const QString &error) const
     {

@@ -22,6 +22,8 @@ struct OutgoingMessage
     std::shared_ptr<const MessageTrail> trail = {};
     /// Builds the variables that a script sees for this message. Used by ConnectorContext.
     std::function<ScriptContext()> scriptScope;
+    /// If Durable, local effects such as files must be synced before SENT is returned.
+    Durability durability = Durability::Durable;
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
     QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const

@@ -119,6 +119,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     RawMessage raw;
     raw.content = message.value("channelTemplate");
     raw.sourceMap = sourceMapFor(message);
+    raw.outputDurability = message.durability;
     raw.trail = message.trail;
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {

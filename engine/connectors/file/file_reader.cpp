@@ -477,6 +477,7 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
     message.content = message.form == ContentForm::Binary ? std::move(*content)
                                                           : m_charset.toUtf8(*content);
     message.sourceMap = sourceMap;
+    message.outputDurability = Durability::Durable;
     const Result<DispatchResult> result = context().dispatch(std::move(message));
     if (!result)
         return refused(file, result.error());
@@ -499,6 +500,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     Utf8Source text(bytes, m_charset);
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
+    envelope.outputDurability = Durability::Durable;
     const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text, {});
     if (bytes.error())
         return unreadable(file, *bytes.error());

@@ -40,9 +40,10 @@ struct FileReaderSettings
 /// The File Reader source. Polls a local folder, dispatches each file, and then moves, deletes or
 /// leaves it. With Process Batch, files are split while being read.
 ///
-/// A file is moved or deleted only after its message is stored, so a crash can duplicate a message
-/// but not lose it. A file is left for the next poll if it changed during processing or the channel
-/// cannot accept it now. An unreadable file is reported and gets the Error Reading Action.
+/// A file is moved or deleted only after its message is stored and its output synced, so a crash
+/// can duplicate a message but not lose it. A file is left for the next poll if it changed during
+/// processing or the channel cannot accept it now. An unreadable file is reported and gets the
+/// Error Reading Action.
 class FileReader : public PollingSource
 {
 public:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_writer.h"
 
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/file/file_properties.h"
@@ -10,6 +11,7 @@
 
 #include <QFile>
 
+#include <atomic>
 #include <cerrno>
 #include <limits>
 #include <utility>
@@ -40,20 +42,22 @@ public:
           m_inode(status.st_ino)
     {}
 
-    // Whether `path` still names this file.
+    // Whether `path` still names this file, and the file is usable.
     bool isAt(const QByteArray &path) const
     {
         struct stat status = {};
-        return path == m_path && ::stat(path.constData(), &status) == 0 && status.st_dev == m_device
-            && status.st_ino == m_inode;
+        return !m_hasSyncFailed && path == m_path && ::stat(path.constData(), &status) == 0
+            && status.st_dev == m_device && status.st_ino == m_inode;
     }
 
     Result<void> append(const QByteArray &content)
     {
         const std::lock_guard lock(m_mutex);
         const qsizetype written = m_file.write(content);
-        if (written == content.size())
+        if (written == content.size()) {
+            ++m_appended;
             return {};
+        }
         const Error error = fileError("cannot write to", m_path);
         // The message will be retried, so remove the partial write unless another writer has
         // appended since.
@@ -65,12 +69,40 @@ public:
         return error;
     }
 
+    // Makes the earlier appends durable. Threads that wait at the same time share one sync.
+    Result<void> sync()
+    {
+        const qint64 needed = m_appended;
+        const std::lock_guard lock(m_syncMutex);
+        if (m_synced >= needed)
+            return {};
+        // The system reports lost data only once, so a second attempt would succeed.
+        if (m_hasSyncFailed)
+            return m_lastSync;
+        const qint64 covered = m_appended;
+        const QString path = QFile::decodeName(m_path);
+        m_lastSync = syncDescriptor(m_file.fd(), path);
+        if (m_lastSync && m_synced == 0)
+            m_lastSync = syncFolderOf(path);
+        if (m_lastSync)
+            m_synced = covered;
+        else
+            m_hasSyncFailed = true;
+        return m_lastSync;
+    }
+
 private:
     const QByteArray m_path;
     std::mutex m_mutex; // Keeps partial writes of different messages from interleaving.
     const File m_file;
     const dev_t m_device;
     const ino_t m_inode;
+    std::atomic<qint64> m_appended = 0; // Counts the appends.
+    std::atomic<bool> m_hasSyncFailed = false;
+
+    std::mutex m_syncMutex; // Guards the members below.
+    qint64 m_synced = 0;
+    Result<void> m_lastSync;
 };
 
 ConnectorType FileWriter::descriptor()
@@ -219,7 +251,8 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
                                                            : folder + QLatin1Char('/') + name;
-    const Result<void> written = write(QFile::encodeName(path), content, *message.properties);
+    const Result<void> written = write(QFile::encodeName(path), content, *message.properties,
+                                       message.durability);
     if (!written)
         return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
                            written.error().message);
@@ -229,14 +262,14 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
 }
 
 Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content,
-                               const PropertyTree &settings)
+                               const PropertyTree &settings, Durability durability)
 {
     const bool isNew = settings.flag("errorOnExists", false);
     const bool isTemporary = settings.flag("temporary", false);
     if (!isNew && !isTemporary && settings.flag("outputAppend", true))
-        return append(path, content);
+        return append(path, content, durability);
 
-    const std::lock_guard lock(m_replaceMutex);
+    std::unique_lock lock(m_replaceMutex);
     if (isNew && isTemporary && ::access(path.constData(), F_OK) == 0) {
         errno = EEXIST;
         return fileError("cannot write", path);
@@ -246,18 +279,28 @@ Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content
                                                    isNew && !isTemporary ? O_EXCL : O_TRUNC);
     if (!file)
         return file.error();
-    if (file->write(content) != content.size()) {
-        const Error error = fileError("cannot write to", target);
+    Result<void> written;
+    if (file->write(content) != content.size())
+        written = fileError("cannot write to", target);
+    else if (durability == Durability::Durable)
+        written = syncDescriptor(file->fd(), QFile::decodeName(target));
+    if (!written) {
         // Do not leave a partial message behind.
         ::unlink(target.constData());
-        return error;
+        return written;
     }
     if (isTemporary && ::rename(target.constData(), path.constData()) != 0)
         return fileError("cannot rename to", path);
-    return {};
+    lock.unlock();
+    if (durability == Durability::Durable)
+        written = syncFolderOf(QFile::decodeName(path));
+    if (!written && isNew) // The file would make every retry fail.
+        ::unlink(path.constData());
+    return written;
 }
 
-Result<void> FileWriter::append(const QByteArray &path, const QByteArray &content)
+Result<void> FileWriter::append(const QByteArray &path, const QByteArray &content,
+                                Durability durability)
 {
     std::shared_ptr<OpenFile> file;
     {
@@ -270,7 +313,8 @@ Result<void> FileWriter::append(const QByteArray &path, const QByteArray &conten
         }
         file = m_last;
     }
-    return file->append(content);
+    const Result<void> appended = file->append(content);
+    return appended && durability == Durability::Durable ? file->sync() : appended;
 }
 
 } // namespace millrace

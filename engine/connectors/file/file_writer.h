@@ -12,6 +12,8 @@ namespace millrace {
 /// The File Writer destination. Writes or appends each message to a local file, creating missing
 /// folders. An I/O error fails the send as QUEUED, and invalid Base64 in binary mode as ERROR.
 ///
+/// If the message requires it, the file and its folder are synced before send() returns.
+///
 /// send() is thread-safe, and appends do not interleave. The last file appended to stays open and
 /// is reopened if it is removed or rotated.
 class FileWriter : public DestinationConnector
@@ -35,8 +37,8 @@ private:
     class OpenFile;
 
     Result<void> write(const QByteArray &path, const QByteArray &content,
-                       const PropertyTree &settings);
-    Result<void> append(const QByteArray &path, const QByteArray &content);
+                       const PropertyTree &settings, Durability durability);
+    Result<void> append(const QByteArray &path, const QByteArray &content, Durability durability);
 
     const Charset m_charset;
 

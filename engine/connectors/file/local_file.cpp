@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/local_file.h"
 
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
@@ -26,6 +26,11 @@ QByteArray folderOf(const QByteArray &path)
 {
     const qsizetype slash = path.lastIndexOf('/');
     return slash < 0 ? QByteArray(".") : slash == 0 ? QByteArray("/") : path.left(slash);
+}
+
+Result<void> createFolderOf(const QByteArray &path)
+{
+    return createFolders(QFile::decodeName(folderOf(path)), FileAccess::Default);
 }
 
 QByteArray nameOf(const QByteArray &path)
@@ -79,13 +84,12 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
         futimens(target->fd(), times);
         [[maybe_unused]] const int mode = fchmod(target->fd(), status.st_mode & 07777);
     }
-    if (fsync(target->fd()) != 0)
-        return failed(fileError("cannot write to", part));
+    if (const auto synced = syncDescriptor(target->fd(), QFile::decodeName(part)); !synced)
+        return failed(synced.error());
     if (::rename(part.constData(), to.constData()) != 0)
         return failed(fileError("cannot rename to", to));
-    const File folder(::open(folderOf(to).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (folder.fd() < 0 || fsync(folder.fd()) != 0)
-        return fileError("cannot write to", folderOf(to));
+    if (const auto synced = syncFolderOf(QFile::decodeName(to)); !synced)
+        return synced;
     return deleteFile(from);
 }
 
@@ -108,7 +112,8 @@ Result<File> File::openForWriting(const QByteArray &path, int flags)
 {
     int fd = ::open(path.constData(), flags | O_WRONLY | O_CREAT | O_CLOEXEC, newFileMode);
     if (fd < 0 && errno == ENOENT) {
-        QDir().mkpath(QFile::decodeName(folderOf(path)));
+        if (const auto created = createFolderOf(path); !created)
+            return created.error();
         fd = ::open(path.constData(), flags | O_WRONLY | O_CREAT | O_CLOEXEC, newFileMode);
     }
     if (fd < 0)
@@ -180,11 +185,12 @@ Result<void> moveFile(const QByteArray &from, const QByteArray &to)
         return {};
     int result = ::rename(from.constData(), to.constData());
     if (result != 0 && errno == ENOENT) {
-        QDir().mkpath(QFile::decodeName(folderOf(to)));
+        if (const auto created = createFolderOf(to); !created)
+            return created;
         result = ::rename(from.constData(), to.constData());
     }
     if (result == 0)
-        return {};
+        return syncFolderOf(QFile::decodeName(to));
     if (errno == EXDEV)
         return moveByCopy(from, to);
     return fileError("cannot move it to", to);
@@ -194,7 +200,7 @@ Result<void> deleteFile(const QByteArray &path)
 {
     if (::unlink(path.constData()) != 0)
         return fileError("cannot delete", path);
-    return {};
+    return syncFolderOf(QFile::decodeName(path));
 }
 
 } // namespace millrace

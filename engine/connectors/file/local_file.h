@@ -62,11 +62,11 @@ FileState stateFrom(const struct stat &status);
 std::optional<FileState> stateOf(const QByteArray &path);
 std::optional<FileState> stateOf(const File &file);
 
-/// Moves a file, creating missing folders and replacing an existing target. Across file systems,
-/// the copy is synced before the original is deleted. Moving a file onto itself does nothing. Fails
-/// with Io or NotFound.
+/// Moves a file durably, creating missing folders and replacing an existing target. Across file
+/// systems, the copy is synced before the original is deleted. Moving a file onto itself does
+/// nothing. Fails with Io or NotFound.
 Result<void> moveFile(const QByteArray &from, const QByteArray &to);
-/// Deletes a file. Fails with Io.
+/// Deletes a file durably. Fails with Io.
 Result<void> deleteFile(const QByteArray &path);
 
 } // namespace millrace

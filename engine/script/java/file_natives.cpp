@@ -43,6 +43,11 @@ JSValue throwIo(JSContext *context, int error)
     return throwJava(context, "java.io.IOException", QString::fromLocal8Bit(std::strerror(error)));
 }
 
+ChangedFiles &changedFilesOf(JSContext *context)
+{
+    return Host::of(context).resources().changedFiles();
+}
+
 int flagsFor(QByteArrayView mode)
 {
     if (mode == "write")
@@ -73,6 +78,8 @@ JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (::fstat(file.get(), &info) == 0 && S_ISDIR(info.st_mode))
         return JS_NewInt32(context, -EISDIR);
     const std::optional<int> handle = Host::of(context).resources().add(std::move(file));
+    if (handle && flagsFor(*mode) != O_RDONLY)
+        changedFilesOf(context).opened(*handle, *path);
     return JS_NewInt32(context, handle.value_or(-EMFILE));
 }
 
@@ -131,6 +138,8 @@ JSValue writeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const NativeArguments arguments(context, argc, argv);
     const int fd = openDescriptor(context, arguments);
     const auto bytes = fd >= 0 ? arguments.bytes(1) : std::nullopt;
+    if (bytes)
+        changedFilesOf(context).written(int(arguments.number(0).value_or(0)));
     return bytes && writeAll(context, fd, *bytes) ? JS_UNDEFINED : JS_EXCEPTION;
 }
 
@@ -140,6 +149,7 @@ JSValue closeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (!handle)
         return JS_EXCEPTION;
     Host::of(context).resources().close(int(*handle));
+    changedFilesOf(context).closed(int(*handle));
     return JS_UNDEFINED;
 }
 
@@ -226,13 +236,25 @@ JSValue onPath(JSContext *context, int argc, JSValueConst *argv, Call call)
 
 JSValue makeFolder(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    return onPath(context, argc, argv, [](const char *path) { return ::mkdir(path, 0777); });
+    return onPath(context, argc, argv, [context](const char *path) {
+        const int made = ::mkdir(path, 0777);
+        if (made == 0)
+            changedFilesOf(context).add(path);
+        return made;
+    });
 }
 
 // deletePath(path): a file, or a folder that is empty.
 JSValue deletePath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    return onPath(context, argc, argv, [](const char *path) { return ::remove(path); });
+    return onPath(context, argc, argv, [context](const char *path) {
+        // This may be the input of the files written so far.
+        changedFilesOf(context).remove(path);
+        if (changedFilesOf(context).sync())
+            return ::remove(path);
+        errno = EIO;
+        return -1;
+    });
 }
 
 // renamePath(from, to)
@@ -241,9 +263,15 @@ JSValue renamePath(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const NativeArguments arguments(context, argc, argv);
     const auto from = arguments.path(0);
     const auto to = from ? arguments.path(1) : std::nullopt;
-    if (to && Host::of(context).environment().access.containsProtected(*from))
+    if (!to)
+        return JS_EXCEPTION;
+    if (Host::of(context).environment().access.containsProtected(*from))
         return throwProtected(context, *from);
-    return to ? errnoResult(context, ::rename(from->constData(), to->constData())) : JS_EXCEPTION;
+    // A rename publishes a finished file or puts an input away. Neither may precede the content.
+    if (!changedFilesOf(context).sync())
+        return JS_NewInt32(context, -EIO);
+    changedFilesOf(context).add(*to);
+    return errnoResult(context, ::rename(from->constData(), to->constData()));
 }
 
 // setFileTime(path, milliseconds)
@@ -268,6 +296,7 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto to = from ? arguments.path(1) : std::nullopt;
     if (!to)
         return JS_EXCEPTION;
+    changedFilesOf(context).add(*to);
     const bool replaces = JS_ToBool(context, arguments.value(2)) == 1;
     Descriptor source(::open(from->constData(), O_RDONLY | O_CLOEXEC));
     struct stat info{};

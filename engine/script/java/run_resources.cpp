@@ -48,6 +48,7 @@ void RunResources::closeAll(Programs programs)
     }
     m_descriptors.clear();
     m_processes.clear();
+    m_changedFiles = {};
     m_last = 0;
 }
 

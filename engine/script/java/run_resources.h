@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/script/java/changed_files.h"
+
 #include <QString>
 
 #include <map>
@@ -64,6 +66,9 @@ public:
     RunProcess *process(int id);
     bool hasPrograms() const { return !m_processes.empty(); }
 
+    /// Returns the files that the run has changed but not synced.
+    ChangedFiles &changedFiles() { return m_changedFiles; }
+
     /// What happens to running processes. As in Java, they outlive a run that ends normally.
     enum class Programs { LeaveRunning, Kill };
     /// Closes all handles. Called at the end of each run.
@@ -72,6 +77,7 @@ public:
 private:
     std::map<int, Descriptor> m_descriptors;
     std::map<int, RunProcess> m_processes;
+    ChangedFiles m_changedFiles;
     int m_last = 0;
 };
 
