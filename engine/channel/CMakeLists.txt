@@ -29,6 +29,7 @@ millrace_add_module(millrace_channel
         filter_transformer.cpp
         message_processor.cpp
         metadata_columns.cpp
+        pending_commits.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp
         queue/queue_buffer.cpp
@@ -45,6 +46,7 @@ millrace_add_module(millrace_channel
         spi/polling_source.cpp
         spi/template_text.cpp
         spi/template_values.cpp
+        store_outage.cpp
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/name_check.cpp

@@ -88,6 +88,7 @@ private:
 Channel::Channel(CompiledChannel parts)
     : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
 {
+    m_parts.storeOutage = &m_storeOutage;
     if (!m_parts.sourceSettings.respondAfterProcessing)
         m_sourceQueue = std::make_unique<SourceQueue>(m_parts);
     for (const auto &context : m_parts.connectorContexts)
@@ -133,6 +134,7 @@ Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
     QString why;
     for (RawMessage &message : *messages) {
         message.outputDurability = Durability::Durable;
+        message.duringOutage = DuringOutage::Wait;
         const auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
         if (!result) {
             ++lost;
@@ -340,6 +342,13 @@ void Channel::interrupt()
     halt.request_stop(); // Runs callbacks, so it must be outside the lock.
     m_parts.scripts->requestStop();
     m_parts.source->interrupt();
+}
+
+// A stop, and thus the exit of the process, must not depend on the database coming back.
+void Channel::interruptIfStopping()
+{
+    if (m_state == ChannelState::Stopping)
+        interrupt();
 }
 
 void Channel::halt()
@@ -636,7 +645,6 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     };
     const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue)
                                       : path->run(std::move(raw));
-    waitForDeliveryCommits();
     if (!stored) {
         Log::error("channel",
                    u"A message could not be stored completely: "_s + stored.error().message,
@@ -646,6 +654,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         return stored.error();
     }
 
+    waitForDeliveryCommits();
     withdrawal.setOverwritten();
 
     DispatchResult result;

@@ -7,6 +7,7 @@
 #include "engine/channel/processing_context.h"
 #include "engine/channel/published_state.h"
 #include "engine/channel/queue/source_queue.h"
+#include "engine/channel/store_outage.h"
 #include "engine/model/channel_state.h"
 
 #include <atomic>
@@ -43,6 +44,7 @@ public:
     /// progress and stops the queues. It remains STOPPING and admits Awaited messages until stop().
     void drain();
     /// Drains the channel, then stops the destinations.
+    /// Turns into a halt if the database stays unavailable.
     void stop();
     /// Interrupts running scripts, sends, waits and start(), without blocking. The channel cannot
     /// start again until halt() is called. Messages keep their last committed state.
@@ -112,6 +114,7 @@ private:
     Error abandonStart(Error error);
     void stopPipeline();
     void endHalt();
+    void interruptIfStopping();
     Result<Destination *> destinationToSwitch(MetaDataId metaDataId) const;
     Result<FairSemaphore::Permit> waitForPermit(FairSemaphore &permits, const MessageTrail *sender,
                                                 const std::stop_token &halted) const;
@@ -125,6 +128,7 @@ private:
     void waitForDeliveryCommits();
 
     CompiledChannel m_parts;
+    StoreOutage m_storeOutage{m_parts, [this] { interruptIfStopping(); }};
     std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;

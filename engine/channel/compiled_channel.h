@@ -21,6 +21,7 @@ namespace millrace {
 
 class AttemptJournal;
 class EventBus;
+class StoreOutage;
 
 /// The engine facilities that a channel uses. Everything referenced must outlive the channel.
 struct ChannelServices
@@ -89,6 +90,7 @@ struct CompiledChannel
     const ConfigurationValues *configurationMap = nullptr;
     ConnectorHost *host = nullptr;
     MessageStore *store = nullptr;
+    StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;

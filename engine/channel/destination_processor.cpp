@@ -81,9 +81,6 @@ DestinationProcessor::Processed DestinationProcessor::process()
 DestinationProcessor::Processed DestinationProcessor::retry()
 {
     m_stage = Stage::Queue;
-    // An earlier attempt sent the message but could not store the final status.
-    if (m_stored == MessageStatus::Pending)
-        return finishPending();
     // Clear the errors of earlier attempts.
     m_message.setError(ErrorKind::Processing, {});
     m_message.setError(ErrorKind::Response, {});
@@ -398,14 +395,15 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
     processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
-    PendingCommits pending(*parts.store);
+    PendingCommits pending(parts, processing.stop);
     auto processed = DestinationProcessor(parts, destination, message, processing, pending).retry();
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
     if (isCompleted(message.status))
         submitRemoval(parts, processing, pending);
     const auto settled = pending.waitForAll();
-    if (processed.outcome == DestinationProcessor::Outcome::Lost)
+    if (processed.outcome == DestinationProcessor::Outcome::Lost
+        || (!settled && processing.stop.stop_requested()))
         return DestinationQueue::Outcome::Halted;
     if (settled)
         return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued
@@ -418,7 +416,17 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
                 {"message", QString::number(processing.messageId)},
                 {"connector", QString::number(message.metaDataId)},
                 {"reason", settled.error().message}});
-    return isGone ? DestinationQueue::Outcome::Gone : DestinationQueue::Outcome::Failed;
+    if (isGone)
+        return DestinationQueue::Outcome::Gone;
+    if (message.status == MessageStatus::Queued)
+        return DestinationQueue::Outcome::Queued;
+    // The database rejects the content, but the status alone keeps the message from being resent.
+    WriteBatch status(parts.config.id, parts.storage, Transaction::Queued);
+    status.updateStatus(message, MessageStatus::Queued);
+    PendingCommits fallback(parts, processing.stop);
+    fallback.submit(std::move(status), processing.durability);
+    return fallback.waitForAll() ? DestinationQueue::Outcome::Ended
+                                 : DestinationQueue::Outcome::Failed;
 }
 
 } // namespace millrace

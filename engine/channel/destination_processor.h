@@ -37,7 +37,7 @@ public:
     /// Processes the message as part of a chain. A RECEIVED message is filtered, transformed, and
     /// sent or queued. A PENDING one is not sent again; only its response transformer runs.
     Processed process();
-    /// Makes one attempt to send a QUEUED message. A PENDING one is handled as in process().
+    /// Makes one attempt to send a QUEUED message.
     Processed retry();
 
 private:

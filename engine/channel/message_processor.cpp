@@ -40,7 +40,7 @@ void merge(ValueMap &into, const ValueMap &from)
 
 MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool,
                                    std::stop_token stop, std::shared_ptr<Attempt> attempt)
-    : m_parts(parts), m_pool(pool), m_pending(*parts.store)
+    : m_parts(parts), m_pool(pool), m_pending(parts, stop)
 {
     m_processing.stop = std::move(stop);
     m_processing.trail = std::make_shared<MessageTrail>(
@@ -121,6 +121,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (!id)
         return id.error();
     m_reprocessing = raw.reprocessing;
+    m_duringOutage = raw.duringOutage;
     m_chosenDestinations = raw.destinationIds;
 
     m_processing.messageId = *id;
@@ -190,7 +191,8 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     if (whenStored)
         batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
     m_pending.submit(std::move(batch),
-                     m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed);
+                     m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
+                     m_duringOutage);
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
@@ -202,8 +204,7 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (runPreprocessor())
         processSource();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
-        // T1 and T2 must be committed before anything is sent. If T1 failed the sender gets an
-        // error; if T2 failed the message stays RECEIVED for recovery.
+        // T1 and T2 must be committed before anything is sent.
         if (auto settled = m_pending.waitForAll(); !settled)
             return settled;
         runChains();

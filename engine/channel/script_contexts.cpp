@@ -21,6 +21,7 @@ Response route(const CompiledChannel &parts, const QString &target, bool byId, R
     const ChannelId id = byId ? target : parts.host->channelIdByName(target);
     if (id.isEmpty())
         return failed({ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
+    message.duringOutage = DuringOutage::Wait;
     const std::stop_token halted = message.trail->halted;
     const auto outcome = parts.host->routeMessage(id, std::move(message));
     // A halt reaches scripts a moment later. This one must not carry on as if it had routed.

@@ -382,7 +382,8 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
         return Outcome::Retry;
     if (isolation == Isolation::None && hasBegun && !isApplied && group.size() > 1)
         return Outcome::RetryWithSavepoints;
-    failGroup(group, state.error());
+    failGroup(group,
+              {isOutcomeUnknown ? ErrorCode::Timeout : state.error().code, state.error().message});
     return Outcome::Finished;
 }
 
@@ -416,7 +417,7 @@ void GroupWriter::failGroup(const Group &group, const Error &error)
     Error reported = error;
     if (error.code != ErrorCode::NotFound && m_connection)
         reported.message = u"%1: %2"_s.arg(m_connection->name(), error.message);
-    if (error.code == ErrorCode::Busy || group.size() > 1)
+    if (error.code == ErrorCode::Busy || (group.size() > 1 && error.code != ErrorCode::Timeout))
         reported.code = ErrorCode::Io;
     for (const Job &job : group) {
         if (!job->changesDatabase())

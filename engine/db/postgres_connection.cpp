@@ -64,6 +64,8 @@ Error databaseError(const QByteArray &state, const QString &text)
         code = ErrorCode::Busy;
     else if (state.startsWith("XX00")) // data or index corrupted
         code = ErrorCode::Corrupt;
+    else if (state.startsWith("22") || state.startsWith("23") || state.startsWith("54"))
+        code = ErrorCode::Invalid; // bad data, constraint violation, value too large
     return {code, u"database: %1"_s.arg(text)};
 }
 

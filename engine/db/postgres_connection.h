@@ -13,9 +13,9 @@ namespace millrace {
 /// A SqlConnection to a PostgreSQL server. Posted statements use libpq's pipeline mode, so a
 /// transaction takes two round trips regardless of its size.
 ///
-/// Deadlocks and serialization failures give Busy, damaged data Corrupt, and other errors Io.
-/// Messages contain only the first line of the server's text, since the rest may quote patient
-/// data. Use from one thread at a time, as described for SqlConnection.
+/// Deadlocks and serialization failures give Busy, damaged data Corrupt, rejected values Invalid,
+/// and other errors Io. Messages contain only the first line of the server's text, since the rest
+/// may quote patient data. Use from one thread at a time, as described for SqlConnection.
 class PostgresConnection final : public SqlConnection
 {
 public:

@@ -55,9 +55,9 @@ public:
 /// query() uses Qt SQL and `?` parameters. prepare() uses the database's C API, which binds much
 /// faster, and `?1`, `?2` parameters. SqlDialect has the differences between the databases.
 ///
-/// Operations fail with Busy (lock conflict), Corrupt (damaged database) or Io (anything else,
-/// including bad SQL). Use from one thread at a time. Qt additionally requires that query() and the
-/// destructor run on the thread that called open().
+/// Operations fail with Busy (lock conflict), Corrupt (damaged database), Invalid (rejected values)
+/// or Io (anything else, including bad SQL). Use from one thread at a time. Qt additionally
+/// requires that query() and the destructor run on the thread that called open().
 class SqlConnection
 {
 public:

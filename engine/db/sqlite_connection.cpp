@@ -28,6 +28,8 @@ Error sqliteError(sqlite3 *handle, int code)
         kind = ErrorCode::Corrupt;
     else if ((code & 0xff) == SQLITE_BUSY || (code & 0xff) == SQLITE_LOCKED)
         kind = ErrorCode::Busy;
+    else if ((code & 0xff) == SQLITE_CONSTRAINT || code == SQLITE_TOOBIG || code == SQLITE_MISMATCH)
+        kind = ErrorCode::Invalid;
     return {kind,
             u"database: %1"_s.arg(
                 QString::fromUtf8(handle ? sqlite3_errmsg(handle) : sqlite3_errstr(code)))};

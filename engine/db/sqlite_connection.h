@@ -9,8 +9,8 @@ namespace millrace {
 
 /// A SqlConnection to a SQLite file in write-ahead log mode. Posted statements run immediately.
 ///
-/// A locked database gives Busy, a damaged one Corrupt, and other errors Io. Use from one thread at
-/// a time, as described for SqlConnection.
+/// A locked database gives Busy, a damaged one Corrupt, rejected values Invalid, and other errors
+/// Io. Use from one thread at a time, as described for SqlConnection.
 class SqliteConnection final : public SqlConnection
 {
 public:

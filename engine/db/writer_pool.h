@@ -23,7 +23,7 @@ public:
     CommitTicket submit(std::unique_ptr<SqlWrite> write);
     /// Blocks until the write is committed with its durability. Fails with the handler's error, or
     /// with Io or Corrupt if the transaction failed. A failed write has changed nothing, unless the
-    /// connection was lost during COMMIT: then its outcome is unknown.
+    /// connection was lost during COMMIT: then its outcome is unknown and the error is Timeout.
     Result<void> wait(const CommitTicket &ticket) { return GroupWriter::wait(ticket); }
 
     /// Runs `task` after all earlier writes, with all writers paused, and returns its result.

@@ -49,6 +49,12 @@ struct Reprocessing
 
 struct MessageTrail;
 
+/// What a channel does with a new message while its database cannot be written.
+enum class DuringOutage {
+    Refuse, ///< The sender keeps the message and offers it again.
+    Wait, ///< Nobody would offer it again.
+};
+
 /// The input that a source connector passes to its channel.
 struct RawMessage
 {
@@ -63,6 +69,7 @@ struct RawMessage
     /// Durable if the sender will delete its copy or record the delivery. The files written for the
     /// message are then synced in every storage mode.
     Durability outputDurability = Durability::Relaxed;
+    DuringOutage duringOutage = DuringOutage::Refuse;
 };
 
 /// The content of a message at one processing stage.

@@ -41,16 +41,23 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
     return event;
 }
 
-Result<void> storeEvents(EventStore &store, const EventBus::Events &events)
+// `rows` keeps what could not be written for the next call, so that an outage leaves a trace.
+Result<void> storeEvents(EventStore &store, const EventBus::Events &events,
+                         std::vector<ServerEvent> &rows)
 {
-    std::vector<ServerEvent> rows;
+    constexpr size_t maxUnwritten = 1000;
     for (const auto &event : events) {
         if (const auto *server = std::get_if<ServerEvent>(&*event))
             rows.push_back(*server);
         else if (auto row = scriptErrorEvent(std::get<ErrorEvent>(*event)))
             rows.push_back(std::move(*row));
     }
-    return rows.empty() ? Result<void>() : store.appendEvents(rows);
+    Result<void> stored = rows.empty() ? Result<void>() : store.appendEvents(rows);
+    if (stored || stored.error().code == ErrorCode::Invalid)
+        rows.clear();
+    else if (rows.size() > maxUnwritten)
+        rows.resize(maxUnwritten);
+    return stored;
 }
 
 } // namespace
@@ -59,7 +66,10 @@ EventLog::EventLog(EventBus &bus, EventStore &store)
     : m_bus(bus),
       m_listener(bus.listen(
           u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
-          [&store](const auto &events) { return storeEvents(store, events); }, maxWaitingEvents))
+          [&store, rows = std::vector<ServerEvent>()](const EventBus::Events &events) mutable {
+              return storeEvents(store, events, rows);
+          },
+          maxWaitingEvents))
 {
     m_bus.publish(auditEvent(u"Server startup"_s, {}, {}));
 }

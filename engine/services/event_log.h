@@ -12,7 +12,8 @@
 namespace millrace {
 
 /// Writes server events and the errors of channel and global scripts to the persistent event log,
-/// on its own thread. If a write fails, the error is logged and those events are lost.
+/// on its own thread. If a write fails, the error is logged and up to 1,000 events are kept for the
+/// next one.
 class EventLog
 {
 public:

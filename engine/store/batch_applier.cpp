@@ -74,6 +74,26 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
     return {};
 }
 
+Result<bool> BatchApplier::isApplied(const WriteBatch &batch)
+{
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        const auto *insert = std::get_if<WriteBatch::InsertMessage>(&operation);
+        const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation);
+        if (!insert && !update)
+            continue;
+        // The lock waits for the earlier transaction if the server is still committing it.
+        Result<QSqlQuery> row = m_connection.query(
+            u"SELECT status FROM d_mm%1 WHERE message_id = ? AND id = ?"_s.arg(m_local)
+                + QLatin1String(m_connection.dialect().lockForUpdate),
+            {insert ? insert->messageId : update->messageId,
+             insert ? sourceMetaDataId : update->metaDataId});
+        if (!row)
+            return row.error();
+        return row->next() && (insert || statusOf(row->value(0)) != update->previous);
+    }
+    return false;
+}
+
 Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
 {
     const Result<SqlStatement *> sql = statement(Sql::InsertMessage);

@@ -36,6 +36,9 @@ public:
     /// Executes the operations in order. Fails with NotFound if a row to update is missing. After a
     /// failure the batch is partly applied and the caller must roll back.
     Result<void> apply(WriteBatch &batch);
+    /// Returns whether the batch's first status change or new message is in the database. Returns
+    /// false for a batch with neither, which can safely be applied twice.
+    Result<bool> isApplied(const WriteBatch &batch);
     /// Adds `difference` to a connector's stored counters, or to the channel totals if `connector`
     /// is empty. Counters do not drop below zero.
     Result<void> addStatistics(std::optional<MetaDataId> connector,

@@ -74,7 +74,14 @@ Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
     auto &item = static_cast<BatchWrite &>(write);
     if (!item.channel->tables)
         return Error{ErrorCode::NotFound, u"the channel was removed"_s};
-    return applierFor(connection, item.channel).apply(item.batch);
+    BatchApplier &applier = applierFor(connection, item.channel);
+    if (item.batch.isPossiblyStored()) {
+        const Result<bool> isApplied = applier.isApplied(item.batch);
+        if (!isApplied)
+            return isApplied.error();
+        item.wasStoredEarlier = *isApplied;
+    }
+    return item.wasStoredEarlier ? Result<void>() : applier.apply(item.batch);
 }
 
 Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
@@ -83,6 +90,8 @@ Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
     m_uncommitted.clear();
     for (const SqlWrite *write : applied) {
         const auto &item = static_cast<const BatchWrite &>(*write);
+        if (item.wasStoredEarlier)
+            continue;
         ChannelUpdate &update = m_uncommitted[item.channel->tables->local];
         if (!update.channel) {
             update.channel = item.channel;
@@ -117,6 +126,10 @@ void BatchHandler::completed(SqlWrite &write)
         countBatch(item.batch, channel.statistics);
         addDifference(channel.unwritten, difference(channel.statistics, before), Floor::None);
         m_unflushed.insert(item.channel);
+    }
+    if (item.wasStoredEarlier) { // Only the counters in memory lack it.
+        const std::lock_guard lock(item.channel->mutex);
+        countBatch(item.batch, item.channel->statistics);
     }
     for (const std::function<void()> &callback : item.batch.callbacks())
         callback();

@@ -33,6 +33,7 @@ struct BatchWrite final : SqlWrite
 
     std::shared_ptr<OpenChannel> channel;
     WriteBatch batch;
+    bool wasStoredEarlier = false; ///< By a commit whose outcome was unknown.
 };
 
 /// Applies BatchWrite objects, and updates each channel's statistics and next message ID in the

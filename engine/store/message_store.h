@@ -167,7 +167,8 @@ public:
     /// is atomic and a faulty one does not fail the others.
     virtual CommitTicket submit(WriteBatch batch, Durability durability) = 0;
     /// Blocks until the batch is committed with the requested durability. Fails with NotFound (the
-    /// channel or a row to update is missing), Io or Stopped.
+    /// channel or a row to update is missing), Invalid, Corrupt, Io or Stopped. Timeout means that
+    /// the batch may have been stored.
     virtual Result<void> wait(const CommitTicket &ticket) = 0;
     /// Submits the batch and waits for it.
     Result<void> commit(WriteBatch batch, Durability durability)

@@ -106,6 +106,11 @@ public:
     void setSeries(std::shared_ptr<BatchSeries> series);
     BatchSeries *series() const { return m_series.get(); }
 
+    /// Marks a batch that is submitted again after a commit with an unknown outcome. If that commit
+    /// succeeded, the batch is completed without being applied or counted twice.
+    void setPossiblyStored() { m_isPossiblyStored = m_reads = true; }
+    bool isPossiblyStored() const { return m_isPossiblyStored; }
+
     /// Returns true if applying the batch runs a query.
     bool reads() const { return m_reads; }
     bool isEmpty() const { return m_operations.empty() && m_callbacks.empty(); }
@@ -233,6 +238,7 @@ private:
     std::vector<std::function<void()>> m_callbacks;
     std::shared_ptr<BatchSeries> m_series; ///< May be null.
     bool m_reads = false;
+    bool m_isPossiblyStored = false;
 };
 
 } // namespace millrace

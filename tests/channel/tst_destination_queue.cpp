@@ -558,8 +558,8 @@ void TestDestinationQueue::retriesAfterStoreFailure()
     h.process("2");
     QVERIFY(h.waitForQueues());
     QCOMPARE(h.status(2), MessageStatus::Sent);
-    QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "1", "1", "2"}));
-    QCOMPARE(h.row(1).sendAttempts, 1); // what was not stored does not count
+    QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2"}));
+    QCOMPARE(h.row(1).sendAttempts, 1);
 }
 
 // The response is stored but its transformation is not. Processing must resume without a restart

@@ -191,8 +191,9 @@ public:
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.isValid() ? m_real.wait(ticket)
-                                : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
+        return ticket.isValid()
+            ? m_real.wait(ticket)
+            : Result<void>(Error{ErrorCode::Corrupt, u"the page is malformed"_s});
     }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
     Result<void> removeAllMessages(const ChannelId &id) override

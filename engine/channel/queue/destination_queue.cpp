@@ -119,17 +119,8 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         }
         last = {id, taken->lap};
-        const Outcome outcome = m_attempt(message);
-        if (outcome == Outcome::Failed) {
-            if (auto stored = reread(id, *reader, stop))
-                message = std::move(*stored);
-            else if (!stop.stop_requested())
-                taken.reset();
-            if (!taken)
-                m_buffer.finish(id); // It was finished or deleted elsewhere.
-        } else if (!hasToKeep(outcome, message)) {
+        if (!hasToKeep(m_attempt(message), message))
             taken.reset();
-        }
     }
     if (taken)
         m_buffer.requeue(std::move(taken->message));
@@ -156,33 +147,6 @@ bool DestinationQueue::mustWait(const QueueBuffer::Taken &taken, const Last &las
     return m_tried.erase(id) > 0 || id == last.messageId || lapIsOver;
 }
 
-// Reloads a message after a failed commit. It may be QUEUED, or PENDING and so must not be sent
-// again. The thread holds it meanwhile to preserve order. Returns nothing if it has another status
-// or the queue is stopping.
-std::optional<ConnectorMessage> DestinationQueue::reread(MessageId messageId, MessageReader &reader,
-                                                         std::stop_token stop) const
-{
-    ConnectorMessageQuery query;
-    query.channelId = m_options.channelId;
-    query.metaDataId = m_options.metaDataId;
-    query.after = messageId - 1;
-    query.upTo = messageId;
-    while (!stop.stop_requested()) {
-        bool isRead = true;
-        for (const MessageStatus status : {MessageStatus::Queued, MessageStatus::Pending}) {
-            query.status = status;
-            auto rows = reader.connectorMessages(query);
-            if (rows && !rows->empty())
-                return std::move(rows->front());
-            isRead = isRead && rows;
-        }
-        if (isRead)
-            break;
-        sleepUnlessStopped(readErrorPause, stop);
-    }
-    return std::nullopt;
-}
-
 // Reports the outcome to the buffer. Returns whether the thread keeps the message for a retry.
 bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
 {
@@ -194,7 +158,7 @@ bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
         return false;
     case Outcome::Ended:
     case Outcome::Gone: m_buffer.finish(message.messageId); return false;
-    case Outcome::Failed: // see reread()
+    case Outcome::Failed: m_buffer.setAside(message.messageId); return false;
     case Outcome::Halted: m_buffer.requeue(std::move(message)); return false;
     }
     return false;

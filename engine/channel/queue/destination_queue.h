@@ -45,10 +45,10 @@ public:
         Queued, ///< Still queued. The message matches its stored row.
         Ended, ///< No longer QUEUED.
         Gone, ///< Deleted in the meantime.
-        Failed, ///< The result could not be stored. The message is reloaded and retried.
+        Failed, ///< The result can never be stored. The queue goes on without the message.
         Halted,
     };
-    /// Attempts a message that is QUEUED, or PENDING after a failed commit. Called concurrently.
+    /// Attempts a QUEUED message. Called concurrently.
     using Attempt = std::function<Outcome(ConnectorMessage &message)>;
     /// Starts the queue threads, which run until stop() or `halted`. Fails with Busy if no thread
     /// can be created.
@@ -77,8 +77,6 @@ private:
                                            std::stop_token stop);
     bool mustWait(const QueueBuffer::Taken &taken, const Last &last);
     bool hasToKeep(Outcome outcome, ConnectorMessage &message);
-    std::optional<ConnectorMessage> reread(MessageId messageId, MessageReader &reader,
-                                           std::stop_token stop) const;
 
     const Options m_options;
     ThreadAssignment m_assignment;

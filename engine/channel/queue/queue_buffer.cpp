@@ -45,6 +45,7 @@ Result<void> QueueBuffer::start(const QueueExtent &extent, const ReadPage &read)
 {
     std::unique_lock lock(m_mutex);
     forgetAll();
+    m_setAside.clear();
     m_unloadedCount = extent.count;
     m_highest = std::max(m_highest, extent.highest);
     return readRows(lock, m_buckets.front(), read);
@@ -114,6 +115,15 @@ void QueueBuffer::finish(MessageId messageId)
             m_gone.insert(messageId);
     }
     m_changed.notify_all();
+}
+
+void QueueBuffer::setAside(MessageId messageId)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_setAside.insert(messageId);
+    }
+    finish(messageId);
 }
 
 void QueueBuffer::requeue(ConnectorMessage message)
@@ -356,7 +366,8 @@ void QueueBuffer::merge(std::vector<Row> rows, MessageId after)
         const MessageId id = row.message.messageId;
         Bucket &bucket = m_buckets[size_t(row.bucket)];
         m_highest = std::max(m_highest, id);
-        if (!bucket.covers(id) || isInMemory(id) || m_gone.contains(id) || m_withdrawn.contains(id))
+        if (!bucket.covers(id) || isInMemory(id) || m_gone.contains(id) || m_withdrawn.contains(id)
+            || m_setAside.contains(id))
             continue;
         m_unloadedCount = std::max<qint64>(0, m_unloadedCount - 1);
         put(bucket, std::move(row.message));

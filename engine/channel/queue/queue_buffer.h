@@ -78,6 +78,9 @@ public:
                                          std::chrono::milliseconds timeout);
     /// Releases an acquired message whose new status has been committed.
     void finish(MessageId messageId);
+    /// Releases an acquired message whose row cannot be updated. It is not handed out again until
+    /// the next start().
+    void setAside(MessageId messageId);
     /// Returns an acquired message to the queue.
     void requeue(ConnectorMessage message);
 
@@ -159,6 +162,7 @@ private:
     std::vector<Bucket> m_buckets;
     std::set<MessageId> m_taken;
     std::set<MessageId> m_withdrawn;
+    std::set<MessageId> m_setAside;
     qint64 m_unloadedCount = 0; ///< Rows that are only in the database.
     MessageId m_highest = 0; ///< The highest ID seen.
     // The state of the page read; only one runs at a time.

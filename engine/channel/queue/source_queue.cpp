@@ -86,38 +86,16 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
                 .process(std::move(received));
         };
         auto processed = runCountedAttempt(m_parts, received, halted, process);
-        while (!processed && !halted.stop_requested()) {
-            logFailure(
-                u"A message in the source queue could not be processed and will be retried: "_s,
-                processed.error(), id);
-            sleepUnlessStopped(pauseAfterError, stop);
-            if (stop.stop_requested())
-                break;
-            processed = resumeStored(chains, halted, *reader, id);
-        }
-        if (processed)
+        if (processed) {
             m_buffer.finish(id);
-        else
+        } else if (halted.stop_requested()) {
             putBack(id, *reader);
+        } else {
+            logFailure(u"A message in the source queue is left for the next start: "_s,
+                       processed.error(), id);
+            m_buffer.setAside(id);
+        }
     }
-}
-
-// Resumes a message from its stored state after a failed commit. It has been acknowledged, so it is
-// retried now, ahead of later messages, instead of at the next start.
-Result<void> SourceQueue::resumeStored(WorkerPool &chains, std::stop_token halted,
-                                       MessageReader &reader, MessageId id)
-{
-    auto message = reader.load(m_parts.config.id, id);
-    if (!message && message.error().code == ErrorCode::NotFound)
-        return {}; // deleted meanwhile
-    if (!message)
-        return message.error();
-    if (message->processed || message->connectorMessages.empty())
-        return {};
-    MessageProcessor path(m_parts, chains, halted);
-    ConnectorMessage &source = message->connectorMessages.front();
-    return source.status == MessageStatus::Received ? path.process(std::move(source))
-                                                    : path.resume(*message);
 }
 
 // Requeues an interrupted message if it is still RECEIVED. Otherwise recovery finishes it at the

@@ -13,7 +13,7 @@ namespace millrace {
 
 /// The queue of acknowledged but unprocessed (RECEIVED) messages, and the threads that drain it, as
 /// many as Max Processing Threads. One thread processes messages in commit order; several only
-/// start them in that order. A message that hits a store error is logged and retried. See
+/// start them in that order. A message that the database rejects is logged and skipped. See
 /// docs/queues.md.
 ///
 /// Call start() and stop() from the channel's lifecycle thread. The other methods are thread-safe.
@@ -44,8 +44,6 @@ public:
 
 private:
     void work(WorkerPool &chains, std::stop_token halted, std::stop_token stop);
-    Result<void> resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader,
-                              MessageId id);
     void putBack(MessageId id, MessageReader &reader);
     void logFailure(const QString &text, const Error &error, MessageId id) const;
 

@@ -120,6 +120,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.content = message.value("channelTemplate");
     raw.sourceMap = sourceMapFor(message);
     raw.outputDurability = message.durability;
+    raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/pending_commits.h"
+
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/store_outage.h"
+
+#include <mutex>
+
+namespace millrace {
+
+struct PendingCommits::Commit
+{
+    bool isWorthRepeating(const Error &error) const
+    {
+        // After a Timeout the batch may be stored. Giving up would leave its message unfinished.
+        const bool isOutage = error.code == ErrorCode::Io || error.code == ErrorCode::Busy;
+        return error.code == ErrorCode::Timeout || (isOutage && duringOutage == DuringOutage::Wait);
+    }
+
+    WriteBatch batch;
+    Durability durability;
+    DuringOutage duringOutage;
+    CommitTicket ticket = {};
+};
+
+// The outstanding commits of all chains of a message, in submission order. Thread-safe.
+class PendingCommits::Journal
+{
+public:
+    Journal(const CompiledChannel &parts, std::stop_token halted)
+        : m_store(*parts.store), m_outage(*parts.storeOutage), m_halted(std::move(halted))
+    {}
+
+    // Returns null if there is nothing to wait for.
+    std::shared_ptr<Commit> append(Commit added)
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!added.batch.settings().enabled) { // In Disabled mode only the counters change.
+            submit(std::move(added.batch), added.durability);
+            return nullptr;
+        }
+        added.ticket = submit(added.batch, added.durability);
+        auto commit = std::make_shared<Commit>(std::move(added));
+        m_commits.push_back(commit);
+        return commit;
+    }
+
+    Result<void> wait(const Commit &commit)
+    {
+        std::unique_lock lock(m_mutex);
+        const CommitTicket ticket = commit.ticket;
+        lock.unlock();
+        return m_store.wait(ticket) ? Result<void>() : repair();
+    }
+
+private:
+    struct Failure
+    {
+        std::shared_ptr<Commit> commit;
+        Error error;
+    };
+
+    CommitTicket submit(WriteBatch batch, Durability durability)
+    {
+        batch.setSeries(m_series);
+        return m_store.submit(std::move(batch), durability);
+    }
+
+    // Waits for all commits. The first failure is the cause of the others.
+    std::vector<Failure> failures()
+    {
+        std::vector<Failure> found;
+        for (const std::weak_ptr<Commit> &entry : m_commits) {
+            const std::shared_ptr<Commit> commit = entry.lock();
+            if (!commit)
+                continue;
+            if (const Result<void> done = m_store.wait(commit->ticket); !done)
+                found.push_back({commit, done.error()});
+        }
+        return found;
+    }
+
+    // The lock keeps other chains from submitting ahead of the repeated batches.
+    Result<void> repair()
+    {
+        StoreOutage::Waiter waiter(m_outage);
+        std::unique_lock lock(m_mutex);
+        for (auto failed = failures(); !failed.empty(); failed = failures()) {
+            const Failure &cause = failed.front();
+            if (!cause.commit->isWorthRepeating(cause.error))
+                return cause.error;
+            lock.unlock();
+            if (!waiter.pause(cause.error, m_halted))
+                return cause.error;
+            lock.lock();
+            m_series = std::make_shared<BatchSeries>(); // The old one fails every batch.
+            for (const Failure &failure : failures()) {
+                Commit &commit = *failure.commit;
+                if (failure.error.code == ErrorCode::Timeout)
+                    commit.batch.setPossiblyStored();
+                commit.duringOutage = DuringOutage::Wait;
+                commit.ticket = submit(commit.batch, commit.durability);
+            }
+        }
+        waiter.setSucceeded();
+        return {};
+    }
+
+    MessageStore &m_store;
+    StoreOutage &m_outage;
+    const std::stop_token m_halted;
+
+    std::mutex m_mutex; // Guards the members below and the commits.
+    std::shared_ptr<BatchSeries> m_series = std::make_shared<BatchSeries>();
+    std::vector<std::weak_ptr<Commit>> m_commits; // A commit expires once it has been awaited.
+};
+
+PendingCommits::PendingCommits(const CompiledChannel &parts, std::stop_token halted)
+    : m_journal(std::make_shared<Journal>(parts, std::move(halted)))
+{}
+
+PendingCommits PendingCommits::forChain() const
+{
+    return PendingCommits(m_journal);
+}
+
+void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutage duringOutage)
+{
+    if (auto commit = m_journal->append({std::move(batch), durability, duringOutage}))
+        m_commits.push_back(std::move(commit));
+}
+
+Result<void> PendingCommits::waitForAll()
+{
+    for (const std::shared_ptr<Commit> &commit : m_commits) {
+        if (Result<void> done = m_journal->wait(*commit); !done)
+            return done;
+    }
+    m_commits.clear();
+    return {};
+}
+
+void PendingCommits::add(const PendingCommits &other)
+{
+    m_commits.insert(m_commits.end(), other.m_commits.begin(), other.m_commits.end());
+}
+
+} // namespace millrace
