@@ -39,6 +39,12 @@ QString normalizeStatus(Response &response, bool queueEnabled)
     return reason;
 }
 
+QString missingContentError(const QString &content)
+{
+    return u"The message cannot be sent: its %1 content is missing from the database."_s.arg(
+        content);
+}
+
 } // namespace
 
 DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination,
@@ -51,8 +57,16 @@ DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destina
 
 DestinationProcessor::Processed DestinationProcessor::process()
 {
+    if (!m_message.damage.isEmpty()) {
+        return endUnsendable(m_stored == MessageStatus::Pending
+                                 ? u"The message was sent, but its response cannot be processed. "_s
+                                     + m_message.damage
+                                 : m_message.damage);
+    }
     if (m_stored == MessageStatus::Pending)
         return finishPending();
+    if (!m_message.raw)
+        return endUnsendable(missingContentError(u"source's Encoded"_s));
     if (transformsInQueue() && !m_destination.sendsDirectly())
         return queueUnsent();
     const auto verdict = transform();
@@ -81,6 +95,8 @@ DestinationProcessor::Processed DestinationProcessor::process()
 DestinationProcessor::Processed DestinationProcessor::retry()
 {
     m_stage = Stage::Queue;
+    if (!m_message.damage.isEmpty())
+        return endUnsendable(m_message.damage);
     // Clear the errors of earlier attempts.
     m_message.setError(ErrorKind::Processing, {});
     m_message.setError(ErrorKind::Response, {});
@@ -88,6 +104,8 @@ DestinationProcessor::Processed DestinationProcessor::retry()
     m_message.processedResponse.reset();
 
     if (transformsInQueue()) {
+        if (!m_message.raw)
+            return endUnsendable(missingContentError(u"source's Encoded"_s));
         m_message.transformed.reset();
         m_message.encoded.reset();
         const auto verdict = transform();
@@ -96,8 +114,12 @@ DestinationProcessor::Processed DestinationProcessor::retry()
         if (verdict != FilterTransformer::Verdict::Accepted)
             return endWithoutSend(verdict);
     } else if (!m_message.sent) {
+        if (m_message.encoded || !m_message.raw)
+            return endUnsendable(missingContentError(u"Sent"_s));
         return endUnsendable(u"Queued message has not yet been transformed, and "
                              "\"Include Filter/Transformer\" is off."_s);
+    } else if (m_settings.regenerateTemplate && !m_message.encoded) {
+        return endUnsendable(missingContentError(u"Encoded"_s));
     }
     Result<PropertyTree> properties = m_settings.regenerateTemplate
         ? Result<PropertyTree>(build())
@@ -222,15 +244,17 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
     return {rejected ? Outcome::Done : Outcome::Stop, std::move(batch)};
 }
 
+// Ends the chain too, because the next destination would inherit incomplete content and maps.
 DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QString &reason)
 {
     m_message.status = MessageStatus::Error;
     m_message.setError(ErrorKind::Processing, reason);
     logFailure(m_parts, m_message, reason);
+    publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
     batch.updateStatus(m_message, m_stored);
-    return {Outcome::Done, std::move(batch)};
+    return {Outcome::Stop, std::move(batch)};
 }
 
 // Stores the Sent and Response content. If a response transformer follows, PENDING is committed

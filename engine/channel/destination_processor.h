@@ -25,7 +25,7 @@ public:
     /// Whether the chain continues after this destination.
     enum class Outcome {
         Done, ///< The message has a final status or is QUEUED. The chain continues.
-        Stop, ///< The filter or transformer failed. The chain ends.
+        Stop, ///< The filter or transformer failed, or the content is damaged. The chain ends.
         Lost, ///< Halted, or a commit failed. The chain ends and the row is left for recovery.
     };
     /// The result of a run.

@@ -88,10 +88,12 @@ Result<void> MessageProcessor::process(ConnectorMessage received)
 Result<void> MessageProcessor::resume(const Message &unfinished)
 {
     takeStored(unfinished);
+    if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
+        failSource(m_source.damage);
     resumeChains(destinationSet());
     runChains();
     finish();
-    if (m_finished && !m_source.response)
+    if (m_finished && !m_source.response && m_source.damage.isEmpty())
         reply();
     return waitForFinalCommits();
 }
@@ -198,9 +200,11 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
-    if (!m_source.raw)
-        failSource(u"The message cannot be processed: the channel's storage mode "
-                   "kept no raw message when it was received."_s);
+    if (!m_source.damage.isEmpty())
+        failSource(m_source.damage);
+    else if (!m_source.raw)
+        failSource(u"The message cannot be processed: its Raw content is missing from the "
+                   "database, or the storage mode kept no raw message when it was received."_s);
     else if (runPreprocessor())
         processSource();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
@@ -259,12 +263,12 @@ bool MessageProcessor::runPreprocessor()
 // Ends the message with an error before its transformer runs.
 void MessageProcessor::failSource(const QString &error, const SourceLocation &location)
 {
-    m_source.status = MessageStatus::Error;
+    const MessageStatus previous = std::exchange(m_source.status, MessageStatus::Error);
     m_source.setError(ErrorKind::Processing, error, location);
     logFailure(m_parts, m_source, error);
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
     batch.storeErrors(m_source, ErrorKind::Processing);
-    batch.updateStatus(m_source, MessageStatus::Received);
+    batch.updateStatus(m_source, previous);
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
@@ -405,7 +409,8 @@ void MessageProcessor::finish()
     if (!complete || halted())
         return;
     ConnectorMessage merged = mergedMessage();
-    if (m_parts.postprocessor.valid() || m_parts.globalPostprocessor.valid()) {
+    const bool isIntact = m_source.damage.isEmpty();
+    if (isIntact && (m_parts.postprocessor.valid() || m_parts.globalPostprocessor.valid())) {
         const Message whole = wholeMessage();
         ScriptContext context = scriptContext(m_parts, merged, m_processing, m_pending);
         context.maps.connector = nullptr;
@@ -427,7 +432,8 @@ void MessageProcessor::finish()
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Finish);
     if (!m_source.postprocessorError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
-    batch.storeMaps(m_source);
+    if (isIntact)
+        batch.storeMaps(m_source);
     batch.markProcessed(m_source.messageId);
 
     const ChannelConfig &config = m_parts.config;
