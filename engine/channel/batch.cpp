@@ -2,6 +2,7 @@
 #include "engine/channel/batch.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/text/byte_order_mark.h"
 
@@ -29,6 +30,40 @@ DispatchResult answerOf(const DispatchResult &result)
     return answer;
 }
 
+// Reads past the messages that were accepted earlier. Returns the position of the next one.
+Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &splitter,
+                                   const QString &inputId)
+{
+    BatchPosition place;
+    place.inputId = inputId;
+    if (inputId.isEmpty())
+        return place;
+    const auto stored = parts.store->openReader()->batchPosition(parts.config.id, inputId);
+    if (!stored)
+        return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
+    if (!stored->has_value())
+        return place;
+    const BatchPosition &last = **stored;
+    for (; place.sequenceId <= last.sequenceId; ++place.sequenceId) {
+        const auto content = splitter.next();
+        if (!content)
+            return content.error();
+        if (!*content)
+            break;
+        place.bytes += (*content)->size();
+    }
+    if (place.bytes != last.bytes) {
+        forgetBatchPosition(parts, inputId);
+        return Error{
+            ErrorCode::Busy,
+            u"An interrupted batch now splits differently and will be read from its start"_s};
+    }
+    Log::warning("channel", u"An interrupted batch is resumed"_s,
+                 {{"channel", parts.config.name}, {"skipped", QString::number(last.sequenceId)}});
+    place.firstId = last.firstId;
+    return place;
+}
+
 } // namespace
 
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
@@ -43,14 +78,18 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         parts, envelope, {text, options.origin, options.maxMessageBytes});
     DispatchResult answer = answerOf({});
 
-    envelope.batch.emplace();
-    BatchPosition &place = *envelope.batch;
+    const Result<BatchPosition> first = skipAccepted(parts, *splitter, options.inputId);
+    if (!first)
+        return first.error();
+    BatchPosition &place = envelope.batch.emplace(*first);
+    answer.messageId = place.firstId.value_or(0);
     auto content = splitter->next();
     while (content && *content) {
         auto following = splitter->next();
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);
+        place.bytes += envelope.content.size();
         auto result = dispatch(envelope);
         if (!result)
             return result.error();
@@ -71,6 +110,16 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     if (!content)
         return content.error();
     return answer;
+}
+
+void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId)
+{
+    WriteBatch batch(parts.config.id, StorageSettings{});
+    batch.removeBatchPosition(inputId);
+    if (const auto removed = parts.store->commit(std::move(batch), Durability::Relaxed); !removed) {
+        Log::warning("channel", u"The position in a finished batch could not be deleted"_s,
+                     {{"channel", parts.config.name}, {"reason", removed.error().message}});
+    }
 }
 
 } // namespace millrace

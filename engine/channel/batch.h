@@ -17,8 +17,14 @@ using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
 /// splitter or dispatch error ends the batch: earlier messages stay processed and later ones are
 /// not read.
+///
+/// With `options.inputId`, continues after the stored position. Fails with Busy if the input no
+/// longer splits as it did; the next call then starts over.
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const DispatchOne &dispatch);
+
+/// Deletes the stored position of an input. Blocks; a failure is logged.
+void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId);
 
 } // namespace millrace

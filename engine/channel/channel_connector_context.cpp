@@ -2,6 +2,7 @@
 #include "engine/channel/channel_connector_context.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/script_contexts.h"
 
@@ -25,6 +26,11 @@ Result<DispatchResult> ChannelConnectorContext::dispatchStream(RawMessage envelo
                                                                const StreamOptions &options)
 {
     return channel().dispatchStream(std::move(envelope), payload, options);
+}
+
+void ChannelConnectorContext::forgetInput(const QString &inputId)
+{
+    forgetBatchPosition(channel().parts(), inputId);
 }
 
 Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)

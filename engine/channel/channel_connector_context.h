@@ -26,6 +26,7 @@ public:
     Result<DispatchResult> dispatch(RawMessage payload) override;
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options) override;
+    void forgetInput(const QString &inputId) override;
     Result<void> dispatchAll(const Fetch &fetch) override;
     Splitting splitting() const override;
     Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) override;

@@ -145,6 +145,10 @@ Result<void> MessageProcessor::create(RawMessage raw)
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
         m_source.sourceMap.insert(MapKey::batchSequenceId, qint32(raw.batch->sequenceId));
         m_source.sourceMap.insert(MapKey::batchComplete, raw.batch->isLast);
+        if (!raw.batch->inputId.isEmpty()) {
+            m_batchPosition = raw.batch;
+            m_batchPosition->firstId = raw.batch->firstId.value_or(*id);
+        }
     }
 
     // Stored with the message, so that a destination added later never receives it.
@@ -190,6 +194,9 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
     if (!m_source.responseError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Response);
+    // If neither recovery nor the source queue would finish the message, it counts only after T4.
+    if (m_batchPosition && (m_parts.storage.messageRecovery || whenStored))
+        batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
     if (whenStored)
         batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
     m_pending.submit(std::move(batch),
@@ -457,6 +464,11 @@ void MessageProcessor::finish()
     m_pending.submit(std::move(batch), m_processing.durability);
     if (defersContentRemoval(m_parts))
         submitRemoval(m_parts, m_processing, m_pending);
+    if (m_batchPosition) {
+        WriteBatch position(config.id, StorageSettings{}); // Stored in Disabled mode too.
+        position.storeBatchPosition(*m_batchPosition);
+        m_pending.submit(std::move(position), m_processing.durability);
+    }
     m_finished = true;
 }
 

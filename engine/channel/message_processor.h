@@ -86,6 +86,7 @@ private:
     ConnectorMessage m_source;
     std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.
     std::optional<Reprocessing> m_reprocessing;
+    std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;
     std::vector<ChainRun> m_runs;

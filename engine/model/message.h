@@ -37,6 +37,10 @@ struct BatchPosition
     std::optional<MessageId> firstId; ///< The batch's first message; unset for that message.
     int sequenceId = 1;
     bool isLast = false;
+    /// Identifies an input that can be read again, in at most 64 characters. If it is set, the
+    /// position is stored so that an interrupted batch can resume.
+    QString inputId = {};
+    qint64 bytes = 0; ///< The total size of the messages up to and including this one.
 };
 
 /// Identifies the stored message to reprocess, and whether the result replaces it.

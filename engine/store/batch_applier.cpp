@@ -350,6 +350,29 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
     return {};
 }
 
+Result<void> BatchApplier::run(const WriteBatch::StoreBatchPosition &operation)
+{
+    const Result<SqlStatement *> sql = statement(Sql::StoreBatchPosition);
+    if (!sql)
+        return sql.error();
+    (*sql)->bindCopy(1, operation.channelId);
+    (*sql)->bindCopy(2, operation.position.inputId);
+    bindOptional(**sql, 3, operation.position.firstId);
+    (*sql)->bind(4, qint64(operation.position.sequenceId));
+    (*sql)->bind(5, operation.position.bytes);
+    return (*sql)->post();
+}
+
+Result<void> BatchApplier::run(const WriteBatch::RemoveBatchPosition &operation)
+{
+    const Result<SqlStatement *> sql = statement(Sql::RemoveBatchPosition);
+    if (!sql)
+        return sql.error();
+    (*sql)->bindCopy(1, operation.channelId);
+    (*sql)->bindCopy(2, operation.inputId);
+    return (*sql)->post();
+}
+
 Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
                                          const ConnectorStatistics &difference)
 {
@@ -450,6 +473,13 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::StoreAttachment: // There is no foreign key, so check that the message exists.
         return "INSERT INTO d_ma@ (message_id, id, type, segment_id, attachment_size, content)"
                " SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1)";
+    case Sql::StoreBatchPosition:
+        return "INSERT INTO batch_position (channel_id, input_id, first_id, sequence_id, "
+               "total_size)"
+               " VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (channel_id, input_id) DO UPDATE"
+               " SET sequence_id = excluded.sequence_id, total_size = excluded.total_size";
+    case Sql::RemoveBatchPosition:
+        return "DELETE FROM batch_position WHERE channel_id = ?1 AND input_id = ?2";
     case Sql::AddStatistics:
         return "INSERT INTO d_ms@ AS s (metadata_id, server_id, received, received_lifetime, "
                "filtered, filtered_lifetime,"

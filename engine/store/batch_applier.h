@@ -64,6 +64,8 @@ private:
         RemoveAttachments,
         RemoveAttachment,
         StoreAttachment,
+        StoreBatchPosition,
+        RemoveBatchPosition,
         AddStatistics,
         StoreNextId,
         Count
@@ -82,6 +84,8 @@ private:
     Result<void> run(const WriteBatch::RemoveContent &operation);
     Result<void> run(const WriteBatch::RemoveAttachments &operation);
     Result<void> run(const WriteBatch::StoreAttachment &operation);
+    Result<void> run(const WriteBatch::StoreBatchPosition &operation);
+    Result<void> run(const WriteBatch::RemoveBatchPosition &operation);
 
     Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);
 

@@ -126,6 +126,9 @@ public:
     /// Like unfinishedIds(), for messages that have a PENDING destination.
     virtual Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after,
                                                       MessageId upTo, int limit) = 0;
+    /// Returns what WriteBatch::storeBatchPosition() last recorded for an input, if anything.
+    virtual Result<std::optional<BatchPosition>> batchPosition(const ChannelId &channelId,
+                                                               const QString &inputId) = 0;
     /// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
     virtual Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId,
                                                             MessageId messageId) = 0;

@@ -75,6 +75,8 @@ CREATE TABLE removed_channels (local_channel_id KEY PRIMARY KEY);
 CREATE TABLE channel (id VARCHAR(36) NOT NULL PRIMARY KEY, name TEXT NOT NULL, revision INT NOT NULL, channel BYTES NOT NULL);
 CREATE TABLE configuration (category VARCHAR(255) NOT NULL, name VARCHAR(255) NOT NULL, value TEXT,
     PRIMARY KEY (category, name));
+CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
+    sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id)) CLUSTERED;
 )sql";
 
 // Early workspaces lack this table, so it is created whenever it is missing.
@@ -86,6 +88,8 @@ CREATE INDEX IF NOT EXISTS event_date ON event (date_created);
 
 // The changes from version 1 to version 2, for the workspace and for each channel.
 constexpr const char *workspaceChanges2 = R"sql(
+CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
+    sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id)) CLUSTERED;
 UPDATE schema_version SET version = 2;
 )sql";
 constexpr const char *channelChanges2 = R"sql(

@@ -120,6 +120,26 @@ Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId,
         {since, std::max(0, limit)});
 }
 
+Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const ChannelId &channelId,
+                                                                     const QString &inputId)
+{
+    const Result<ChannelRows> channel = rowsOf(channelId);
+    if (!channel)
+        return channel.error();
+    Result<QSqlQuery> row = channel->connection.query(
+        u"SELECT first_id, sequence_id, total_size FROM batch_position"
+        " WHERE channel_id = ? AND input_id = ?"_s,
+        {channelId, inputId});
+    if (!row)
+        return row.error();
+    if (!row->next())
+        return std::optional<BatchPosition>();
+    return std::optional(BatchPosition{.firstId = row->value(0).toLongLong(),
+                                       .sequenceId = row->value(1).toInt(),
+                                       .inputId = inputId,
+                                       .bytes = row->value(2).toLongLong()});
+}
+
 Result<qint64> SqlMessageReader::count(const ChannelId &channelId)
 {
     const Result<ChannelRows> channel = rowsOf(channelId);

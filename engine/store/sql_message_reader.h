@@ -37,6 +37,8 @@ public:
                                                  MessageId upTo, int limit) override;
     Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after,
                                               MessageId upTo, int limit) override;
+    Result<std::optional<BatchPosition>> batchPosition(const ChannelId &channelId,
+                                                       const QString &inputId) override;
     Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId,
                                                     MessageId messageId) override;
     Result<Attachment> attachment(const ChannelId &channelId, MessageId messageId,

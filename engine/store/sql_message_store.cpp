@@ -228,6 +228,10 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
         if (const Result<void> removed = Schema::removeChannelNumber(connection, channelId);
             !removed)
             return removed;
+        if (const auto forgotten = connection.query(
+                u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId});
+            !forgotten)
+            return forgotten.error();
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
         return committed;

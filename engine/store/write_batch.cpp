@@ -205,6 +205,16 @@ void WriteBatch::storeAttachment(MessageId messageId, Attachment attachment)
         m_operations.push_back(StoreAttachment{messageId, std::move(attachment)});
 }
 
+void WriteBatch::storeBatchPosition(const BatchPosition &position)
+{
+    m_operations.push_back(StoreBatchPosition{m_channelId, position});
+}
+
+void WriteBatch::removeBatchPosition(const QString &inputId)
+{
+    m_operations.push_back(RemoveBatchPosition{m_channelId, inputId});
+}
+
 void WriteBatch::whenCommitted(std::function<void()> callback)
 {
     m_callbacks.push_back(std::move(callback));

@@ -96,6 +96,10 @@ public:
     /// Inserts or replaces an attachment. The batch fails with NotFound if the message is missing.
     void storeAttachment(MessageId messageId, Attachment attachment);
 
+    /// Records the last accepted message of the input `position.inputId`.
+    void storeBatchPosition(const BatchPosition &position);
+    void removeBatchPosition(const QString &inputId);
+
     /// Adds a callback that runs after a successful commit, in commit order, before
     /// MessageStore::wait() returns. It runs on the committing thread and must not block or throw.
     void whenCommitted(std::function<void()> callback);
@@ -211,10 +215,21 @@ public:
         MessageId messageId;
         Attachment attachment;
     };
+    struct StoreBatchPosition
+    {
+        ChannelId channelId;
+        BatchPosition position;
+    };
+    struct RemoveBatchPosition
+    {
+        ChannelId channelId;
+        QString inputId;
+    };
     using Operation =
         std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
                      DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
-                     MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment>;
+                     MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
+                     StoreBatchPosition, RemoveBatchPosition>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

@@ -53,6 +53,7 @@ private:
         {
             return m_fake.dispatchStream(std::move(envelope), payload, options);
         }
+        void forgetInput(const QString &) override {}
         Result<void> dispatchAll(const Fetch &) override { return needsRealChannel(); }
         Splitting splitting() const override
         {

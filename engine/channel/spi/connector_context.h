@@ -54,6 +54,8 @@ public:
     /// of `envelope` is Binary.
     virtual Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                                   const StreamOptions &options) = 0;
+    /// Discards the progress stored for StreamOptions::inputId. A failure is logged.
+    virtual void forgetInput(const QString &inputId) = 0;
     /// Produces messages that cannot be fetched a second time.
     using Fetch = std::function<Result<std::vector<RawMessage>>()>;
     /// Calls `fetch` and dispatches all of its messages, without replies, even if one fails or the

@@ -42,6 +42,9 @@ struct StreamOptions
     /// Called on the dispatching thread as soon as the message that answers the batch has been
     /// processed. If it is null, the dispatch returns that message's result instead.
     std::function<void(const DispatchResult &)> reply = {};
+    /// If set, messages that an earlier dispatch of the same input accepted are skipped, until
+    /// ConnectorContext::forgetInput(). At most 64 characters; must change with the content.
+    QString inputId = {};
 };
 
 } // namespace millrace

@@ -449,20 +449,22 @@ Result<void> FileReader::poll(const std::stop_token &stop)
 // Fails if the channel cannot accept messages now, which ends the poll.
 Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMap)
 {
-    if (const auto found = m_leftovers.find(file.path()); found != m_leftovers.end()) {
-        const Leftover leftover = std::move(found->second);
-        m_leftovers.erase(found);
-        if (leftover.state == file.state) {
-            applyAction(file, *leftover.how, leftover.sourceMap);
+    const bool isBatch = context().splitting() != Splitting::Off;
+    const QString inputId = isBatch ? fingerprintOf(file.path()) : QString();
+    const auto leftover = m_leftovers.extract(file.path());
+    if (leftover && leftover.mapped().state == file.state) {
+        applyAction(file, *leftover.mapped().how, leftover.mapped().sourceMap);
+    } else {
+        const auto how = isBatch ? takeBatch(file, sourceMap, inputId) : takeWhole(file, sourceMap);
+        if (!how)
+            return how.error();
+        if (!*how)
             return {};
-        }
-    }
-    const auto how = context().splitting() == Splitting::Off ? takeWhole(file, sourceMap)
-                                                             : takeBatch(file, sourceMap);
-    if (!how)
-        return how.error();
-    if (*how)
         applyAction(file, **how, sourceMap);
+    }
+    // This comes last, so that a crash before the move does not repeat the batch.
+    if (isBatch && !m_leftovers.contains(file.path()))
+        context().forgetInput(inputId);
     return {};
 }
 
@@ -491,7 +493,8 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
 }
 
 Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &file,
-                                                            const ValueMap &sourceMap)
+                                                            const ValueMap &sourceMap,
+                                                            const QString &inputId)
 {
     Result<File> opened = File::openForReading(file.path());
     if (!opened)
@@ -501,7 +504,8 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
     envelope.outputDurability = Durability::Durable;
-    const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text, {});
+    const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text,
+                                                                   {.inputId = inputId});
     if (bytes.error())
         return unreadable(file, *bytes.error());
     if (!result)

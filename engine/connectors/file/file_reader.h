@@ -38,7 +38,8 @@ struct FileReaderSettings
 };
 
 /// The File Reader source. Polls a local folder, dispatches each file, and then moves, deletes or
-/// leaves it. With Process Batch, files are split while being read.
+/// leaves it. With Process Batch, files are split while being read, and an interrupted file resumes
+/// after its last accepted message.
 ///
 /// A file is moved or deleted only after its message is stored and its output synced, so a crash
 /// can duplicate a message but not lose it. A file is left for the next poll if it changed during
@@ -77,7 +78,8 @@ private:
     Result<const AfterProcessingAction *> takeWhole(const FoundFile &file,
                                                     const ValueMap &sourceMap);
     Result<const AfterProcessingAction *> takeBatch(const FoundFile &file,
-                                                    const ValueMap &sourceMap);
+                                                    const ValueMap &sourceMap,
+                                                    const QString &inputId);
     const AfterProcessingAction *unreadable(const FoundFile &file, const Error &error);
     Result<const AfterProcessingAction *> refused(const FoundFile &file, const Error &error);
     Result<QByteArray> read(const FoundFile &file) const;

@@ -4,6 +4,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 
+#include <QCryptographicHash>
 #include <QFile>
 #include <QFileInfo>
 
@@ -177,6 +178,21 @@ std::optional<FileState> stateOf(const File &file)
     if (fstat(file.fd(), &status) != 0 || !S_ISREG(status.st_mode))
         return std::nullopt;
     return stateFrom(status);
+}
+
+// The device number is left out because it can change at a reboot.
+QString fingerprintOf(const QByteArray &path)
+{
+    struct stat status = {};
+    if (::stat(path.constData(), &status) != 0)
+        return {};
+    QByteArray identity = path;
+    for (const qint64 number :
+         {qint64(status.st_ino), qint64(status.st_size), stateFrom(status).modified,
+          qint64(status.st_ctim.tv_sec), qint64(status.st_ctim.tv_nsec)})
+        identity += ' ' + QByteArray::number(number);
+    return QString::fromLatin1(
+        QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex());
 }
 
 Result<void> moveFile(const QByteArray &from, const QByteArray &to)

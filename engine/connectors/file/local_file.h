@@ -61,6 +61,9 @@ FileState stateFrom(const struct stat &status);
 /// Returns the state of a regular file, following links, or nothing if there is none.
 std::optional<FileState> stateOf(const QByteArray &path);
 std::optional<FileState> stateOf(const File &file);
+/// Returns 64 characters that identify this version of a file across restarts, or an empty string
+/// if there is no such file. A copy gets another value, even with the same name and times.
+QString fingerprintOf(const QByteArray &path);
 
 /// Moves a file durably, creating missing folders and replacing an existing target. Across file
 /// systems, the copy is synced before the original is deleted. Moving a file onto itself does
