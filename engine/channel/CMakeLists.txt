@@ -29,6 +29,7 @@ millrace_add_module(millrace_channel
         filter_transformer.cpp
         message_processor.cpp
         metadata_columns.cpp
+        outgoing_properties.cpp
         pending_commits.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp
@@ -44,6 +45,7 @@ millrace_add_module(millrace_channel
         spi/connector_registry.cpp
         spi/poll_schedule.cpp
         spi/polling_source.cpp
+        spi/rendered_text.cpp
         spi/template_text.cpp
         spi/template_values.cpp
         store_outage.cpp

@@ -7,39 +7,14 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/destination_processor.h"
-#include "engine/channel_xml/xml_tree.h"
 
 namespace millrace {
 
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
                          Compiled compiled)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
-      m_propertiesClass(config.properties.attribute("class")), m_compiled(std::move(compiled))
-{
-    for (const PropertySpec &spec : type.properties) {
-        if (spec.use != PropertyUse::Template)
-            continue;
-        if (const PropertyTree *element = m_config.properties.find(spec.key)) {
-            m_templatePaths.push_back(spec.key);
-            std::vector<size_t> children;
-            addTemplates(spec.key, *element, children);
-        }
-    }
-}
-
-// In a table such as the HTTP headers, both names and values are templates.
-void Destination::addTemplates(const QByteArray &path, const PropertyTree &element,
-                               std::vector<size_t> &children)
-{
-    for (size_t i = 0; i < element.children.size(); ++i) {
-        children.push_back(i);
-        addTemplates(path, element.children[i], children);
-        children.pop_back();
-    }
-    TemplateText text(element.text);
-    if (text.hasReferences())
-        m_templates.push_back({path, children, std::move(text)});
-}
+      m_properties(config.properties, type), m_compiled(std::move(compiled))
+{}
 
 Result<void> Destination::start(const CompiledChannel &parts)
 {
@@ -124,51 +99,13 @@ bool Destination::waitForRetry(std::stop_token halted)
     return !isStopped() && !halted.stop_requested();
 }
 
-PropertyTree Destination::outgoingProperties(const TemplateScope &scope) const
-{
-    PropertyTree properties = m_config.properties;
-    for (const Template &each : m_templates) {
-        PropertyTree *element = properties.find(each.path);
-        for (const size_t child : each.children)
-            element = &element->children[child];
-        element->text = each.text.render(scope);
-    }
-    return properties;
-}
-
-QByteArray Destination::toSent(PropertyTree properties) const
-{
-    properties.name = m_propertiesClass;
-    std::erase_if(properties.attributes,
-                  [](const auto &attribute) { return attribute.first == "class"; });
-    return writeProperties(properties);
-}
-
-Result<PropertyTree> Destination::fromSent(const QByteArray &sent) const
-{
-    auto properties = readXml(sent);
-    if (!properties)
-        return Error{ErrorCode::Invalid,
-                     u"The stored Sent content can't be read: "_s + properties.error().message};
-    if (properties->name != m_propertiesClass) {
-        return Error{
-            ErrorCode::Invalid,
-            u"Mismatched connector properties: the message was queued for another "
-            "type of connector.\nFound: %1\nExpected: %2"_s.arg(
-                QString::fromUtf8(properties->name), QString::fromUtf8(m_propertiesClass))};
-    }
-    properties->name = m_config.properties.name;
-    properties->attributes.emplace_back("class", m_propertiesClass);
-    return std::move(*properties);
-}
-
 std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &parts,
                                                          const ConnectorMessage &message,
                                                          const PropertyTree &properties) const
 {
     std::optional<PropertyTree> replaced;
     Reattacher reattacher(parts, message);
-    for (const QByteArray &path : m_templatePaths) {
+    for (const QByteArray &path : m_properties.contentKeys()) {
         const QByteArray text = properties.value(path);
         if (!hasAttachmentTokens(text))
             continue;

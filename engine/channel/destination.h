@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/outgoing_properties.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/channel/spi/template_text.h"
 
 #include <chrono>
 #include <condition_variable>
@@ -80,13 +80,7 @@ public:
     /// Sleeps for the retry interval. Returns false if the destination was stopped or halted.
     bool waitForRetry(std::stop_token halted);
 
-    /// Returns the connector's properties with their templates rendered.
-    PropertyTree outgoingProperties(const TemplateScope &scope) const;
-    /// Serializes `properties` as Sent content, with the properties class as the root element.
-    QByteArray toSent(PropertyTree properties) const;
-    /// Parses Sent content. Fails with Invalid if it is malformed or belongs to another connector
-    /// type.
-    Result<PropertyTree> fromSent(const QByteArray &sent) const;
+    const OutgoingProperties &properties() const { return m_properties; }
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
     /// tokens. A failure to read attachments is logged.
     std::optional<PropertyTree> withAttachments(const CompiledChannel &parts,
@@ -96,20 +90,8 @@ public:
 private:
     const ConnectorConfig m_config;
     const DestinationSettings m_settings;
-    const QByteArray m_propertiesClass;
+    const OutgoingProperties m_properties;
     Compiled m_compiled;
-    /// A template at property `path`, reached from there through the child indexes in `children`.
-    struct Template
-    {
-        QByteArray path;
-        std::vector<size_t> children;
-        TemplateText text;
-    };
-    void addTemplates(const QByteArray &path, const PropertyTree &element,
-                      std::vector<size_t> &children);
-
-    std::vector<QByteArray> m_templatePaths; ///< Properties that allow templates.
-    std::vector<Template> m_templates; ///< Texts in them that contain references.
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/attempt_journal.h"
+#include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/metadata_columns.h"
@@ -75,7 +76,9 @@ DestinationProcessor::Processed DestinationProcessor::process()
     if (verdict != FilterTransformer::Verdict::Accepted)
         return endWithoutSend(verdict);
 
-    const PropertyTree properties = build();
+    const Result<PropertyTree> properties = build();
+    if (!properties)
+        return endRefused(properties.error().message);
     if (!m_destination.sendsDirectly())
         return queueUnsent();
     if (const auto settled = m_pending.waitForAll(); !settled)
@@ -85,7 +88,7 @@ DestinationProcessor::Processed DestinationProcessor::process()
         const Destination::DirectSend allowed(m_destination);
         if (!allowed)
             return queueUnsent();
-        response = send(properties);
+        response = send(*properties);
     }
     if (response.status != MessageStatus::Sent && halted())
         return {Outcome::Lost, std::nullopt};
@@ -122,10 +125,13 @@ DestinationProcessor::Processed DestinationProcessor::retry()
         return endUnsendable(missingContentError(u"Encoded"_s));
     }
     Result<PropertyTree> properties = m_settings.regenerateTemplate
-        ? Result<PropertyTree>(build())
-        : m_destination.fromSent(m_message.sent->data);
+        ? build()
+        : m_destination.properties().fromSent(m_message.sent->data,
+                                              {&m_message, sharedMaps(m_parts)});
+    if (!properties && properties.error().code == ErrorCode::Busy)
+        return keepQueued(properties.error().message);
     if (!properties)
-        return endUnsendable(properties.error().message);
+        return endRefused(properties.error().message);
 
     const ThreadName name(m_destination.threadName());
     Response response = attempt(outgoing(*properties));
@@ -143,11 +149,14 @@ FilterTransformer::Verdict DestinationProcessor::transform()
     return verdict;
 }
 
-PropertyTree DestinationProcessor::build()
+Result<PropertyTree> DestinationProcessor::build()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-    PropertyTree properties = m_destination.outgoingProperties({&m_message, sharedMaps(m_parts)});
-    m_message.sent = Content{m_destination.toSent(properties), {}};
+    Result<PropertyTree> properties = m_destination.properties().render(
+        {&m_message, sharedMaps(m_parts)});
+    if (!properties)
+        return properties;
+    m_message.sent = Content{m_destination.properties().toSent(*properties), {}};
     m_isBuilt = true;
     return properties;
 }
@@ -255,6 +264,30 @@ DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QStrin
     batch.storeErrors(m_message);
     batch.updateStatus(m_message, m_stored);
     return {Outcome::Stop, std::move(batch)};
+}
+
+// Ends a message whose settings could not be built. As after a failed send, the chain continues.
+DestinationProcessor::Processed DestinationProcessor::endRefused(const QString &reason)
+{
+    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+                                 Response{MessageStatus::Error, {}, reason, reason});
+    std::optional<WriteBatch> batch = endUnsendable(reason).last;
+    storeBuilt(*batch);
+    batch->storeMaps(m_message);
+    return {Outcome::Done, std::move(batch)};
+}
+
+// Records why a queued message must wait for the user. The response transformer does not run.
+DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &reason)
+{
+    m_message.setError(ErrorKind::Processing, reason);
+    m_parts.host->connectionChanged(m_parts.config.id, m_message.metaDataId,
+                                    ConnectionState::Failure, reason);
+    publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
+    WriteBatch batch = newBatch();
+    batch.storeErrors(m_message);
+    batch.updateStatus(m_message, m_stored);
+    return {Outcome::Done, std::move(batch)};
 }
 
 // Stores the Sent and Response content. If a response transformer follows, PENDING is committed

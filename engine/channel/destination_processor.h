@@ -44,13 +44,15 @@ private:
     enum class Stage { Chain, Queue };
 
     FilterTransformer::Verdict transform();
-    PropertyTree build();
+    Result<PropertyTree> build();
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(const PropertyTree &properties);
     Response attempt(const OutgoingMessage &outgoing);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
+    Processed endRefused(const QString &reason);
+    Processed keepQueued(const QString &reason);
     Processed endSent(Response response);
     Processed finishPending();
     Processed endTransformed(Response response, WriteBatch batch);

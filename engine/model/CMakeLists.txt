@@ -12,6 +12,7 @@ millrace_add_module(millrace_model
         code_template.cpp
         configuration_file.cpp
         credential_mask.cpp
+        credentials.cpp
         error_text.cpp
         event.cpp
         import_review.cpp

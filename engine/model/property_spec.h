@@ -40,6 +40,25 @@ enum class PropertyKind {
 /// Whether a value is used as written or rendered as a Velocity template before each send.
 enum class PropertyUse { Literal, Template };
 
+/// What a rendered template is used as. This determines which message data it accepts; see
+/// docs/templates.md.
+enum class TemplateTarget {
+    Undeclared, ///< Follows from the kind; see targetOf().
+    Content, ///< Any bytes. The connector must frame or encode them safely.
+    Line, ///< One line, such as a header value.
+    Number,
+    UserName, ///< Resolved together with the password.
+    Password, ///< Resolved when sending, and never stored.
+    Headers, ///< A table of header names and values.
+    Parameters, ///< A table whose names and values the connector encodes.
+    Folder,
+    FileName, ///< A path below a folder.
+    Url,
+    Host,
+    Port,
+    Channel,
+};
+
 /// A form may collapse Rare settings, provided that it still shows their values.
 enum class PropertyRank { Usual, Rare };
 
@@ -87,6 +106,24 @@ struct PropertySpec
     std::function<std::optional<QString>(const QByteArray &)> validate = {};
     PropertyRank rank = PropertyRank::Usual;
     PropertyGroup group = PropertyGroup::Automatic;
+    TemplateTarget target = TemplateTarget::Undeclared; ///< Used only for templates.
 };
+
+/// Returns the target that `spec` declares, or else the one that its kind implies, if any.
+inline TemplateTarget targetOf(const PropertySpec &spec)
+{
+    if (spec.target != TemplateTarget::Undeclared)
+        return spec.target;
+    switch (spec.kind) {
+    case PropertyKind::Number:
+    case PropertyKind::Duration: return TemplateTarget::Number;
+    case PropertyKind::Password: return TemplateTarget::Password;
+    case PropertyKind::Folder: return TemplateTarget::Folder;
+    case PropertyKind::HostName: return TemplateTarget::Host;
+    case PropertyKind::Port: return TemplateTarget::Port;
+    case PropertyKind::Channel: return TemplateTarget::Channel;
+    default: return TemplateTarget::Undeclared;
+    }
+}
 
 } // namespace millrace

@@ -27,7 +27,7 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     : m_session(session), m_code(session.m_multi && session.m_easy ? CURLE_OK : CURLE_FAILED_INIT)
 {
     set(CURLOPT_ERRORBUFFER, static_cast<char *>(m_errorText));
-    set(CURLOPT_URL, url.constData());
+    setText(CURLOPT_URL, url);
     set(CURLOPT_PROTOCOLS_STR, protocols);
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_PROXY, "");
@@ -46,10 +46,26 @@ CurlTransfer::~CurlTransfer()
         curl_slist_free_all(list);
 }
 
+// libcurl would silently use only the text before the NUL.
+void CurlTransfer::rejectNul(const QByteArray &text)
+{
+    if (!text.contains('\0'))
+        return;
+    m_code = CURLE_URL_MALFORMAT;
+    qstrncpy(m_errorText, "an address or credential contains a NUL character", sizeof m_errorText);
+}
+
+void CurlTransfer::setText(CURLoption option, const QByteArray &text)
+{
+    rejectNul(text);
+    set(option, text.constData());
+}
+
 void CurlTransfer::setList(CURLoption option, const QByteArrayList &items)
 {
     curl_slist *&list = m_lists.emplace_back(nullptr);
     for (const QByteArray &item : items) {
+        rejectNul(item);
         if (curl_slist *longer = curl_slist_append(list, item.constData()))
             list = longer;
         else

@@ -53,6 +53,8 @@ public:
         if (m_code == CURLE_OK)
             m_code = curl_easy_setopt(m_session.m_easy, option, value);
     }
+    /// Sets a string option. If `text` contains NUL, perform() fails with Invalid.
+    void setText(CURLoption option, const QByteArray &text);
     /// Sets an option that takes a list of strings.
     void setList(CURLoption option, const QByteArrayList &items);
     /// Limits how long the peer may be inactive once connected. Zero, the default, means no limit.
@@ -72,6 +74,7 @@ private:
 
     static int onConnected(void *self, char *, char *, int, int);
     static int onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
+    void rejectNul(const QByteArray &text);
     Result<void> waitUntilDone();
     Error error() const;
 

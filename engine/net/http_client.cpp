@@ -22,13 +22,6 @@ auto headerNamed(QByteArrayView name)
         [name](const auto &header) { return name.compare(header.first, Qt::CaseInsensitive) == 0; };
 }
 
-bool isToken(const QByteArray &name)
-{
-    return !name.isEmpty() && std::all_of(name.begin(), name.end(), [](char c) {
-        return c > ' ' && c < 127 && !QByteArrayView("()<>@,;:\\\"/[]?={}").contains(c);
-    });
-}
-
 // Formats the headers for libcurl, where "Name;" is an empty header and "Name:" removes a default.
 Result<QByteArrayList> headerLines(HttpHeaders headers)
 {
@@ -36,7 +29,7 @@ Result<QByteArrayList> headerLines(HttpHeaders headers)
     removeHeader(headers, "Transfer-Encoding");
     QByteArrayList lines;
     for (auto &[name, value] : headers) {
-        if (!isToken(name))
+        if (!isHttpToken(name))
             return Error{ErrorCode::Invalid,
                          u"\"%1\" is not a valid header name"_s.arg(QString::fromUtf8(name))};
         // A line break in a value would inject another header.
@@ -57,7 +50,7 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.setIdleTimeout(request.idleTimeout);
     transfer.set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
     transfer.set(CURLOPT_PATH_AS_IS, 1L);
-    transfer.set(CURLOPT_PROXY, request.proxy.constData());
+    transfer.setText(CURLOPT_PROXY, request.proxy);
     transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
     if (!request.verifiesCertificate) {
@@ -194,6 +187,13 @@ void applyRedirect(HttpRequest &request, const HttpResponse &response)
 
 } // namespace
 
+bool isHttpToken(const QByteArray &name)
+{
+    return !name.isEmpty() && std::all_of(name.begin(), name.end(), [](char c) {
+        return c > ' ' && c < 127 && !QByteArrayView("()<>@,;:\\\"/[]?={}").contains(c);
+    });
+}
+
 QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name)
 {
     const auto found = std::find_if(headers.begin(), headers.end(), headerNamed(name));
@@ -216,7 +216,7 @@ HttpClient::~HttpClient() = default;
 
 Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &cancellation)
 {
-    if (!isToken(request.method)) {
+    if (!isHttpToken(request.method)) {
         return fail(HttpFailure::InvalidRequest,
                     {ErrorCode::Invalid,
                      u"\"%1\" is not a valid method"_s.arg(QString::fromUtf8(request.method))});

@@ -25,6 +25,8 @@ QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name);
 bool hasHeader(const HttpHeaders &headers, QByteArrayView name);
 /// Removes all values of header `name`, ignoring case.
 void removeHeader(HttpHeaders &headers, QByteArrayView name);
+/// Returns whether `name` is valid as a method or header name (RFC 9110, section 5.6.2).
+bool isHttpToken(const QByteArray &name);
 
 /// A user name and password in UTF-8.
 struct HttpCredentials

@@ -78,6 +78,11 @@ Result<QByteArray> mailText(const Mail &mail, const QString &date)
         if (header.contains(QLatin1Char('\r')) || header.contains(QLatin1Char('\n')))
             return Error{ErrorCode::Invalid, u"An address or the subject contains a line break"_s};
     }
+    for (const QString &address : mail.to + mail.cc + QStringList{mail.from}) {
+        // Whatever followed the bracket would become parameters of the SMTP command.
+        if (bareAddress(address).contains('>'))
+            return Error{ErrorCode::Invalid, u"An address contains an unmatched \">\""_s};
+    }
     const std::optional<Charset> charset = Charset::find(mail.charset);
     if (!charset)
         return Error{ErrorCode::Invalid, u"The character set %1 is not known"_s.arg(mail.charset)};
@@ -115,10 +120,10 @@ Result<void> sendMail(const SmtpServer &server, const Mail &mail, const Cancella
     if (server.security == SmtpServer::Security::StartTls)
         transfer.set(CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
     if (!server.user.isEmpty()) {
-        transfer.set(CURLOPT_USERNAME, server.user.toUtf8().constData());
-        transfer.set(CURLOPT_PASSWORD, server.password.toUtf8().constData());
+        transfer.setText(CURLOPT_USERNAME, server.user.toUtf8());
+        transfer.setText(CURLOPT_PASSWORD, server.password.toUtf8());
     }
-    transfer.set(CURLOPT_MAIL_FROM, sender.constData());
+    transfer.setText(CURLOPT_MAIL_FROM, sender);
     transfer.setList(CURLOPT_MAIL_RCPT, recipients);
     transfer.set(CURLOPT_UPLOAD, 1L);
     transfer.set(CURLOPT_READFUNCTION, &readMail);

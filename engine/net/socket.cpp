@@ -45,6 +45,8 @@ Result<AddressList> resolve(const QString &host, quint16 port, int flags)
     hints.ai_socktype = SOCK_STREAM;
     hints.ai_flags = flags | AI_NUMERICSERV;
     const QByteArray name = host.toUtf8();
+    if (name.contains('\0'))
+        return Error{ErrorCode::Invalid, u"the address contains a NUL character"_s};
     const QByteArray service = QByteArray::number(port);
     addrinfo *list = nullptr;
     const int error = getaddrinfo(name.isEmpty() ? nullptr : name.constData(), service.constData(),

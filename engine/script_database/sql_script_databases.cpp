@@ -12,6 +12,7 @@
 #include <QSqlRecord>
 #include <QVariant>
 
+#include <algorithm>
 #include <atomic>
 #include <limits>
 
@@ -160,6 +161,13 @@ private:
     {
         if (m_name.isEmpty())
             return Error{ErrorCode::Io, u"The connection is closed"_s};
+        // The drivers would cut the text off there, along with any WHERE clause after it.
+        const auto hasNul = [](const Value &value) {
+            return !value.get<QByteArray>() && value.toText().contains(QChar());
+        };
+        if (statement.contains(QChar())
+            || (m_isPostgres && std::ranges::any_of(parameters, hasNul)))
+            return Error{ErrorCode::Invalid, u"The statement contains a NUL character"_s};
         query.setForwardOnly(true);
         bool ran;
         if (parameters.empty()) {
@@ -220,6 +228,10 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(const Addres
         url->user = address.user;
     if (!address.password.isEmpty())
         url->password = address.password;
+    for (const QString &text : {url->database, url->host, url->user, url->password}) {
+        if (text.contains(QChar()))
+            return Error{ErrorCode::Invalid, u"The connection settings contain a NUL character"_s};
+    }
     if (url->driver == JdbcUrl::Driver::PostgreSql
         && !QSqlDatabase::isDriverAvailable(u"QPSQL"_s)) {
         return Error{ErrorCode::NotFound,

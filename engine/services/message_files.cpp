@@ -67,8 +67,7 @@ QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelCo
     name.replace(QLatin1String("${connector}"), QString::number(content.connector));
     name.replace(QLatin1String("${channelId}"), channel.id);
     name.replace(QLatin1String("${channelName}"), channel.name);
-    name.replace(QLatin1Char('/'), QLatin1Char('_'));
-    return name == QLatin1String(".") || name == QLatin1String("..") ? u"_"_s : name;
+    return confinedFileName(name);
 }
 
 void maskForExport(Message &message, const ExportRequest &request)
@@ -133,6 +132,12 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
     }
     document.message = std::move(*message);
     return document;
+}
+
+QString confinedFileName(QString name)
+{
+    name.replace(QLatin1Char('/'), QLatin1Char('_')).replace(QChar(), QLatin1Char('_'));
+    return name == "."_L1 || name == ".."_L1 ? u"_"_s : name;
 }
 
 Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)

@@ -9,6 +9,9 @@ namespace millrace {
 
 class DeploymentRegistry;
 
+/// Returns `name` as a single path component that cannot lead out of its folder.
+QString confinedFileName(QString name);
+
 /// Exports stored messages to files and imports them again.
 ///
 /// Methods block until they finish or `control` stops them. They fail with NotFound for an unknown

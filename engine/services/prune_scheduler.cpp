@@ -221,7 +221,8 @@ PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel,
         // Each attempt needs its own file, because an earlier one may have archived and removed
         // messages.
         const QString path = u"%1/%2/messages%3.jsonl"_s.arg(
-            archiveFolder, channel.id, attempt == 1 ? QString() : u"-%1"_s.arg(attempt));
+            archiveFolder, confinedFileName(channel.id),
+            attempt == 1 ? QString() : u"-%1"_s.arg(attempt));
         DataPruner::Archive archive;
         if (!archiveFolder.isEmpty()) {
             archive = [&](MessageReader &reader,

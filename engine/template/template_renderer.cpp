@@ -122,11 +122,10 @@ private:
 Result<QByteArray> TemplateRenderer::render(const TemplateTree &tree)
 {
     addMacros(tree);
-    QByteArray out;
-    renderBlock(tree.statements, out);
+    renderBlock(tree.statements, m_output);
     if (m_error)
         return *m_error;
-    return out;
+    return std::move(m_output);
 }
 
 void TemplateRenderer::addMacros(const TemplateTree &tree)
@@ -181,9 +180,12 @@ void TemplateRenderer::renderReference(const TemplateStatement &statement, QByte
         put(out, (value.isNull() ? "\\" : "") + reference.written);
     } else if (value.isNull()) {
         put(out, half);
-        put(out, reference.isQuiet ? QByteArray() : reference.written);
+        if (reference.isQuiet)
+            substitute(out, reference.root, {});
+        else
+            put(out, reference.written);
     } else {
-        put(out, textOf(value));
+        substitute(out, reference.root, textOf(value));
     }
 }
 
@@ -300,7 +302,10 @@ TemplateRenderer::Flow TemplateRenderer::renderEvaluate(const TemplateStatement 
     m_evaluated.push_back(std::make_shared<const TemplateTree>(std::move(*tree)));
     const TemplateTree &evaluated = *m_evaluated.back();
     addMacros(evaluated);
-    return renderBlock(evaluated.statements, out);
+    QByteArray result;
+    const Flow flow = renderBlock(evaluated.statements, result);
+    substitute(out, {}, result);
+    return flow;
 }
 
 // As in Velocity, an impossible assignment is ignored.
@@ -518,6 +523,13 @@ void TemplateRenderer::put(QByteArray &out, QByteArrayView text)
     Budget::charge(text.size());
     if (spendBytes(text.size()))
         out += text;
+}
+
+void TemplateRenderer::substitute(QByteArray &out, const QByteArray &name, QByteArrayView text)
+{
+    if (&out == &m_output)
+        m_context.substituted(name, out.size(), text);
+    put(out, text);
 }
 
 bool TemplateRenderer::spend(qint64 steps)

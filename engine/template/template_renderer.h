@@ -56,6 +56,7 @@ private:
     QByteArray textOf(const TemplateValue &value);
 
     void put(QByteArray &out, QByteArrayView text);
+    void substitute(QByteArray &out, const QByteArray &name, QByteArrayView text);
     bool spend(qint64 steps);
     bool spendBytes(qint64 bytes);
     void exceed(const QString &why);
@@ -64,6 +65,7 @@ private:
 
     TemplateContext &m_context;
     TemplateLimits m_remaining;
+    QByteArray m_output; ///< The result, as opposed to intermediate strings.
     QHash<QByteArray, TemplateValue> m_variables; ///< Assigned variables and cached lookups.
     QHash<QByteArray, const TemplateMacro *> m_macros;
     /// Keeps the trees of #evaluate alive, because m_macros may point into them.

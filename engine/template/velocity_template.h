@@ -21,6 +21,11 @@ public:
     /// Returns the value of `name`, or nullopt if it is undefined. Values are cached for the
     /// rendering.
     virtual std::optional<TemplateValue> find(const QByteArray &name) = 0;
+    /// Reports that the `text` at byte `offset` of the output came from a reference to `name`, or
+    /// from #evaluate if `name` is empty. All other output is the template's own text.
+    virtual void substituted(const QByteArray & /*name*/, qsizetype /*offset*/,
+                             QByteArrayView /*text*/)
+    {}
 };
 
 /// The budget of one rendering, which protects against endless loops and unbounded output.

@@ -52,7 +52,8 @@ private Q_SLOTS:
         harness.configurationMap().replace({{u"inbox"_s, u"/new"_s}});
         const ConnectorContext &source = *harness.channel().parts().connectorContexts.front();
         QVERIFY(source.config().isSource());
-        QCOMPARE(source.render(TemplateText("${inbox}")), QByteArray("/new"));
+        QCOMPARE(source.render(TemplateText("${inbox}"), TemplateTarget::Folder).value(),
+                 QByteArray("/new"));
     }
 };
 

@@ -42,6 +42,19 @@ private Q_SLOTS:
              "!= null) s.push(l); r.close(); return s.join() + new "
              "java.io.File('@DIR@/a').length();",
              "é,b4"},
+            {"a NUL does not cut a path short",
+             "try { FileUtil.write('@DIR@/a\\0.txt', false, 'x'); } catch (e) { return "
+             "/NUL/.test(e) + ',' + new java.io.File('@DIR@/a').exists(); }",
+             "true,false"},
+            {"a NUL does not cut a program's argument short",
+             "try { new java.lang.ProcessBuilder('true', 'a\\0b').start(); } catch (e) { return "
+             "String(/NUL/.test(e)); }",
+             "true"},
+            {"a temporary file stays in its folder",
+             "var d = new java.io.File('@DIR@/d'); d.mkdirs(); try { "
+             "java.io.File.createTempFile('../abc', '.tmp', d); } catch (e) {} return "
+             "String(d.getParentFile().list().length);",
+             "1"},
             {"FileWriter appends",
              "for (var i = 0; i < 2; i++) { var w = new java.io.FileWriter('@DIR@/a', true); "
              "w.write('x'); w.close(); } return FileUtil.read('@DIR@/a');",

@@ -46,6 +46,15 @@ private Q_SLOTS:
             u"2,2,1,Ann,1.5,false,2,O'Hara,0,true"_s);
     }
 
+    void nulDoesNotCutOffAStatement()
+    {
+        QCOMPARE(
+            returned("db.executeUpdate('CREATE TABLE t AS SELECT 1 AS a');"
+                     "try { db.executeUpdate('DELETE FROM t\\0 WHERE a = 2'); } catch (e) { return "
+                     "/NUL/.test(e) + ',' + db.executeCachedQuery('SELECT a FROM t').size(); }"),
+            u"true,1"_s);
+    }
+
     void javaListsAsParameters()
     {
         QCOMPARE(

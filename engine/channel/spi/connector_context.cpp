@@ -22,13 +22,17 @@ Value ConnectorContext::variable(const ConnectorMessage &message, const QString 
     return sharedMaps().shared(name);
 }
 
-QByteArray ConnectorContext::render(const TemplateText &text, const ValueMap &sourceMap) const
+Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTarget target,
+                                            const ValueMap &sourceMap) const
 {
     ConnectorMessage message;
     message.channelId = m_channelId;
     message.channelName = m_channelName;
     message.sourceMap = sourceMap;
-    return text.render({&message, sharedMaps()});
+    const RenderedText rendered = text.trace({&message, sharedMaps()});
+    if (const Result<void> checked = rendered.check(target); !checked)
+        return checked.error();
+    return rendered.text;
 }
 
 QByteArray ConnectorContext::encode(const QByteArray &text, const Charset &charset,

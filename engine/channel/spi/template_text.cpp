@@ -17,12 +17,17 @@ namespace millrace {
 
 namespace {
 
+// The configuration map values that references last resolved to, by the name of the reference.
+using ConfiguredTexts = QHash<QByteArray, QByteArray>;
+
 // Implements $maps.get('key'). As in OIE, the lookup order differs from that of plain names: the
 // global channel map precedes the response map.
 class MapsTool final : public TemplateObject
 {
 public:
-    explicit MapsTool(const TemplateScope &scope) : m_scope(scope) {}
+    MapsTool(const TemplateScope &scope, ConfiguredTexts &configured)
+        : m_scope(scope), m_configured(configured)
+    {}
     QByteArray className() const override { return "com.mirth.connect.util.ValueReplacer.MapTool"; }
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
@@ -30,8 +35,12 @@ public:
             return {};
         const QString key = QString::fromUtf8(arguments[0].text());
         const ScriptMaps &maps = m_scope.maps;
-        if (maps.configuration && maps.configuration->contains(key))
-            return TemplateCall::done(toTemplateValue(maps.configuration->value(key)));
+        if (maps.configuration && maps.configuration->contains(key)) {
+            const TemplateValue value = toTemplateValue(maps.configuration->value(key));
+            m_configured.insert("maps", value.text());
+            return TemplateCall::done(value);
+        }
+        m_configured.remove("maps");
         for (const SharedMap *map : {maps.global, maps.globalChannel}) {
             if (map && map->contains(key))
                 return TemplateCall::done(toTemplateValue(map->get(key)));
@@ -48,6 +57,7 @@ public:
 
 private:
     const TemplateScope &m_scope;
+    ConfiguredTexts &m_configured;
 };
 
 // Implements ${COUNT}, a process-wide counter that increases on each read, as in OIE.
@@ -75,7 +85,7 @@ public:
     {
         if (name == "maps") // A map variable cannot shadow it.
             return TemplateValue(
-                std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope)));
+                std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope, m_configured)));
         const QString key = QString::fromLatin1(name);
         if (const ConnectorMessage *m = m_scope.message) {
             for (const ValueMap *map :
@@ -84,12 +94,26 @@ public:
                     return toTemplateValue(*found);
             }
         }
-        if (const Value value = m_scope.maps.shared(key); !value.isNull())
+        if (const Value value = m_scope.maps.shared(key); !value.isNull()) {
+            const auto &configuration = m_scope.maps.configuration;
+            if (configuration && configuration->contains(key))
+                m_configured.insert(name, configuration->value(key).toText().toUtf8());
             return toTemplateValue(value);
+        }
         if (std::optional<TemplateValue> value = findOfMessage(name))
             return value;
         return findBuiltin(name);
     }
+
+    // Comparing the text keeps #set, methods and other maps from passing data off as configured.
+    void substituted(const QByteArray &name, qsizetype offset, QByteArrayView text) override
+    {
+        const auto found = m_configured.constFind(name);
+        if (found == m_configured.constEnd() || QByteArrayView(*found) != text)
+            m_data.push_back({offset, offset + text.size()});
+    }
+
+    std::vector<RenderedText::Span> takeData() { return std::move(m_data); }
 
 private:
     std::optional<TemplateValue> findOfMessage(const QByteArray &name) const
@@ -127,6 +151,8 @@ private:
     }
 
     const TemplateScope &m_scope;
+    ConfiguredTexts m_configured;
+    std::vector<RenderedText::Span> m_data;
 };
 
 // The output limit grows with the message, so that large messages can be rendered.
@@ -156,20 +182,20 @@ TemplateText::TemplateText(const QByteArray &text) : m_text(text)
         m_problem = parsed.error().message;
 }
 
-QByteArray TemplateText::render(const TemplateScope &scope) const
+RenderedText TemplateText::trace(const TemplateScope &scope) const
 {
     if (!m_template)
-        return m_text;
+        return {m_text};
     MessageContext context(scope);
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
     if (text)
-        return std::move(*text);
+        return {std::move(*text), context.takeData()};
     Log::debug("channel",
                u"A template failed and is used as literal text: "_s + text.error().message,
                {{"channel", scope.message ? scope.message->channelName : QString()},
                 {"connector", scope.message ? scope.message->connectorName : QString()},
                 {"message", QString::number(scope.message ? scope.message->messageId : 0)}});
-    return m_text;
+    return {m_text};
 }
 
 QByteArrayList TemplateText::variables() const

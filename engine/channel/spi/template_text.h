@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/rendered_text.h"
 #include "engine/model/message.h"
 #include "engine/script/script_context.h"
 #include "engine/template/velocity_template.h"
@@ -37,7 +38,9 @@ public:
     /// Returns the parse error, or an empty string.
     const QString &problem() const { return m_problem; }
     /// Returns the rendered UTF-8 text, or the original text if rendering fails.
-    QByteArray render(const TemplateScope &scope) const;
+    QByteArray render(const TemplateScope &scope) const { return trace(scope).text; }
+    /// Like render(), but also tells which parts are message data.
+    RenderedText trace(const TemplateScope &scope) const;
     /// Returns the referenced names that are not built in and so must come from a map.
     QByteArrayList variables() const;
 

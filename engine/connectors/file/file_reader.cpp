@@ -239,7 +239,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .label = SpecText::tr("Filename filter pattern"),
          .help = SpecText::tr("The files to read: comma-separated patterns with * and ?, or a "
                               "regular expression that matches the whole name."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::Line},
         {.key = "regex",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -281,7 +282,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
              "An existing file with this name is replaced. Leave empty to keep the original name."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
-         .shownWhenValues = {move}},
+         .shownWhenValues = {move},
+         .target = TemplateTarget::FileName},
         {.key = "errorReadingAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
@@ -309,7 +311,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .label = SpecText::tr("Error move-to file name"),
          .help = SpecText::tr(
              "An existing file with this name is replaced. Leave empty to keep the original name."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::FileName},
         {.key = "checkFileAge",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
@@ -414,9 +417,13 @@ FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
 
 Result<void> FileReader::poll(const std::stop_token &stop)
 {
-    const QByteArray folder = withoutSlash(context().render(m_settings.folder).trimmed());
-    const auto filter = nameFilter(QString::fromUtf8(context().render(m_settings.filter)),
-                                   m_settings.filterIsExpression);
+    const Result<QByteArray> directory = context().render(m_settings.folder,
+                                                          TemplateTarget::Folder);
+    const Result<QByteArray> pattern = context().render(m_settings.filter, TemplateTarget::Line);
+    if (!directory || !pattern)
+        return directory ? pattern.error() : directory.error();
+    const QByteArray folder = withoutSlash(directory->trimmed());
+    const auto filter = nameFilter(QString::fromUtf8(*pattern), m_settings.filterIsExpression);
     if (!filter)
         return filter.error();
     auto files = listFiles(folder, *filter, m_settings.listing, now(), stop);
@@ -587,12 +594,16 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
 Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction &how,
                               const ValueMap &sourceMap) const
 {
+    const Result<QByteArray> folder = context().render(how.folder, TemplateTarget::Folder,
+                                                       sourceMap);
+    const Result<QByteArray> name = context().render(how.name, TemplateTarget::FileName, sourceMap);
+    if (!folder || !name)
+        return folder ? name.error() : folder.error();
     FoundFile target = file;
-    if (const QByteArray folder = context().render(how.folder, sourceMap).trimmed();
-        !folder.isEmpty())
-        target.folder = withoutSlash(folder);
-    if (const QByteArray name = context().render(how.name, sourceMap).trimmed(); !name.isEmpty())
-        target.name = name;
+    if (!folder->trimmed().isEmpty())
+        target.folder = withoutSlash(folder->trimmed());
+    if (!name->trimmed().isEmpty())
+        target.name = name->trimmed();
     return moveFile(file.path(), target.path());
 }
 

@@ -141,7 +141,8 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .label = SpecText::tr("File name"),
          .help = SpecText::tr("Usually contains a variable, such as ${message.messageId}.hl7."),
          .use = PropertyUse::Template,
-         .validate = notEmpty},
+         .validate = notEmpty,
+         .target = TemplateTarget::FileName},
     };
     const std::vector<PropertySpec> connection = {
         {.key = "keepConnectionOpen",
@@ -192,7 +193,8 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .defaultValue = "",
          .label = SpecText::tr("Template"),
          .help = SpecText::tr("The content to write."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::Content},
     };
     return joinSpecs(
         {destinationConnectorSpecs(), where, accountSpecs(), connection, protocolSpecs(), own});

@@ -126,6 +126,8 @@ Result<void> addBody(HttpRequest &request, const ConnectorContext &context,
     if (!isForm)
         request.url = withQuery(request.url, encodedForm(parameters, textCharset));
     if (isMultipart) {
+        if (contentType.contains('\r') || contentType.contains('\n'))
+            return Error{ErrorCode::Invalid, u"the content type contains a line break"_s};
         const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
         auto [body, multipartType] = multipartBody(*request.body, contentType, id + ".tmp", id);
         request.body = std::move(body);
@@ -183,6 +185,10 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
         charsetName = "UTF-8";
 
     request.headers = tableOf(context, message, "useHeadersVariable", "headersVariable", "headers");
+    for (const auto &header : request.headers) {
+        if (!isHttpToken(header.first))
+            return Error{ErrorCode::Invalid, u"a header name is empty or has invalid characters"_s};
+    }
     const HttpHeaders parameters = tableOf(context, message, "useParametersVariable",
                                            "parametersVariable", "parameters");
     if (!hasHeader(request.headers, "User-Agent"))

@@ -5,6 +5,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/model/credentials.h"
 
 #include <QUrl>
 
@@ -26,6 +27,11 @@ const std::vector<PropertyChoice> &methods()
     return all;
 }
 
+QString displayedUrl(const PropertyTree &properties)
+{
+    return QString::fromUtf8(maskedUrl(properties.value("host").trimmed()));
+}
+
 Result<BinaryMimeTypes> binaryMimeTypes(const PropertyTree &properties)
 {
     return BinaryMimeTypes::from(
@@ -42,7 +48,8 @@ std::vector<PropertySpec> requestSpecs()
          .label = SpecText::tr("URL"),
          .help = SpecText::tr("The request URL, starting with http:// or https://."),
          .use = PropertyUse::Template,
-         .validate = notEmpty},
+         .validate = notEmpty,
+         .target = TemplateTarget::Url},
         {.key = "useProxyServer",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -83,7 +90,8 @@ std::vector<PropertySpec> requestSpecs()
              "Sent with the request. Content-Encoding: gzip compresses the content."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useHeadersVariable",
-         .shownWhenValues = {"false"}},
+         .shownWhenValues = {"false"},
+         .target = TemplateTarget::Headers},
         {.key = "parameters",
          .kind = PropertyKind::NameValues,
          .defaultValue = "",
@@ -92,7 +100,8 @@ std::vector<PropertySpec> requestSpecs()
                               "application/x-www-form-urlencoded."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useParametersVariable",
-         .shownWhenValues = {"false"}},
+         .shownWhenValues = {"false"},
+         .target = TemplateTarget::Parameters},
         {.key = "useHeadersVariable",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -108,7 +117,8 @@ std::vector<PropertySpec> requestSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "useHeadersVariable",
          .shownWhenValues = {"true"},
-         .rank = PropertyRank::Rare},
+         .rank = PropertyRank::Rare,
+         .target = TemplateTarget::Line},
         {.key = "useParametersVariable",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -124,7 +134,8 @@ std::vector<PropertySpec> requestSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "useParametersVariable",
          .shownWhenValues = {"true"},
-         .rank = PropertyRank::Rare},
+         .rank = PropertyRank::Rare,
+         .target = TemplateTarget::Line},
     };
 }
 
@@ -158,7 +169,8 @@ std::vector<PropertySpec> responseSpecs()
          .label = SpecText::tr("Binary MIME types"),
          .help = SpecText::tr("Responses of these types are encoded as Base64."),
          .use = PropertyUse::Template,
-         .rank = PropertyRank::Rare},
+         .rank = PropertyRank::Rare,
+         .target = TemplateTarget::Line},
         {.key = "responseBinaryMimeTypesRegex",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
@@ -210,7 +222,8 @@ std::vector<PropertySpec> contentSpecs()
          .help = SpecText::tr("The username for authentication."),
          .use = PropertyUse::Template,
          .shownWhenKey = "useAuthentication",
-         .shownWhenValues = {"true"}},
+         .shownWhenValues = {"true"},
+         .target = TemplateTarget::UserName},
         {.key = "password",
          .kind = PropertyKind::Password,
          .defaultValue = "",
@@ -226,7 +239,8 @@ std::vector<PropertySpec> contentSpecs()
          .help = SpecText::tr("The request body."),
          .use = PropertyUse::Template,
          .shownWhenKey = "method",
-         .shownWhenValues = {"post", "put", "patch"}},
+         .shownWhenValues = {"post", "put", "patch"},
+         .target = TemplateTarget::Content},
         {.key = "contentType",
          .kind = PropertyKind::Text,
          .defaultValue = "text/plain",
@@ -235,7 +249,8 @@ std::vector<PropertySpec> contentSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "method",
          .shownWhenValues = {"post", "put", "patch"},
-         .group = PropertyGroup::Content},
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Line},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -270,7 +285,7 @@ ConnectorType HttpSender::descriptor()
     type.iconName = u"globe"_s;
     type.summary = [](const PropertyTree &properties) {
         return u"%1 %2"_s.arg(properties.trimmed("method", u"post"_s).toUpper(),
-                              properties.trimmed("host"));
+                              displayedUrl(properties));
     };
     type.payloadKey = "content";
     type.externalResources = externalResources;
@@ -326,7 +341,7 @@ void HttpSender::stop()
 
 QString HttpSender::endpoint() const
 {
-    return properties().trimmed("host");
+    return displayedUrl(properties());
 }
 
 Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)

@@ -31,6 +31,21 @@ qsizetype partialMatch(QByteArrayView bytes, const QByteArray &delimiter)
 
 } // namespace
 
+bool FrameFormat::canCarry(const QByteArray &content) const
+{
+    if (end.isEmpty())
+        return true;
+    if (!start.isEmpty() && find(content, start, 0) >= 0) {
+        for (const char *header : {"MSH", "BHS", "FHS"}) {
+            if (find(content, start + header, 0) >= 0)
+                return false;
+        }
+    }
+    // The last bytes of the content can also combine with the first of the real end bytes.
+    const QByteArray tail = content.right(end.size() - 1) + end;
+    return find(content, end, 0) < 0 && find(tail, end, 0) == tail.size() - end.size();
+}
+
 FrameReader::FrameReader(FrameFormat format, qint64 maxContentBytes)
     : m_format(std::move(format)), m_maxContentBytes(maxContentBytes)
 {

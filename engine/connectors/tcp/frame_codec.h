@@ -15,6 +15,8 @@ struct FrameFormat
     QByteArray end = QByteArrayLiteral("\x1c\r");
 
     QByteArray frame(const QByteArray &content) const { return start + content + end; }
+    /// Returns whether a receiver would read the frame of `content` as exactly that content.
+    bool canCarry(const QByteArray &content) const;
 };
 
 /// Splits a byte stream into frames, without doing any I/O. Bytes outside a frame are dropped and

@@ -637,6 +637,8 @@ QString TcpListener::send(Socket &socket, const QByteArray &message, const StopS
         : context().encode(message, m_charset, nullptr);
     if (!content)
         return u"the reply is not base64, as binary data has to be"_s;
+    if (!m_settings.frame.canCarry(*content))
+        return u"the reply contains the start or end bytes of the frame"_s;
     switch (socket.send(m_settings.frame.frame(*content), replyStall, abortSignal)) {
     case SocketOutcome::Done: return {};
     case SocketOutcome::Stopped: return u"the reply was cut off: the channel was halted"_s;

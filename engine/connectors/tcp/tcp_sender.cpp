@@ -241,7 +241,8 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .defaultValue = "${message.encodedData}",
          .label = SpecText::tr("Template"),
          .help = SpecText::tr("The content to send between the start and end bytes."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::Content},
     };
     return joinSpecs({destinationConnectorSpecs({.validateResponse = "true"}), frameSpecs(), own});
 }
@@ -301,6 +302,9 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
     if (!content)
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
                        u"the template is not base64"_s);
+    if (!m_settings.frame.canCarry(*content))
+        return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
+                       u"the content contains the start or end bytes of the frame"_s);
 
     StopSignal stopSignal;
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });

@@ -124,7 +124,7 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         return JS_EXCEPTION;
     if (!Host::of(context).environment().access.allowsVariable(name))
         return throwProtected(context, "the environment variable " + name);
-    return qEnvironmentVariableIsSet(name.constData())
+    return !name.contains('\0') && qEnvironmentVariableIsSet(name.constData())
         ? js::newString(context, qEnvironmentVariable(name.constData()))
         : JS_NULL;
 }

@@ -155,8 +155,11 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
     if (!context || !security || xsltSetCtxtSecurityPrefs(security.get(), context.get()) != 0)
         return Error{ErrorCode::Io, u"There is no memory for a transformation"_s};
     context->opLimit = maxOperations;
-    for (const auto &[name, value] : request.parameters)
+    for (const auto &[name, value] : request.parameters) {
+        if (name.contains('\0') || value.contains('\0'))
+            return Error{ErrorCode::Invalid, u"A stylesheet parameter contains a NUL character"_s};
         xsltQuoteOneUserParam(context.get(), BAD_CAST name.constData(), BAD_CAST value.constData());
+    }
     const libxml::BudgetWatch watch([&context] {
         context->opLimit = context->opCount = 1;
         libxml::interrupt(*context->xpathCtxt);

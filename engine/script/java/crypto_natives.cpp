@@ -32,7 +32,7 @@ Digest digestNamed(const QByteArray &name)
 JSValue digest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto name = arguments.utf8(0);
+    const auto name = arguments.cString(0);
     const auto bytes = name ? arguments.bytes(1) : std::nullopt;
     if (!bytes)
         return JS_EXCEPTION;
@@ -54,7 +54,7 @@ JSValue digest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 JSValue hmac(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto name = arguments.utf8(0);
+    const auto name = arguments.cString(0);
     const auto key = name ? arguments.bytes(1) : std::nullopt;
     const auto bytes = key ? arguments.bytes(2) : std::nullopt;
     if (!bytes)
@@ -146,7 +146,7 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
 JSValue cipher(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto transformation = arguments.utf8(1);
+    const auto transformation = arguments.cString(1);
     const auto key = transformation ? arguments.bytes(2) : std::nullopt;
     const auto iv = key ? arguments.bytes(3) : std::nullopt;
     const auto bytes = iv ? arguments.bytes(4) : std::nullopt;

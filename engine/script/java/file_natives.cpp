@@ -349,10 +349,12 @@ JSValue temporaryFile(JSContext *context, JSValueConst, int argc, JSValueConst *
 {
     const NativeArguments arguments(context, argc, argv);
     const auto folder = arguments.path(0);
-    const auto prefix = folder ? arguments.utf8(1) : std::nullopt;
-    const auto suffix = prefix ? arguments.utf8(2) : std::nullopt;
+    const auto prefix = folder ? arguments.cString(1) : std::nullopt;
+    const auto suffix = prefix ? arguments.cString(2) : std::nullopt;
     if (!suffix)
         return JS_EXCEPTION;
+    if (prefix->contains('/') || suffix->contains('/'))
+        return throwIo(context, EINVAL);
     QByteArray path = *folder + '/' + *prefix + "XXXXXX" + *suffix;
     if (!checkFileAccess(context, path))
         return JS_EXCEPTION;

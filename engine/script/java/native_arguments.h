@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -11,6 +12,17 @@
 #include <optional>
 
 namespace millrace {
+
+/// Returns false with a pending IllegalArgumentException if `text` contains NUL, at which a C
+/// function would silently cut it off.
+inline bool checkCString(JSContext *context, const QByteArray &text)
+{
+    if (!text.contains('\0'))
+        return true;
+    throwJava(context, "java.lang.IllegalArgumentException",
+              u"An argument contains a NUL character"_s);
+    return false;
+}
 
 /// Typed access to the arguments of a native function, valid during that call and on its thread. A
 /// missing argument reads as `undefined`. A failed conversion returns nullopt with a pending
@@ -39,6 +51,12 @@ public:
         QByteArray result;
         return js::toUtf8(m_context, value(index), result) ? std::optional(result) : std::nullopt;
     }
+    /// Like utf8(), for text that is passed to a C function. Fails if it contains NUL.
+    std::optional<QByteArray> cString(int index) const
+    {
+        const std::optional<QByteArray> result = utf8(index);
+        return result && checkCString(m_context, *result) ? result : std::nullopt;
+    }
     std::optional<double> number(int index) const
     {
         double result = 0;
@@ -55,7 +73,7 @@ public:
     /// Returns the argument as a UTF-8 path. Fails if the script may not access files.
     std::optional<QByteArray> path(int index) const
     {
-        const std::optional<QByteArray> result = utf8(index);
+        const std::optional<QByteArray> result = cString(index);
         if (!result || !checkFileAccess(m_context, *result))
             return std::nullopt;
         return result;

@@ -40,7 +40,7 @@ std::optional<std::vector<QByteArray>> texts(JSContext *context, JSValueConst ar
     for (int32_t i = 0; i < length; ++i) {
         const js::Owned item(context, JS_GetPropertyUint32(context, array, uint32_t(i)));
         QByteArray text;
-        if (item.isException() || !js::toUtf8(context, item, text))
+        if (item.isException() || !js::toUtf8(context, item, text) || !checkCString(context, text))
             return std::nullopt;
         result.push_back(text);
     }
@@ -131,7 +131,8 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
     auto command = texts(context, arguments.value(0));
     auto environment = !command || arguments.isAbsent(1) ? std::optional(std::vector<QByteArray>())
                                                          : texts(context, arguments.value(1));
-    const auto directory = arguments.isAbsent(2) ? std::optional(QByteArray()) : arguments.utf8(2);
+    const auto directory = arguments.isAbsent(2) ? std::optional(QByteArray())
+                                                 : arguments.cString(2);
     if (!command || !environment || !directory)
         return JS_EXCEPTION;
     if (command->empty() || command->front().isEmpty())

@@ -233,7 +233,7 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const NativeArguments arguments(context, argc, argv);
     const auto text = xmlArgument(context, arguments, 0);
     const auto number = text ? arguments.number(1) : std::nullopt;
-    const auto expression = number ? arguments.utf8(2) : std::nullopt;
+    const auto expression = number ? arguments.cString(2) : std::nullopt;
     if (!expression)
         return JS_EXCEPTION;
     const libxml::ErrorCapture errors;
@@ -285,7 +285,7 @@ bool reads(const xmlNode *schema)
 libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments)
 {
     const auto text = xmlArgument(context, arguments, 0);
-    const auto path = text && !arguments.isAbsent(1) ? arguments.utf8(1)
+    const auto path = text && !arguments.isAbsent(1) ? arguments.cString(1)
                                                      : std::optional(QByteArray());
     if (!text || !path)
         return nullptr;

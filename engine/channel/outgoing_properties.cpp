@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/outgoing_properties.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel_xml/xml_tree.h"
+#include "engine/model/credentials.h"
+#include "engine/model/setting_schema.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+bool isContentTarget(TemplateTarget target)
+{
+    return target == TemplateTarget::Content || target == TemplateTarget::Undeclared;
+}
+
+bool isTableTarget(TemplateTarget target)
+{
+    return target == TemplateTarget::Headers || target == TemplateTarget::Parameters;
+}
+
+bool isPathTarget(TemplateTarget target)
+{
+    return target == TemplateTarget::Folder || target == TemplateTarget::FileName;
+}
+
+bool isServerTarget(TemplateTarget target)
+{
+    return target == TemplateTarget::Url || target == TemplateTarget::Host
+        || target == TemplateTarget::Port;
+}
+
+// A table entry has two children: its name, and a value or a list of values.
+bool isCredentialEntry(const PropertyTree &entry)
+{
+    return entry.children.size() == 2 && isCredentialName(entry.children[0].text);
+}
+
+void maskTexts(PropertyTree &element)
+{
+    if (!element.text.isEmpty())
+        element.text = credentialMask;
+    for (PropertyTree &child : element.children)
+        maskTexts(child);
+}
+
+void maskSetting(PropertyTree &element, TemplateTarget target)
+{
+    if (target == TemplateTarget::Password) {
+        maskTexts(element);
+    } else if (target == TemplateTarget::Url) {
+        element.text = maskedUrl(element.text);
+    } else if (isTableTarget(target)) {
+        for (PropertyTree &entry : element.children) {
+            if (isCredentialEntry(entry))
+                maskTexts(entry.children[1]);
+        }
+    }
+}
+
+bool needsCredentials(const PropertyTree &stored, TemplateTarget target)
+{
+    if (isTableTarget(target))
+        return std::ranges::any_of(stored.children, isCredentialEntry);
+    if (target == TemplateTarget::Url)
+        return stored.text.contains(credentialMask);
+    return target == TemplateTarget::Password || target == TemplateTarget::UserName;
+}
+
+void insertCredentials(PropertyTree &stored, const PropertyTree &current, TemplateTarget target)
+{
+    if (isTableTarget(target)) {
+        std::erase_if(stored.children, isCredentialEntry);
+        for (size_t i = 0; i < current.children.size(); ++i) {
+            const auto position = qsizetype(std::min(i, stored.children.size()));
+            if (isCredentialEntry(current.children[i]))
+                stored.children.insert(stored.children.begin() + position, current.children[i]);
+        }
+    } else {
+        stored.text = target == TemplateTarget::Url ? unmaskedUrl(stored.text, current.text)
+                                                    : current.text;
+    }
+}
+
+QByteArray urlOrigin(const QByteArray &url)
+{
+    const UrlLayout layout(url);
+    return url.first(layout.authority) + url.sliced(layout.host, layout.path - layout.host);
+}
+
+} // namespace
+
+OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type)
+    : m_configured(std::move(configured)), m_type(std::move(type))
+{
+    for (const PropertySpec &spec : m_type.properties) {
+        const PropertyTree *element = m_configured.find(spec.key);
+        const bool isTemplate = spec.use == PropertyUse::Template;
+        if (!element || (!isTemplate && spec.kind != PropertyKind::Password))
+            continue;
+        Setting setting{spec, targetOf(spec)};
+        std::vector<size_t> children;
+        if (isTemplate)
+            addTemplates(setting, *element, children);
+        if (isContentTarget(setting.target))
+            m_contentKeys.push_back(spec.key);
+        m_settings.push_back(std::move(setting));
+    }
+    addUndeclaredPasswords(m_configured, {});
+}
+
+// In a table such as the HTTP headers, both names and values are templates.
+void OutgoingProperties::addTemplates(Setting &setting, const PropertyTree &element,
+                                      std::vector<size_t> &children)
+{
+    for (size_t i = 0; i < element.children.size(); ++i) {
+        children.push_back(i);
+        addTemplates(setting, element.children[i], children);
+        children.pop_back();
+    }
+    TemplateText text(element.text);
+    if (text.hasReferences())
+        setting.templates.push_back({children, std::move(text)});
+}
+
+// Channel files also carry the passwords of plugins and protocols that are not in use.
+void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
+                                                const QByteArray &prefix)
+{
+    for (const PropertyTree &element : parent.children) {
+        PropertySpec spec;
+        spec.key = prefix + element.name;
+        if (std::ranges::count(m_type.properties, spec.key, &PropertySpec::key) > 0)
+            continue;
+        if (!element.text.isEmpty() && isCredentialName(element.name)
+            && m_configured.find(spec.key))
+            m_settings.push_back({spec, TemplateTarget::Password});
+        addUndeclaredPasswords(element, spec.key + '/');
+    }
+}
+
+Result<void> OutgoingProperties::checkSetting(const Setting &setting,
+                                              const RenderedText &rendered) const
+{
+    if (isContentTarget(setting.target) || rendered.data.empty())
+        return {};
+    QString problem;
+    if (const Result<void> checked = rendered.check(setting.target); !checked)
+        problem = checked.error().message;
+    else if (!isTableTarget(setting.target) && hasAttachmentTokens(rendered.text))
+        problem = u"attachments can be inserted only into content"_s;
+    else if (setting.spec.validate && setting.spec.validate(rendered.text))
+        problem = u"message data makes it empty or invalid"_s;
+    if (problem.isEmpty() || !isShown(setting.spec, m_type.properties, m_configured))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"The message was not sent because of the setting \"%1\": %2."_s.arg(
+                     setting.spec.label, problem)};
+}
+
+Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
+                                                       const TemplateScope &scope) const
+{
+    PropertyTree root = *m_configured.find(setting.spec.key);
+    for (const Template &each : setting.templates) {
+        PropertyTree *element = &root;
+        for (const size_t child : each.children)
+            element = &element->children[child];
+        RenderedText rendered = each.text.trace(scope);
+        if (const Result<void> checked = checkSetting(setting, rendered); !checked)
+            return checked.error();
+        element->text = std::move(rendered.text);
+    }
+    return root;
+}
+
+Result<PropertyTree> OutgoingProperties::render(const TemplateScope &scope) const
+{
+    PropertyTree properties = m_configured;
+    for (const Setting &setting : m_settings) {
+        if (setting.templates.empty())
+            continue;
+        Result<PropertyTree> element = renderSetting(setting, scope);
+        if (!element)
+            return element;
+        *properties.find(setting.spec.key) = std::move(*element);
+    }
+    return properties;
+}
+
+QByteArray OutgoingProperties::toSent(PropertyTree properties) const
+{
+    for (const Setting &setting : m_settings) {
+        if (PropertyTree *element = properties.find(setting.spec.key))
+            maskSetting(*element, setting.target);
+    }
+    properties.name = m_configured.attribute("class");
+    std::erase_if(properties.attributes,
+                  [](const auto &attribute) { return attribute.first == "class"; });
+    return writeProperties(properties);
+}
+
+Result<PropertyTree> OutgoingProperties::parse(const QByteArray &sent) const
+{
+    auto properties = readXml(sent);
+    if (!properties)
+        return Error{ErrorCode::Invalid,
+                     u"The stored Sent content can't be read: "_s + properties.error().message};
+    const QByteArray propertiesClass = m_configured.attribute("class");
+    if (properties->name != propertiesClass) {
+        return Error{ErrorCode::Invalid,
+                     u"Mismatched connector properties: the message was queued for another "
+                     "type of connector.\nFound: %1\nExpected: %2"_s.arg(
+                         QString::fromUtf8(properties->name), QString::fromUtf8(propertiesClass))};
+    }
+    properties->name = m_configured.name;
+    properties->attributes.emplace_back("class", propertiesClass);
+    return properties;
+}
+
+Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
+                                                  const TemplateScope &scope) const
+{
+    Result<PropertyTree> properties = parse(sent);
+    if (!properties)
+        return properties;
+    bool hasCredentials = false;
+    for (const Setting &setting : m_settings) {
+        PropertyTree *stored = properties->find(setting.spec.key);
+        if (!stored)
+            continue;
+        // Earlier versions queued paths unchecked. Rendering again shows what was message data.
+        const bool isSuspect = isPathTarget(setting.target)
+            && (stored->text.contains("..") || stored->text.contains('\0'));
+        if (!isSuspect && !needsCredentials(*stored, setting.target))
+            continue;
+        const Result<PropertyTree> current = renderSetting(setting, scope);
+        if (!current)
+            return current;
+        if (isSuspect)
+            continue;
+        const PropertyTree masked = *stored;
+        insertCredentials(*stored, *current, setting.target);
+        if (*stored != masked && isShown(setting.spec, m_type.properties, *properties))
+            hasCredentials = true;
+    }
+    if (hasCredentials && namesOtherServer(*properties, scope)) {
+        return Error{
+            ErrorCode::Busy,
+            u"The message was queued for %1, but the destination's credentials are now for "
+            "another server. Readdress the queue or restore the address."_s.arg(
+                addressOf(*properties))};
+    }
+    return properties;
+}
+
+RenderedText OutgoingProperties::trace(const Setting &setting, const TemplateScope &scope) const
+{
+    return setting.templates.empty() ? RenderedText{m_configured.value(setting.spec.key)}
+                                     : setting.templates.front().text.trace(scope);
+}
+
+bool OutgoingProperties::isOutdated(const Setting &setting, const PropertyTree &stored,
+                                    const TemplateScope &scope) const
+{
+    if (!isShown(setting.spec, m_type.properties, stored))
+        return false;
+    const RenderedText current = trace(setting, scope);
+    const QByteArray text = stored.value(setting.spec.key);
+    return !current.matches(setting.target == TemplateTarget::Url ? unmaskedUrl(text, current.text)
+                                                                  : text);
+}
+
+bool OutgoingProperties::namesOtherServer(const PropertyTree &stored,
+                                          const TemplateScope &scope) const
+{
+    return std::ranges::any_of(m_settings, [&](const Setting &setting) {
+        if (!isServerTarget(setting.target) || !isOutdated(setting, stored, scope))
+            return false;
+        return setting.target != TemplateTarget::Url
+            || urlOrigin(stored.value(setting.spec.key)) != urlOrigin(trace(setting, scope).text);
+    });
+}
+
+QString OutgoingProperties::addressOf(const PropertyTree &properties) const
+{
+    return m_type.summary ? m_type.summary(properties) : m_type.transportName;
+}
+
+Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readdress(
+    const QByteArray &sent, const TemplateScope &scope) const
+{
+    const Result<PropertyTree> stored = parse(sent);
+    if (!stored)
+        return stored.error();
+    PropertyTree updated = *stored;
+    for (const Setting &setting : m_settings) {
+        const bool isAddress = isServerTarget(setting.target) || isPathTarget(setting.target)
+            || setting.target == TemplateTarget::Channel;
+        if (!isAddress || !isOutdated(setting, *stored, scope))
+            continue;
+        const Result<PropertyTree> current = renderSetting(setting, scope);
+        if (!current)
+            return current.error();
+        updated.set(setting.spec.key, current->text);
+    }
+    if (updated == *stored)
+        return std::optional<Readdressed>();
+    return std::optional(Readdressed{toSent(updated), addressOf(*stored), addressOf(updated)});
+}
+
+} // namespace millrace

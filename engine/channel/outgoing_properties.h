@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/template_text.h"
+#include "engine/model/connector_type_info.h"
+
+#include <optional>
+#include <vector>
+
+namespace millrace {
+
+/// Renders a destination's properties for a message, and converts them to and from Sent content,
+/// which holds no credentials. Each setting is treated according to its TemplateTarget.
+///
+/// Immutable, so it can be used from any thread.
+class OutgoingProperties
+{
+public:
+    OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type);
+
+    /// Renders all templates. Fails with Invalid, naming the setting, if message data would become
+    /// syntax.
+    Result<PropertyTree> render(const TemplateScope &scope) const;
+    /// Returns the keys of the settings into which attachments may be reinserted.
+    const std::vector<QByteArray> &contentKeys() const { return m_contentKeys; }
+
+    /// Serializes `properties` with credentials masked and the properties class as root element.
+    QByteArray toSent(PropertyTree properties) const;
+    /// Parses Sent content and inserts the current credentials. Fails with Busy if they belong to
+    /// another server than the one it names. Fails with Invalid if it is malformed, unsafe or for
+    /// another connector type.
+    Result<PropertyTree> fromSent(const QByteArray &sent, const TemplateScope &scope) const;
+
+    /// Sent content whose address was brought up to date.
+    struct Readdressed
+    {
+        QByteArray sent;
+        QString oldAddress;
+        QString newAddress;
+    };
+    /// Replaces the parts of the address in `sent` that the current settings could not have
+    /// produced. Returns nothing if there are none. Fails with Invalid, like fromSent().
+    Result<std::optional<Readdressed>> readdress(const QByteArray &sent,
+                                                 const TemplateScope &scope) const;
+
+private:
+    /// A template that is reached from its setting's element through these child indexes.
+    struct Template
+    {
+        std::vector<size_t> children;
+        TemplateText text;
+    };
+    /// A template or a password.
+    struct Setting
+    {
+        PropertySpec spec;
+        TemplateTarget target = TemplateTarget::Undeclared;
+        std::vector<Template> templates = {}; ///< Only the texts that have references.
+    };
+
+    static void addTemplates(Setting &setting, const PropertyTree &element,
+                             std::vector<size_t> &children);
+    void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
+    Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
+    Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope) const;
+    RenderedText trace(const Setting &setting, const TemplateScope &scope) const;
+    Result<PropertyTree> parse(const QByteArray &sent) const;
+    bool isOutdated(const Setting &setting, const PropertyTree &stored,
+                    const TemplateScope &scope) const;
+    bool namesOtherServer(const PropertyTree &stored, const TemplateScope &scope) const;
+    QString addressOf(const PropertyTree &properties) const;
+
+    const PropertyTree m_configured;
+    const ConnectorTypeInfo m_type;
+    std::vector<Setting> m_settings;
+    std::vector<QByteArray> m_contentKeys;
+};
+
+} // namespace millrace

@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What every registered connector must do. See "Add a connector" in CONTRIBUTING.md.
+#include "engine/base/literals.h"
+#include "engine/channel/validation/setting_check.h"
+#include "engine/connectors/builtin_connectors.h"
+#include "engine/model/credentials.h"
+#include "engine/model/message_json.h"
+#include "tests/connectors/connector_fixture.h"
+#include "tests/connectors/faulty_peer.h"
+#include "tests/support/mllp_peer.h"
+#include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
+
+#include <QJsonDocument>
+
+namespace tst_conformance {
+
+using namespace millrace;
+using namespace millrace::test;
+
+// What the suite cannot learn from a descriptor. Settings have the form "key=value", in which
+// @PORT@ is the peer's port, @DIR@ a temporary folder and @SECRET@ a password.
+struct Participant
+{
+    QByteArrayList settings = {}; // Make the connector work, with short timeouts.
+    QByteArrayList blocking = {}; // Make it wait forever for its peer, or run an endless script.
+    QByteArray request = {}; // For a listener, the bytes that deliver one message.
+};
+
+const std::map<QString, Participant> &participants()
+{
+    static const QByteArray endless =
+        "script=globalMap.put('busy', true); for (;;) java.lang.Thread.sleep(50);";
+    static const std::map<QString, Participant> all = {
+        {u"Channel Reader"_s, {}},
+        {u"Channel Writer"_s, {}},
+        {u"File Reader"_s,
+         {.settings = {"host=@DIR@", "checkFileAge=false",
+                       "pollConnectorProperties/pollOnStart=true",
+                       "sourceConnectorProperties/responseVariable=d1",
+                       "errorResponseAction=MOVE"}}},
+        {u"File Writer"_s, {.settings = {"host=@DIR@", "outputPattern=out.txt", "template=x"}}},
+        {u"HTTP Sender"_s,
+         {.settings = {"host=http://me:@SECRET@@127.0.0.1:@PORT@/?api_key=@SECRET@",
+                       "socketTimeout=100", "proxyAddress=127.0.0.1", "proxyPort=@PORT@"},
+          .blocking = {"socketTimeout=0"}}},
+        {u"JavaScript Reader"_s,
+         {.settings = {"script=return;", "pollConnectorProperties/pollOnStart=true"},
+          .blocking = {endless}}},
+        {u"JavaScript Writer"_s, {.blocking = {endless}}},
+        {u"TCP Listener"_s,
+         {.settings = {"listenerConnectorProperties/host=127.0.0.1",
+                       "listenerConnectorProperties/port=@PORT@"},
+          .request = mllpFrame("good")}},
+        {u"TCP Sender"_s,
+         {.settings = {"remotePort=@PORT@", "responseTimeout=100"},
+          .blocking = {"responseTimeout=0"}}},
+    };
+    return all;
+}
+
+constexpr char secret[] = "marked-s3cret";
+
+// A template that uses ${value}, and values that must be refused in it.
+struct Attack
+{
+    QByteArray text;
+    QByteArrayList values;
+};
+
+Attack attackOn(TemplateTarget target)
+{
+    const QByteArray nul("a\0b", 3);
+    const QByteArray lines = "a\r\nInjected: 1";
+    switch (target) {
+    case TemplateTarget::Folder: return {"@DIR@/a/${value}", {"..", "b/../..", nul}};
+    case TemplateTarget::FileName:
+        return {"a/${value}.hl7", {"../x", nul, QByteArray(300, 'x'), "${ATTACH:1}"}};
+    case TemplateTarget::Url:
+        return {"http://127.0.0.1:@PORT@${value}",
+                {"@localhost/", "/a/../b", "/a?b", "/a#", nul, lines}};
+    case TemplateTarget::Host: return {"127.0.0.${value}", {"1.localhost", "1@localhost", nul}};
+    case TemplateTarget::Port:
+    case TemplateTarget::Number: return {"${value}", {"1@localhost", "-1", "99999999999"}};
+    case TemplateTarget::Line:
+    case TemplateTarget::UserName:
+    case TemplateTarget::Password:
+    case TemplateTarget::Headers:
+    case TemplateTarget::Channel: return {"${value}", {lines, nul}};
+    case TemplateTarget::Undeclared:
+    case TemplateTarget::Content:
+    case TemplateTarget::Parameters: break;
+    }
+    return {};
+}
+
+// A channel around one connector. A source gets a destination that fails for the message "bad".
+class Subject
+{
+public:
+    explicit Subject(const ConnectorType &connectorType)
+        : type(connectorType), pipeline(std::vector<ConnectorType>{connectorType})
+    {
+        pipeline.addDestination(u"Out"_s, [](const OutgoingMessage &message, std::stop_token) {
+            return message.value("template") == "bad"
+                ? PipelineHarness::failed(MessageStatus::Error, u"bad"_s)
+                : PipelineHarness::sent();
+        });
+        reset();
+    }
+
+    bool isSource() const { return type.mode == ConnectorMode::Source; }
+    const Participant &participant() const { return participants().at(type.transportName); }
+    ConnectorConfig &config()
+    {
+        return isSource() ? pipeline.config.source : pipeline.config.destinations.front();
+    }
+
+    // Restores the participant's settings, with the marked password wherever one can be.
+    void reset()
+    {
+        config().transportName = type.transportName;
+        config().properties = defaultProperties(
+            QString::fromLatin1(type.propertiesClass.split('.').last()));
+        config().properties.attributes = {{"class", type.propertiesClass}};
+        apply(participant().settings);
+        for (const PropertySpec &spec : type.properties) {
+            if (spec.kind == PropertyKind::Password || spec.kind == PropertyKind::NameValues) {
+                reveal(spec);
+                set(spec, secret);
+            }
+        }
+        for (const char *name : {"good", "bad"}) {
+            QFile input(folder.filePath(QLatin1String(name)));
+            QVERIFY(input.open(QIODevice::WriteOnly));
+            input.write(name);
+        }
+    }
+
+    void apply(const QByteArrayList &settings)
+    {
+        for (const QByteArray &setting : settings) {
+            const qsizetype equals = setting.indexOf('=');
+            config().properties.set(setting.first(equals), expanded(setting.mid(equals + 1)));
+        }
+    }
+
+    void set(const PropertySpec &spec, const QByteArray &text)
+    {
+        if (spec.kind == PropertyKind::NameValues) {
+            apply({spec.key + "/entry/string=X-Api-Key", spec.key + "/entry/list/string=" + text});
+        } else {
+            config().properties.set(spec.key, expanded(text));
+        }
+    }
+
+    // Turns on the settings that `spec` depends on. Returns false if the connector offers no way.
+    bool reveal(const PropertySpec &spec)
+    {
+        if (spec.shownWhenKey.isEmpty())
+            return true;
+        const auto other = std::ranges::find(type.properties, spec.shownWhenKey,
+                                             &PropertySpec::key);
+        for (const QByteArray &value : spec.shownWhenValues) {
+            if (other->choices.empty()
+                || std::ranges::count(other->choices, value, &PropertyChoice::value) > 0) {
+                set(*other, value);
+                return reveal(*other);
+            }
+        }
+        return false;
+    }
+
+    bool uses(ExternalResource::Kind kind)
+    {
+        return type.externalResources
+            && std::ranges::count(type.externalResources(config().properties), kind,
+                                  &ExternalResource::kind)
+            > 0;
+    }
+
+    // Returns the error, if any.
+    QString deploy()
+    {
+        const Result<void> deployed = pipeline.deploy();
+        return deployed ? QString() : deployed.error().message;
+    }
+
+    // Returns what the dashboard and the connection log show, and what is stored of `message`.
+    QByteArray exposed(const Message &message = {})
+    {
+        const CompiledChannel &parts = pipeline.channel().parts();
+        QStringList texts = pipeline.events();
+        texts << parts.source->endpoint() << parts.destinations.front()->connector().endpoint();
+        if (type.summary)
+            texts << type.summary(config().properties);
+        return texts.join(u'\n').toUtf8() + QJsonDocument(messageToJson(message)).toJson();
+    }
+
+    const ConnectorType type;
+    const quint16 port = freePort();
+    QTemporaryDir folder;
+    PipelineHarness pipeline;
+
+private:
+    QByteArray expanded(QByteArray text) const
+    {
+        return text.replace("@SECRET@", secret)
+            .replace("@PORT@", QByteArray::number(port))
+            .replace("@DIR@", folder.path().toUtf8());
+    }
+};
+
+class tst_Conformance : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<Subject> m_subject;
+
+    // A source reports the value. A destination fails the message instead of queueing it.
+    void verifyRefused(const PropertySpec &spec, const Attack &attack)
+    {
+        PipelineHarness &pipeline = m_subject->pipeline;
+        m_subject->set(spec, attack.text);
+        if (m_subject->isSource()) {
+            const auto reports = [&] { return pipeline.events().filter(u"message data"_s).size(); };
+            const qsizetype before = reports();
+            pipeline.globalMap().put(u"value"_s, QString::fromUtf8(attack.values.first()));
+            QCOMPARE(m_subject->deploy(), QString());
+            QTRY_VERIFY2_WITH_TIMEOUT(reports() > before, spec.key.constData(), pollTimeoutMs);
+        } else {
+            m_subject->apply({"destinationConnectorProperties/queueEnabled=true"});
+            QCOMPARE(m_subject->deploy(), QString());
+            for (const QByteArray &value : attack.values) {
+                pipeline.globalMap().put(u"value"_s,
+                                         QString::fromUtf8(value.constData(), value.size()));
+                const ConnectorMessage result = pipeline.process("good").connectorMessages.back();
+                const QByteArray what = spec.key + '=' + value;
+                QVERIFY2(result.status == MessageStatus::Error, what.constData());
+                QVERIFY2(result.processingError.contains(spec.label), what.constData());
+                QCOMPARE(result.sendAttempts, 0);
+            }
+        }
+        pipeline.channel().stop();
+    }
+
+private Q_SLOTS:
+    // Each test function runs once for each registered connector.
+    void initTestCase_data()
+    {
+        QTest::addColumn<int>("index");
+        const ConnectorRegistry registry = builtinConnectors();
+        for (size_t i = 0; i < registry.all().size(); ++i)
+            QTest::newRow(qPrintable(registry.all()[i].transportName)) << int(i);
+    }
+
+    void init()
+    {
+        QFETCH_GLOBAL(int, index);
+        const ConnectorType type = builtinConnectors().all()[size_t(index)];
+        QVERIFY2(participants().contains(type.transportName),
+                 "Add the connector to participants().");
+        m_subject = std::make_unique<Subject>(type);
+    }
+
+    void cleanup() { m_subject.reset(); }
+
+    void refusesHostileValues()
+    {
+        for (const PropertySpec &spec : m_subject->type.properties) {
+            if (spec.use != PropertyUse::Template)
+                continue;
+            QVERIFY2(targetOf(spec) != TemplateTarget::Undeclared, spec.key.constData());
+            const Attack attack = attackOn(targetOf(spec));
+            m_subject->reset();
+            if (!attack.values.isEmpty() && m_subject->reveal(spec))
+                verifyRefused(spec, attack);
+        }
+    }
+
+    void survivesFaultyPeers()
+    {
+        Subject &subject = *m_subject;
+        const bool listens = subject.uses(ExternalResource::Kind::Listens);
+        if (!listens && !subject.uses(ExternalResource::Kind::Connects))
+            return;
+        QCOMPARE(subject.deploy(), QString());
+        qsizetype delivered = 0;
+        for (const PeerFault fault :
+             {PeerFault::Refuses, PeerFault::Stalls, PeerFault::Resets, PeerFault::SendsGarbage}) {
+            FaultyPeer peer(fault);
+            if (listens) {
+                peer.connectTo(subject.port);
+                MllpClient client(subject.port);
+                QVERIFY(client.sendRaw(subject.participant().request));
+                QVERIFY(subject.pipeline.waitForSends(++delivered));
+                QCOMPARE(subject.pipeline.load(delivered).connectorMessages.front().raw->data,
+                         QByteArray("good"));
+                continue;
+            }
+            peer.serve(subject.port);
+            if (subject.isSource()) { // It must keep trying.
+                QVERIFY(fault == PeerFault::Refuses || peer.waitForConnection());
+                QVERIFY(!subject.exposed().contains(secret));
+                continue;
+            }
+            const Message message = subject.pipeline.process("good");
+            QVERIFY(message.connectorMessages.back().status == MessageStatus::Error);
+            QVERIFY(!message.connectorMessages.back().processingError.isEmpty());
+            QVERIFY(!subject.exposed(message).contains(secret));
+        }
+    }
+
+    // Nothing but the halt ends the wait, so a connector that ignores it hangs this test.
+    void haltsAndRestarts()
+    {
+        Subject &subject = *m_subject;
+        const bool connects = subject.uses(ExternalResource::Kind::Connects);
+        QVERIFY(!connects || !subject.participant().blocking.isEmpty());
+        subject.apply(subject.participant().blocking);
+        FaultyPeer peer(PeerFault::Stalls);
+        if (connects)
+            peer.serve(subject.port);
+        subject.pipeline.config.storageMode = StorageMode::Metadata; // Nothing to recover.
+        QCOMPARE(subject.deploy(), QString());
+        {
+            const std::jthread sender([&subject] { (void)subject.pipeline.dispatch("good"); });
+            const auto halt = qScopeGuard([&subject] { subject.pipeline.channel().halt(); });
+            if (connects)
+                QVERIFY(peer.waitForConnection());
+            else if (subject.uses(ExternalResource::Kind::Listens))
+                peer.connectTo(subject.port);
+            else if (!subject.participant().blocking.isEmpty())
+                QTRY_VERIFY_WITH_TIMEOUT(subject.pipeline.globalMap().contains(u"busy"_s),
+                                         pollTimeoutMs);
+        }
+        QVERIFY(subject.pipeline.channel().state() == ChannelState::Stopped);
+        QVERIFY(subject.pipeline.channel().start().ok());
+        subject.pipeline.channel().halt();
+    }
+
+    void accountsForEverySetting()
+    {
+        const auto reports = [this](const QByteArray &key, ProblemSeverity severity) {
+            ConnectorConfig config = m_subject->config();
+            config.properties.set(key, "nonsense");
+            return std::ranges::any_of(checkConnectorSettings(config, m_subject->type),
+                                       [&](const ChannelProblem &problem) {
+                                           return problem.severity == severity
+                                               && problem.location.item == QString::fromUtf8(key);
+                                       });
+        };
+        QVERIFY(checkConnectorSettings(m_subject->config(), m_subject->type).empty());
+        QVERIFY(reports("futureSetting", ProblemSeverity::Warning));
+        for (const PropertySpec &spec : m_subject->type.properties) {
+            if (spec.kind == PropertyKind::Flag && m_subject->reveal(spec))
+                QVERIFY2(reports(spec.key, ProblemSeverity::Error), spec.key.constData());
+        }
+    }
+
+    void exposesNoPassword()
+    {
+        for (const PropertySpec &spec : m_subject->type.properties) {
+            if (spec.kind == PropertyKind::Text)
+                QVERIFY2(!isCredentialName(spec.key), spec.key.constData());
+        }
+        m_subject->apply({"futureProperties/keyPassword=@SECRET@"});
+        QCOMPARE(m_subject->deploy(), QString());
+        const QByteArray exposed = m_subject->exposed(m_subject->pipeline.process("good"));
+        QVERIFY(m_subject->isSource() || exposed.contains(credentialMask));
+        QVERIFY2(!exposed.contains(secret), exposed.constData());
+    }
+};
+
+MILLRACE_TEST(tst_Conformance)
+
+} // namespace tst_conformance
+
+#include "tst_conformance.moc"
