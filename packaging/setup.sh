@@ -14,6 +14,8 @@ build_packages=(
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
 # The tests start their own PostgreSQL servers and do not use Debian's default cluster.
 test_packages=(python3 postgresql clang-format-19)
+# Only for packaging/fuzz.sh.
+fuzz_packages=(python3 clang-19 libclang-rt-19-dev)
 # Optional: a compiler cache and a fast linker.
 speed_packages=(ccache mold)
 

@@ -20,7 +20,8 @@ QString interruptionText(ScriptFailure::Kind kind)
     case ScriptFailure::Kind::TimedOut:
         return u"The script took longer than its time limit, the Script timeout (scriptSeconds)"_s;
     case ScriptFailure::Kind::OutOfMemory:
-        return u"The script needed more memory than its limit, the Script memory limit (scriptMegabytes)"_s;
+        return u"The script needed more memory than its limit, the "
+               "Script memory limit (scriptMegabytes)"_s;
     default: return u"The script was stopped"_s;
     }
 }

@@ -1,8 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# libFuzzer programs. See fuzz_data_type.h.
-foreach(fuzzer delimited dicom hl7 json ncpdp x12 xml)
-    add_executable(fuzz_${fuzzer} fuzz_${fuzzer}.cpp)
-    target_link_libraries(fuzz_${fuzzer} PRIVATE millrace_datatype -fsanitize=fuzzer)
+# libFuzzer programs. See fuzz_main.h.
+add_library(fuzz_main OBJECT fuzz_main.cpp)
+target_link_libraries(fuzz_main PUBLIC millrace_base)
+
+# Adds fuzz_<name>. The remaining arguments are the libraries that it tests.
+function(add_fuzzer name)
+    add_executable(fuzz_${name} fuzz_${name}.cpp)
+    target_link_libraries(fuzz_${name} PRIVATE fuzz_main ${ARGN} -fsanitize=fuzzer)
+endfunction()
+
+foreach(name delimited dicom hl7 json ncpdp x12)
+    add_fuzzer(${name} millrace_datatype)
 endforeach()
-add_executable(fuzz_rewriter fuzz_rewriter.cpp)
-target_link_libraries(fuzz_rewriter PRIVATE millrace_script -fsanitize=fuzzer)
+add_fuzzer(xml millrace_datatype PkgConfig::libxml2)
+add_fuzzer(channel millrace_channel_xml)
+add_fuzzer(rewriter millrace_script)
+# Tracing every comparison of tokens would use up the time limit on linear work.
+target_compile_options(millrace_script PRIVATE -fno-sanitize-coverage=trace-cmp)
+add_fuzzer(template millrace_template)
+
+# Linking the connector would build most of the engine.
+add_fuzzer(mllp)
+target_sources(fuzz_mllp PRIVATE "${PROJECT_SOURCE_DIR}/engine/connectors/tcp/frame_codec.cpp")

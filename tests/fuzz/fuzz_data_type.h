@@ -2,15 +2,12 @@
 #pragma once
 
 /// \file
-/// Helpers for the libFuzzer targets. Any input must yield a value or an error without a sanitizer
-/// report. Build them with Clang and run one with, for example, -max_total_time=60:
-///
-/// cmake --preset fuzz && cmake --build --preset fuzz
+/// Helpers for fuzzing data types and their batch splitters.
 
 #include "engine/datatype/data_type.h"
+#include "tests/fuzz/fuzz_main.h"
 #include "tests/support/batch_sources.h"
 
-#include <cstdlib>
 #include <utility>
 #include <vector>
 
@@ -31,25 +28,21 @@ inline std::unique_ptr<DataType> make(const char *name, const Properties &proper
     return DataTypeRegistry().create(QString::fromLatin1(name), treeOf(properties)).value();
 }
 
-inline QByteArray bytes(const uint8_t *data, size_t size)
-{
-    return QByteArray(reinterpret_cast<const char *>(data), qsizetype(size));
-}
-
-inline void require(bool holds)
-{
-    if (!holds)
-        std::abort();
-}
-
 /// Passes `input` through both round trips, metadata extraction, acknowledgment and response
 /// validation.
 inline void tryAll(const DataType &type, const QByteArray &input)
 {
-    if (const auto serialized = type.serialize(input))
-        (void)type.deserialize(*serialized).ok();
-    if (const auto deserialized = type.deserialize(input))
-        (void)type.serialize(*deserialized).ok();
+    attempt(input, [&] {
+        if (const auto serialized = type.serialize(input))
+            (void)type.deserialize(*serialized).ok();
+    });
+    attempt(input, [&] {
+        if (const auto deserialized = type.deserialize(input))
+            (void)type.serialize(*deserialized).ok();
+    });
+    constexpr size_t maxNodes = 10'000;
+    const Outline outline = type.outline(input, ContentDirection::Inbound, maxNodes);
+    require(outline.nodes.size() <= maxNodes && outline.fields.size() <= maxNodes);
     (void)type.metaData(input);
     (void)type.describe(input);
     (void)type.adjustWithoutSerializing(input, type);
@@ -71,7 +64,8 @@ inline QByteArrayList split(const BatchFormat &format, ByteSource &source)
     const auto splitter = format.createSplitter({source, BatchOrigin::Payload, 0});
     QByteArrayList messages;
     for (;;) {
-        const auto message = splitter->next();
+        Result<std::optional<QByteArray>> message = std::optional<QByteArray>();
+        attempt({}, [&] { message = splitter->next(); });
         if (!message || !*message)
             return messages;
         messages << **message;
@@ -90,7 +84,7 @@ inline BatchFormat splitBy(const char *type, const Properties &properties = {})
 inline void trySplitting(const BatchFormat &format, const QByteArray &payload)
 {
     MemorySource whole(payload);
-    test::PieceSource pieces(payload, 1, 7);
+    test::PieceSource pieces(payload, 1, 7 + int(payload.size() / 100));
     require(split(format, whole) == split(format, pieces));
 }
 

@@ -4,7 +4,7 @@
 
 using namespace millrace;
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const fuzz::Properties escapes{
         {"serializationProperties/escapeWithDoubleQuote", "false"},
@@ -33,10 +33,11 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         "DELIMITED",
         {{"batchProperties/splitType", "Grouping_Column"},
          {"batchProperties/batchGroupingColumn", "column2"}});
-    const QByteArray input = fuzz::bytes(data, size);
-    for (const DataType *type : {usual.get(), other.get(), fixed.get()})
-        fuzz::tryAll(*type, input);
-    for (const BatchFormat *format : {&byRecord, &byRecordWithEscapes, &byDelimiter, &byColumn})
-        fuzz::trySplitting(*format, input);
-    return 0;
+    // The length selects the settings, so that the limits apply to one use of the input.
+    const DataType *types[] = {usual.get(), other.get(), fixed.get()};
+    const BatchFormat *formats[] = {&byRecord, &byRecordWithEscapes, &byDelimiter, &byColumn};
+    if (const qsizetype choice = input.size() % 7; choice < 3)
+        tryAll(*types[choice], input);
+    else
+        trySplitting(*formats[choice - 3], input);
 }

@@ -10,21 +10,23 @@ namespace {
 void tryFile(const DataType &type, const QByteArray &file)
 {
     fuzz::tryAll(type, file.toBase64());
-    if (auto parts = takePixelData(file))
-        (void)putPixelData(parts->header, std::move(parts->pieces)).ok();
+    fuzz::attempt(file, [&] {
+        if (auto parts = takePixelData(file))
+            (void)putPixelData(parts->header, std::move(parts->pieces)).ok();
+    });
 }
 
 } // namespace
 
 // The first byte says what the rest is: a whole file, XML, or a data set in one of the transfer
 // syntaxes.
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto type = fuzz::make("DICOM");
-    if (size == 0)
-        return 0;
-    const QByteArray rest = fuzz::bytes(data + 1, size - 1);
-    switch (data[0] % 7) {
+    if (input.isEmpty())
+        return;
+    const QByteArray rest = input.sliced(1);
+    switch (uchar(input[0]) % 7) {
     case 0: tryFile(*type, rest); break;
     case 1: fuzz::tryAll(*type, rest); break;
     case 2: tryFile(*type, test::dicomFile(test::DicomUid::implicit, rest)); break;
@@ -33,5 +35,4 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     case 5: tryFile(*type, test::dicomFile(test::DicomUid::jpeg, rest)); break;
     default: tryFile(*type, test::dicomFile(test::DicomUid::deflated, rest)); break;
     }
-    return 0;
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "tests/fuzz/fuzz_data_type.h"
 
 using namespace millrace;
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto usual = fuzz::make("HL7V2",
                                          {{"responseGenerationProperties/msh15ACKAccept", "true"}});
@@ -12,9 +13,11 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                                           {"serializationProperties/handleRepetitions", "false"},
                                           {"serializationProperties/convertLineBreaks", "false"}});
     static const BatchFormat batch = fuzz::splitBy("HL7V2");
-    const QByteArray input = fuzz::bytes(data, size);
-    fuzz::tryAll(*usual, input);
-    fuzz::tryAll(*other, input);
-    fuzz::trySplitting(batch, input);
-    return 0;
+    // The length selects what is tried, so that the limits apply to one use of the input.
+    switch (input.size() % 4) {
+    case 0: tryAll(*usual, input); break;
+    case 1: tryAll(*other, input); break;
+    case 2: trySplitting(batch, input); break;
+    default: hl7XmlFields(input);
+    }
 }

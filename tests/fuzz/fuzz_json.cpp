@@ -2,20 +2,26 @@
 
 // Fuzzes JSON handling, including the stored maps that the engine parses itself.
 
+#include "engine/text/json_tree.h"
+#include "engine/xml/xml_json.h"
 #include "tests/fuzz/fuzz_data_type.h"
 
 using namespace millrace;
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto type = fuzz::make("JSON");
-    const QByteArray input = fuzz::bytes(data, size);
     fuzz::tryAll(*type, input);
-    fuzz::require(*type->deserialize(*type->serialize(input)) == input);
+    if (!input.startsWith("\xef\xbb\xbf")) // A byte order mark is dropped.
+        fuzz::require(*type->deserialize(*type->serialize(input)) == input);
+    attempt(input, [&] { (void)jsonToXml(input, {.multiplePI = true, .prettyPrint = true}); });
+    attempt(input, [&] {
+        if (const Result<JsonNode> tree = parseJson(input))
+            (void)writeJson(*tree, JsonLayout::Spaces);
+    });
     if (const auto map = mapFromStored(input)) {
         const QByteArray stored = mapToStored(*map);
         const auto again = mapFromStored(stored);
         fuzz::require(again && mapToStored(*again) == stored);
     }
-    return 0;
 }

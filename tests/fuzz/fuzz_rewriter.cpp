@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Fuzzes the script rewriter and E4X parsing. See fuzz_data_type.h.
+// Fuzzes the script rewriter and E4X parsing.
 
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/host/js.h"
-
-#include <cstdlib>
+#include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;
 
 namespace {
 
-void require(bool holds)
-{
-    if (!holds)
-        std::abort();
-}
+using fuzz::require;
 
 // One runtime for all inputs: what they leave behind is part of the test.
 class Runtime
@@ -66,18 +61,18 @@ private:
 
 } // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &source)
 {
     static Runtime runtime;
-    const QByteArray source(reinterpret_cast<const char *>(data), qsizetype(size));
-    for (const e4x::XmlValues values :
-         {e4x::XmlValues::None, e4x::XmlValues::InMaps, e4x::XmlValues::Possible}) {
-        const e4x::RewrittenScript script = e4x::rewriteScript(source, values);
+    // The length selects what is tried, so that the limits apply to one use of the input.
+    constexpr e4x::XmlValues modes[] = {e4x::XmlValues::None, e4x::XmlValues::InMaps,
+                                        e4x::XmlValues::Possible};
+    if (const qsizetype choice = source.size() % 4; choice < 3) {
+        const e4x::RewrittenScript script = e4x::rewriteScript(source, modes[choice]);
         require(script.source.count('\n') == source.count('\n')); // every line stays on its line
         require(!script.problem || script.source == source);
         runtime.compile(script.source);
+    } else if (source.isValidUtf8()) { // as all text that comes out of a script or a data type
+        attempt(source, [&] { runtime.parse(source); });
     }
-    if (source.isValidUtf8()) // as all text that comes out of a script or a data type
-        runtime.parse(source);
-    return 0;
 }

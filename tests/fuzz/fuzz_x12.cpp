@@ -3,10 +3,9 @@
 
 using namespace millrace;
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto type = fuzz::make("EDI/X12");
-    const QByteArray input = fuzz::bytes(data, size);
     fuzz::tryAll(*type, input);
     // With a header before it, the first bytes are the delimiters.
     if (input.size() > 3) {
@@ -15,5 +14,4 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         x12.replace('*', input[0]);
         fuzz::tryAll(*type, x12 + input.mid(1));
     }
-    return 0;
 }

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/xml/libxml.h"
+#include "engine/xml/xml_json.h"
+#include "engine/xml/xml_pretty_print.h"
 #include "tests/fuzz/fuzz_data_type.h"
 
 using namespace millrace;
 
-extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+// The length selects what is tried, so that the limits apply to one use of the input.
+void millrace::fuzz::run(const QByteArray &input)
 {
     static const auto xml = fuzz::make("XML",
                                        {{"serializationProperties/stripNamespaces", "true"}});
@@ -14,11 +18,23 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static const BatchFormat byQuery = fuzz::splitBy(
         "XML",
         {{"batchProperties/splitType", "XPath_Query"},
-         {"batchProperties/query", "//a[@b or c > 1]"}});
-    const QByteArray input = fuzz::bytes(data, size);
-    fuzz::tryAll(*xml, input);
-    fuzz::tryAll(*hl7v3, input);
-    for (const BatchFormat *format : {&byName, &byLevel, &byQuery})
-        fuzz::trySplitting(*format, input);
-    return 0;
+         {"batchProperties/query", "//a[@b or c > 1] | //c/.."}});
+    switch (input.size() % 6) {
+    case 0:
+        tryAll(*xml, input);
+        tryAll(*hl7v3, input);
+        break;
+    case 1: trySplitting(byName, input); break;
+    case 2: trySplitting(byLevel, input); break;
+    case 3: trySplitting(byQuery, input); break;
+    case 4:
+        attempt(input, [&] { (void)xmlToJson(input, {.prettyPrint = true}); });
+        attempt(input, [&] { prettyPrintXml(input); });
+        break;
+    default:
+        attempt(input, [&] {
+            const libxml::ErrorCapture errors;
+            libxml::parse(input);
+        });
+    }
 }

@@ -206,7 +206,11 @@ public:
         }
         const xmlNode *node = m_pending.front();
         m_pending.pop_front();
-        return std::optional(XmlMessageWriter().message(node));
+        // Nested matches and inherited namespaces repeat the input in message after message.
+        Budget::charge(std::max<qint64>(0, m_excessBytes));
+        QByteArray message = XmlMessageWriter().message(node);
+        m_excessBytes += message.size();
+        return std::optional(std::move(message));
     }
 
 private:
@@ -224,6 +228,7 @@ private:
         const Result<xmlDoc *> document = m_reader.readElement();
         if (!document)
             return document.error();
+        m_excessBytes -= Budget::inputFactor * m_reader.elementBytes();
         if (m_rule.kind == Kind::Query)
             return collectByQuery(**document);
         if (m_rule.kind == Kind::Level)
@@ -262,6 +267,7 @@ private:
     XmlBatchReader m_reader;
     libxml::Ptr<xmlXPathObject> m_selection; // Owns the namespace nodes in m_pending.
     std::deque<const xmlNode *> m_pending;
+    qint64 m_excessBytes = 0; // All output so far, less the allowance for its input.
 };
 
 } // namespace

@@ -1,0 +1,136 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Writes the seeds of a fuzzer: ordinary samples, and inputs built to be slow or to expand.
+
+    seeds.py NAME FOLDER
+"""
+import pathlib, struct, sys, zlib
+
+CASES = pathlib.Path(__file__).resolve().parent.parent / "cases"
+MSH = b"MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r"
+LONG = b"Z" * 40_000
+# These fuzzers select their settings by the input's length modulo this number.
+VARIANTS = {"delimited": 7, "hl7": 4, "mllp": 3, "rewriter": 4, "xml": 6}
+
+
+def samples(pattern):
+    """The smallest distinct files of the golden cases that match."""
+    return sorted({path.read_bytes() for path in CASES.glob(pattern)}, key=lambda s: (len(s), s))[:20]
+
+
+def numbered(pattern, count):
+    return b"".join(pattern % i for i in range(count))
+
+
+def hostile_xml():
+    return [
+        b"<r><a" + numbered(b" b%x=''", 9_900) + b"/></r>",
+        b"<r xmlns:p='u'><a" + numbered(b" p:b%x=''", 4_000) + b"/></r>",
+        b"<r><a" + numbered(b" xmlns:p%x='u'", 3_000) + b">" + b"<p0:b/>" * 6_000 + b"</a></r>",
+        b"<r xmlns='" + LONG + b"'>" + b"<a/>" * 10_000 + b"</r>",
+        b"<a>" * 990 + b"</a>" * 990,
+        b"<a>" * 30_000,
+        b"<r>" + b"<a b=''><c/></a>" * 6_000 + b"</r>",
+        b"<r><a>" + b"<![CDATA[x]]>" * 7_000 + b"</a></r>",
+        b"<!DOCTYPE r [<!ENTITY e '" + LONG + b"'>]><r>" + b"&e;" * 15_000 + b"</r>",
+    ]
+
+
+def dicom():
+    def element(group, number, vr, value):
+        return struct.pack("<HH2sH", group, number, vr, len(value)) + value
+
+    def marker(number, length):
+        return struct.pack("<HHI", 0xFFFE, number, length)
+
+    def long_head(group, number, vr, length):
+        return struct.pack("<HH2sHI", group, number, vr, 0, length)
+
+    undefined = 0xFFFFFFFF
+    patient = element(8, 5, b"CS", b"ISO_IR 100") + element(0x10, 0x10, b"PN", b"DOE^JANE")
+    nested = long_head(0x40, 0x275, b"SQ", undefined) + marker(0xE000, undefined)
+    pixels = long_head(0x7FE0, 0x10, b"OB", undefined) + marker(0xE000, 0) + marker(0xE000, 2) + b"ab"
+    return [
+        b"\1<dicom><tag00100010 vr='PN'>A^B</tag00100010><tag00280010>2</tag00280010></dicom>",
+        b"\2" + struct.pack("<HHI", 0x10, 0x10, 2) + b"AB",
+        b"\3" + patient + nested + patient + marker(0xE00D, 0) + marker(0xE0DD, 0),
+        b"\3" + nested * 4_000,
+        b"\3" + b"".join(element(0x12, n, b"LO", b"") for n in range(12_000, 0, -1)),
+        b"\5" + patient + pixels + marker(0xE0DD, 0),
+        b"\6" + zlib.compress(patient)[2:-4],
+        b"\6" + zlib.compress(long_head(0x7FE0, 0x10, b"OB", 90 << 20) + bytes(90 << 20))[2:-4],
+    ]
+
+
+SEEDS = {
+    "channel": lambda: samples("*/channel.xml") + hostile_xml() + [
+        b"<channel version='4.5.2'><id>a</id><name>a</name><sourceConnector/><destinationConnectors>"
+        + b"<connector/>" * 2_000 + b"</destinationConnectors></channel>",
+        b"<list>" + b"<channel/>" * 9_000 + b"</list>",
+        b"<serverConfiguration version='4.5.2'><channels/><channelGroups><channelGroup/></channelGroups>"
+        b"<alerts><alertModel/></alerts><codeTemplateLibraries><codeTemplateLibrary/>"
+        b"</codeTemplateLibraries><globalScripts><entry/></globalScripts></serverConfiguration>",
+    ],
+    "delimited": lambda: samples("*/messages/*.csv") + [
+        b"," * 100_000, b"a\n" * 50_000, b'"' * 100_000, b"<d><row><a>1,\"</a><b/></row></d>",
+    ],
+    "dicom": dicom,
+    "hl7": lambda: samples("*/messages/*.hl7") + [
+        MSH + LONG + b"|a" * 20_000,
+        MSH + b"\r" * 100_000,
+        MSH + b"MSA" + b"|" * 100_000,
+        b"MSH|" + LONG + b"\rMSH|" * 10_000,
+        b"<HL7Message><MSH><MSH.1>|</MSH.1><MSH.9><MSH.9.1>A</MSH.9.1></MSH.9></MSH></HL7Message>",
+        b"<HL7Message><MSH.1>" + LONG + b"</MSH.1>" + b"<A><A.9999/></A>" * 3_000 + b"</HL7Message>",
+        hostile_xml()[0],
+    ],
+    "json": lambda: samples("*/messages/*.json") + [
+        b'{"a":{"i":1},"b":{"a":[{"l":"2"},{"o":{"c":{"b":"QQ=="}}}]}}',
+        b"[" * 100_000,
+        b"[" * 490 + b"1," * 40_000 + b"1" + b"]" * 490,
+        b'{"r":{"' + LONG + b'":[' + b"1," * 20_000 + b"1]}}",
+    ],
+    "mllp": lambda: [
+        b"noise\x0b" + MSH + b"\x1c\r\x0bcut\x0b" + MSH + b"\x1c\r", b"<<a>>\r<<b<<MSH|>>\r\n",
+        b"\x0b" * 100_000, b"\x0bMSH|" * 20_000, b"\x0b\x1c\r" * 30_000,
+    ],
+    "ncpdp": lambda: samples("*/messages/*.ncpdp") + [
+        b"AM05" + b"\x1c4C" * 30_000, b"\x1d" * 100_000,
+        b"<D0><TransactionHeaderRequest><BinNumber/></TransactionHeaderRequest><Claim a='1'/></D0>",
+    ],
+    "rewriter": lambda: samples("*/messages/*.xml") + hostile_xml() + [
+        b"for each (var s in msg..OBX.(@a == 1)) { delete s.ns::b[0]; s.* += <a b={c}>{d}</a>; }",
+        b"default xml namespace = 'u'; try { f(`${a}`, /x/g, x => typeof x) } catch (e if e) {}",
+        b"(" * 100_000, b"a" + b".b()" * 25_000, b"a" + b"+a" * 50_000,
+    ],
+    "template": lambda: [
+        b"${s.substring(1, 3)} $!{x|'y'} \\$n #if($n > 1 && !$x)a#elseif($s)b#else c#end ## d",
+        b"#macro(m $a $b=1)$a$bodyContent#end #@m([1..3])x#end #define($d)$n#end $d #evaluate('$n')",
+        b"$date.get('yyyy') $XmlUtil.toJson($s) $s.replaceAll('(t)', '$1$1').split(',')[0]",
+        b"#set($m = {'a': [1]})$m.put($m, 1)$m #foreach($e in $m.entrySet())$e.value.add($e)$e#end",
+        b"#foreach($i in [1..99])#set($s = $s + $s)#end",
+        b"#set($r = [1..9999])#foreach($i in $r)#foreach($j in $r)#end#end",
+        b"$s.repeat(9999).replace('t', $s.repeat(99))",
+        numbered(b"${a%x}", 12_000), b"#if(1)" * 15_000,
+    ],
+    "x12": lambda: samples("*/messages/*.x12") + [
+        LONG + b"*a" * 25_000,
+        b"<r elementDelimiter=''>" + b"<A><A.9999/></A>" * 6_000 + b"</r>",
+        b"<r elementDelimiter='" + LONG + b"'>" + b"<A><A.9999/></A>" * 3_000 + b"</r>",
+    ],
+    "xml": lambda: samples("*/messages/*.xml") + hostile_xml(),
+}
+
+
+def main():
+    if len(sys.argv) != 3 or sys.argv[1] not in SEEDS:
+        sys.exit(__doc__)
+    name, folder = sys.argv[1], pathlib.Path(sys.argv[2])
+    folder.mkdir(parents=True, exist_ok=True)
+    for number, seed in enumerate(SEEDS[name]()):
+        for padding in range(VARIANTS.get(name, 1)):
+            (folder / f"{number}-{padding}").write_bytes(seed + b" " * padding)
+
+
+if __name__ == "__main__":
+    main()
