@@ -112,6 +112,7 @@ std::map<QString, RequestMembers> membersByCommand()
          {"destinations", connectors}});
     add("import", {{"xml", isBase64Text, required}});
     add("alert", {{"verb", verb, required}, {"name", text, required}});
+    add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",
         {{"changes", object},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests operations on multiple channels, global scripts, alerts and the event log in a real
 // workspace.
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
@@ -120,6 +121,7 @@ private Q_SLOTS:
     void reportsAlertProblems();
     void alertsAndSettingsSurviveReopening();
     void logsEvents();
+    void auditsReadsOnce();
     void flushEmitsPendingSignalsOnce();
     void announcesAlertAndGlobalScriptChanges();
     void sharedMapsHoldNoLiveScriptObjects();
@@ -573,6 +575,30 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
     QVERIFY(m_engine->configuration().removeAlert(u"id-b"_s).result());
     open();
     QCOMPARE(m_engine->configuration().alerts().size(), size_t(1));
+}
+
+void tst_Operations::auditsReadsOnce()
+{
+    make({.name = u"a"_s, .needs = {}});
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+    QVERIFY(send(u"a"_s, "Doe"));
+    const ActorScope scope(Actor{1234, u"ann"_s});
+    MessageQuery query;
+    query.channelId = u"a"_s;
+    for (const QString &text : {u"Doe"_s, u"Doe"_s, u"Roe"_s}) {
+        query.contents = {ContentCondition{text}};
+        QVERIFY(m_engine->messages().findMessages(query).result());
+        QVERIFY(m_engine->messages().loadMessage(u"a"_s, 1).result());
+    }
+    m_engine->flushEvents();
+    QCOMPARE(events(u"View messages"_s).size(), size_t(1));
+    const std::vector<ServerEvent> searches = events(u"Search messages"_s);
+    QCOMPARE(searches.size(), size_t(2));
+    QCOMPARE(searches[0].userId, 1234);
+    QCOMPARE(searches[0].attributes[u"user"_s], u"ann"_s);
+    QCOMPARE(searches[0].attributes[u"messageIds"_s], u"1"_s);
+    QCOMPARE(searches[1].attributes[u"count"_s], u"0"_s);
+    QVERIFY(!searches[0].attributes.values().join(u' ').contains(u"Doe"_s));
 }
 
 void tst_Operations::logsEvents()

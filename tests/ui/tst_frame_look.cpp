@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests scaling, languages and themes, and checks for clipped or untranslated text.
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "tests/support/idle.h"
 #include "tests/support/pseudo_translator.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
+#include "ui/messages/viewer/pane_tools.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/main_window.h"
@@ -60,6 +62,7 @@ private Q_SLOTS:
     void englishHasItsPlurals();
     void motionCanBeReduced();
     void queuesMapsAndThreads();
+    void maskCoversTheToolPanes();
     void stateRowsStayWhereTheyAre();
     void stallsAreCounted();
     void pseudoLocale_data();
@@ -359,6 +362,29 @@ void tst_FrameLook::motionCanBeReduced()
     QVERIFY(QSettings().value(u"reduceMotion"_s).toBool());
     m_window->registry()->run(u"view.reduceMotion"_s);
     QVERIFY(QApplication::style()->styleHint(QStyle::SH_Widget_Animation_Duration) > 0);
+}
+
+void tst_FrameLook::maskCoversTheToolPanes()
+{
+    open();
+    m_window->navigateTo({u"messages"_s, addQueue(), {}});
+    openPanel(u"maps"_s);
+    Log::info("script", u"born 1970-03-04"_s);
+    const auto shows = [this](const char *name, const QString &text) {
+        const QAbstractItemModel *model = table(name)->model();
+        const QModelIndex start = model->index(0, model->columnCount() - 1);
+        return start.isValid()
+            && !model->match(start, Qt::DisplayRole, text, 1, Qt::MatchContains).isEmpty();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(shows("logTable", u"1970-03"_s) && shows("mapsTable", u"<bed>"_s),
+                             pollTimeoutMs);
+
+    Page *browser = m_window->pages()->current();
+    browser->findChild<PaneTools *>()->setOn(PaneTools::Toggle::Mask, true);
+    QVERIFY(!shows("logTable", u"1970-03"_s) && !shows("mapsTable", u"<bed>"_s));
+    QVERIFY(shows("logTable", u"Channel deployed"_s) && shows("mapsTable", u"lab.test"_s));
+    m_window->pages()->close({browser});
+    QVERIFY(shows("logTable", u"1970-03"_s) && shows("mapsTable", u"<bed>"_s));
 }
 
 void tst_FrameLook::queuesMapsAndThreads()

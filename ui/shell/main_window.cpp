@@ -338,8 +338,8 @@ void MainWindow::makePanels()
         connections->model()->setMasked(isMasking);
         maps->setMasked(isMasking);
     };
-    connect(m_pages, &PageArea::maskingChanged, maps, updateMasking);
-    connect(m_pages, &PageArea::currentChanged, maps, updateMasking);
+    connect(m_pages, &PageArea::maskingChanged, this, updateMasking);
+    connect(m_pages, &PageArea::currentChanged, this, updateMasking);
     addPanel(maps, u"maps"_s, tr("Maps"), tr("Global maps and the configuration map"));
     addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
              tr("Engine threads"));
