@@ -88,11 +88,14 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
                             {u"state"_s, channelStateName(connector.state)},
                             {u"statistics"_s, countersJson(connector.statistics.lifetime)}});
         }
-        rows.append(QJsonObject{{u"id"_s, channel.id},
-                                {u"name"_s, channel.name},
-                                {u"state"_s, channelStateName(channel.state)},
-                                {u"statistics"_s, countersJson(channel.statistics.lifetime)},
-                                {u"connectors"_s, connectors}});
+        QJsonObject row{{u"id"_s, channel.id},
+                        {u"name"_s, channel.name},
+                        {u"state"_s, channelStateName(channel.state)},
+                        {u"statistics"_s, countersJson(channel.statistics.lifetime)},
+                        {u"connectors"_s, connectors}};
+        if (!channel.storageProblem.isEmpty())
+            row.insert(u"storageProblem"_s, channel.storageProblem);
+        rows.append(row);
     }
     return {{u"channels"_s, rows}};
 }

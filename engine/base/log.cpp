@@ -80,6 +80,16 @@ spdlog::file_event_handlers privateLogFiles()
     return handlers;
 }
 
+// Throws spdlog_ex on failure.
+std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> openLogFile(const QString &folder)
+{
+    auto file = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
+        QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(), 5 * 1024 * 1024,
+        2, false, privateLogFiles());
+    file->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
+    return file;
+}
+
 // Never destroyed, so that threads can log during shutdown.
 struct Sinks
 {
@@ -89,6 +99,7 @@ struct Sinks
     std::shared_ptr<spdlog::sinks::stderr_sink_mt> console =
         std::make_shared<spdlog::sinks::stderr_sink_mt>();
     std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> file; // guarded by mutex
+    QString folder; // guarded by mutex; set without a file after a failed write
     std::deque<LogEntry> ring; // guarded by mutex
     qint64 lastNumber = 0; // guarded by mutex
 
@@ -135,7 +146,10 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
         s.console->flush();
     }
     const std::lock_guard lock(s.mutex);
+    const bool hasFailed = !s.file && !s.folder.isEmpty();
     try {
+        if (hasFailed && QFile::exists(s.folder))
+            s.file = openLogFile(s.folder);
         if (s.file) {
             s.file->log(message);
             if (level >= LogLevel::Warning)
@@ -143,9 +157,9 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
         }
     } catch (const spdlog::spdlog_ex &failure) { // a full disk must not end the process
         s.file.reset();
-        std::fprintf(stderr,
-                     "millrace: the log file can't be written; file logging is disabled: %s\n",
-                     failure.what());
+        if (!hasFailed)
+            std::fprintf(stderr, "millrace: the log file can't be written for now: %s\n",
+                         failure.what());
     }
     entry.number = ++s.lastNumber;
     s.ring.push_back(std::move(entry));
@@ -196,12 +210,10 @@ void Log::setStderrLevel(LogLevel level)
 bool Log::toFile(const QString &folder)
 {
     try {
-        auto file = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
-            QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(),
-            5 * 1024 * 1024, 2, false, privateLogFiles());
-        file->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
+        auto file = openLogFile(folder);
         const std::lock_guard lock(sinks().mutex);
         sinks().file = std::move(file);
+        sinks().folder = folder;
         return true;
     } catch (const spdlog::spdlog_ex &) {
         return false;

@@ -11,7 +11,7 @@
 /// removed.
 ///
 /// Entries go to stderr, to an in-memory ring buffer and optionally to a file. Logging never fails:
-/// a file that cannot be written is reported on stderr and closed.
+/// a file that cannot be written is reported on stderr and reopened for the next entry.
 
 #include "engine/base/result.h"
 

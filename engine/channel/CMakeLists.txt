@@ -41,6 +41,7 @@ millrace_add_module(millrace_channel
         script_contexts.cpp
         script_data_types.cpp
         script_splitter.cpp
+        source_switch.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
         spi/poll_schedule.cpp

@@ -118,7 +118,7 @@ void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId)
     batch.removeBatchPosition(inputId);
     if (const auto removed = parts.store->commit(std::move(batch), Durability::Relaxed); !removed) {
         Log::warning("channel", u"The position in a finished batch could not be deleted"_s,
-                     {{"channel", parts.config.name}, {"reason", removed.error().message}});
+                     {{"channel", parts.config.name}, Log::reason(removed.error())});
     }
 }
 

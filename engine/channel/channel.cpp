@@ -286,7 +286,7 @@ Result<void> Channel::start()
         return started;
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
-    if (auto started = m_parts.source->start(); !started) {
+    if (auto started = m_source.start(); !started) {
         stop();
         return Error{
             started.error().code,
@@ -309,7 +309,7 @@ void Channel::drain()
         return;
     m_admitsAwaited = m_state == ChannelState::Started;
     m_state = ChannelState::Stopping;
-    m_parts.source->stop();
+    m_source.stop();
     waitUntilEmpty();
     if (m_sourceQueue)
         m_sourceQueue->stop();
@@ -360,7 +360,7 @@ void Channel::halt()
     m_state = ChannelState::Stopping;
     interrupt();
     m_admitsAwaited = false;
-    m_parts.source->halt();
+    m_source.halt();
     for (const auto &destination : m_parts.destinations)
         destination->halt();
     waitUntilEmpty();
@@ -387,7 +387,7 @@ Result<void> Channel::pause()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Pausing;
-    m_parts.source->stop();
+    m_source.stop();
     m_state = ChannelState::Paused;
     return {};
 }
@@ -398,7 +398,7 @@ Result<void> Channel::resume()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not paused"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Started;
-    auto started = m_parts.source->start();
+    auto started = m_source.start();
     if (!started)
         m_state = ChannelState::Paused;
     return started;
@@ -620,9 +620,13 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     const auto visit = enterBatch(admission);
     if (!visit)
         return visit.error();
-    return runBatch(m_parts, std::move(envelope), payload, options, [this](RawMessage message) {
-        return dispatch(std::move(message), Admission::NextOfBatch);
-    });
+    return runBatch(m_parts, std::move(envelope), payload, options,
+                    [this](RawMessage message) -> Result<DispatchResult> {
+                        // A large file could fill the disk, and it resumes later anyway.
+                        if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
+                            return Error{ErrorCode::Stopped, sourceHold()};
+                        return dispatch(std::move(message), Admission::NextOfBatch);
+                    });
 }
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)

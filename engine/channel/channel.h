@@ -7,6 +7,7 @@
 #include "engine/channel/processing_context.h"
 #include "engine/channel/published_state.h"
 #include "engine/channel/queue/source_queue.h"
+#include "engine/channel/source_switch.h"
 #include "engine/channel/store_outage.h"
 #include "engine/model/channel_state.h"
 
@@ -88,6 +89,11 @@ public:
     /// Implements ConnectorContext::dispatchAll().
     Result<void> dispatchAll(const ConnectorContext::Fetch &fetch);
 
+    /// Stops the source for `reason`, or ends that if it is empty; see SourceSwitch. Thread-safe.
+    void holdSource(const QString &reason) { m_source.setHold(reason); }
+    /// Returns why the source does not run even if the channel is STARTED, or an empty string.
+    QString sourceHold() const { return m_source.problem(); }
+
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_parts.config; }
     const CompiledChannel &parts() const { return m_parts; }
@@ -143,6 +149,7 @@ private:
     std::stop_source m_halt; ///< Replaced on stop. Guarded by m_mutex.
     /// Commits of delivered replies that have not been awaited yet. Guarded by m_mutex.
     std::vector<std::pair<MessageId, PendingCommits>> m_deliveryCommits;
+    SourceSwitch m_source{*m_parts.source, m_parts.threadSuffix};
 };
 
 } // namespace millrace

@@ -25,13 +25,14 @@ void reportDatabaseState(const CompiledChannel &parts, const Result<void> &state
     event.name = state ? u"Database available"_s : u"Database unavailable"_s;
     event.attributes = {{u"channel"_s, parts.config.name}, {u"channelId"_s, parts.config.id}};
     if (state) {
-        Log::info("channel", event.name, {{"channel", parts.config.name}});
+        Log::info("channel", u"The database is available again"_s,
+                  {{"channel", parts.config.name}});
     } else {
         event.level = EventLevel::Error;
         event.outcome = EventOutcome::Failure;
         event.attributes.insert(u"error"_s, state.error().message);
-        Log::error("channel", event.name,
-                   {{"channel", parts.config.name}, {"reason", state.error().message}});
+        Log::error("channel", u"Messages are waiting for the database"_s,
+                   {{"channel", parts.config.name}, Log::reason(state.error())});
     }
     if (parts.events)
         parts.events->publish(std::move(event));

@@ -102,6 +102,8 @@ public:
     /// log or the disk fails, needsLogPurge() stays true. PostgreSQL gives clients no way to do
     /// this.
     virtual void purgeLog() {}
+    /// Like purgeLog(), even if nothing was deleted. Returns the space of the log to the disk.
+    virtual void truncateLog() {}
 
     /// The modes of lock(). Taking Shared releases this connection's Exclusive lock.
     enum class EngineLock { Exclusive, Shared };

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/private_files.h"
 
+#include <QFile>
 #include <QFileInfo>
 #include <QSqlDriver>
 #include <QUrl>
@@ -12,7 +13,9 @@
 
 #include <sqlite3.h>
 
+#include <algorithm>
 #include <cstring>
+#include <filesystem>
 #include <mutex>
 
 namespace millrace {
@@ -48,6 +51,16 @@ bool mustOpenImmutable(const QString &path)
 {
     return !QFileInfo(QFileInfo(path).absolutePath()).isWritable()
         && !QFileInfo::exists(path + u"-shm"_s);
+}
+
+// A checkpoint can grow the database by the size of the log, so a small disk needs a small log.
+int pagesPerCheckpoint(const QString &path)
+{
+    std::error_code ignored; // The capacity is then the largest number.
+    const auto disk = std::filesystem::space(QFile::encodeName(path).toStdString(), ignored);
+    return disk.capacity == 0
+        ? 1000
+        : int(std::clamp<std::uintmax_t>(disk.capacity / 32 / 4096, 16, 1000));
 }
 
 class SqliteStatement final : public SqlStatement
@@ -170,6 +183,7 @@ Result<void> SqliteConnection::configure(DatabaseAccess access)
         return execute("SELECT count(*) FROM sqlite_master; PRAGMA query_only = ON;");
     if (sqlite3_db_readonly(m_handle, "main") == 1)
         return Error{ErrorCode::Io, u"the file is read-only"_s};
+    sqlite3_wal_autocheckpoint(m_handle, pagesPerCheckpoint(name()));
     m_needsLogPurge = QFileInfo(name() + u"-wal"_s).size() > 0; // Left by a crash.
     const auto onRowChanged = [](void *self, int change, const char *, const char *,
                                  sqlite3_int64) {
@@ -186,8 +200,12 @@ Result<void> SqliteConnection::configure(DatabaseAccess access)
 // a checkpoint, and in the log until it is truncated.
 void SqliteConnection::purgeLog()
 {
-    if (!m_needsLogPurge)
-        return;
+    if (m_needsLogPurge)
+        truncateLog();
+}
+
+void SqliteConnection::truncateLog()
+{
     sqlite3_busy_timeout(m_handle, 0);
     const int code = sqlite3_wal_checkpoint_v2(m_handle, "main", SQLITE_CHECKPOINT_TRUNCATE,
                                                nullptr, nullptr);

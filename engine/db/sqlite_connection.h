@@ -29,6 +29,7 @@ public:
     Result<void> setDurability(Durability durability) override;
     bool needsLogPurge() const override { return m_needsLogPurge; }
     void purgeLog() override;
+    void truncateLog() override;
     Result<void> lock(EngineLock) override { return {}; }
 
 protected:

@@ -110,6 +110,8 @@ struct ChannelSnapshot
     Timestamp lastMessageDate = 0; ///< Zero if no message has arrived yet.
     ConnectorStatistics statistics;
     std::vector<ConnectorSnapshot> connectors; ///< The source comes first.
+    /// Why the channel waits for disk space or the database, if it does. Clears by itself.
+    QString storageProblem = {};
 
     /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const

@@ -23,6 +23,7 @@ millrace_add_module(millrace_services
         connection_log.cpp
         deployment_registry.cpp
         destination_check.cpp
+        disk_monitor.cpp
         engine.cpp
         event_log.cpp
         global_scripts.cpp

@@ -6,6 +6,7 @@
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
+#include "engine/db/sql_connection.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/alert_manager.h"
 #include "engine/services/change_notifier.h"
@@ -15,6 +16,7 @@
 #include "engine/services/channel_repository.h"
 #include "engine/services/connection_log.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/disk_monitor.h"
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
 #include "engine/services/local_channel_service.h"
@@ -145,6 +147,7 @@ struct Engine::Components
     AlertManager alerts{store->configuration(), router, events};
     PruneScheduler pruner{
         repository, {*store, store->configuration(), store->eventStore()}, events};
+    std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  deployer,      deployments,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
@@ -175,6 +178,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     const bool runs = options.access == EngineOptions::Access::Run;
     std::unique_ptr<FolderLock> lock;
     if (runs) {
+        DiskReserve(options.dataDir).releaseIfLow();
         auto taken = FolderLock::take(options.dataDir);
         if (!taken)
             return taken.error();
@@ -208,6 +212,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
         components->alerts.start();
         components->pruner.start();
+        if (!SqlConnection::isAddress(*database)) {
+            components->diskMonitor.emplace(options.dataDir, *components->store,
+                                            components->repository, components->deployments,
+                                            components->events);
+        }
         components->notifier.start();
     } else {
         components->recordEventsWhileReadOnly(*database);
@@ -220,6 +229,7 @@ Engine::Engine(std::unique_ptr<Components> components) : d(std::move(components)
 Engine::~Engine()
 {
     d->notifier.stop();
+    d->diskMonitor.reset();
     d->pruner.close();
     d->runner.shutDown();
     deployment().undeployAll().waitForFinished();

@@ -28,6 +28,12 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
     source.statistics.current.queued += queued;
     snapshot.statistics.current.queued += queued;
 
+    snapshot.storageProblem = channel.sourceHold();
+    if (snapshot.storageProblem.isEmpty())
+        snapshot.storageProblem = channel.parts().storeOutage->problem();
+    else if (snapshot.state == ChannelState::Started)
+        snapshot.state = source.state = ChannelState::Paused;
+
     const bool isRunning = snapshot.state == ChannelState::Started
         || snapshot.state == ChannelState::Paused;
     for (const auto &destination : channel.parts().destinations) {

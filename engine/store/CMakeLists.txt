@@ -12,6 +12,7 @@ millrace_add_module(millrace_store
         channel_rows.cpp
         content_codec.cpp
         data_pruner.cpp
+        disk_reserve.cpp
         load_queries.cpp
         message_matcher.cpp
         message_removal.cpp

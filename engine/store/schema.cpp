@@ -266,9 +266,8 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
     return copied ? renewed : Result<LocalChannelId>(copied.error());
 }
 
-Result<bool> freeRemovedSlice(SqlConnection &connection)
+Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
 {
-    constexpr int messagesPerSlice = 50;
     const auto local = firstNumber(connection,
                                    u"SELECT min(local_channel_id) FROM removed_channels"_s);
     if (!local || !local->has_value())

@@ -50,7 +50,7 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
 Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,
                                              MessageId nextId);
 /// Deletes a small part of the detached tables. Returns false if nothing was left.
-Result<bool> freeRemovedSlice(SqlConnection &connection);
+Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice);
 
 /// Adds and drops custom metadata columns to match `columns`. Fails with Invalid if a name is
 /// empty, duplicate, reserved or too long.

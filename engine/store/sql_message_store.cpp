@@ -6,11 +6,13 @@
 #include "engine/db/sqlite_connection.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/batch_handler.h"
+#include "engine/store/disk_reserve.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
 
+#include <QFileInfo>
 #include <QUuid>
 #include <QVariant>
 
@@ -114,6 +116,36 @@ Error noSuchChannel(const ChannelId &channelId)
     return {ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
 }
 
+// A deletion is logged before it frees anything. Returns whether the disk was nearly full.
+bool makeRoomToDelete(SqlConnection &connection)
+{
+    if (SqlConnection::isAddress(connection.name())
+        || !DiskReserve(QFileInfo(connection.name()).path()).releaseIfLow())
+        return false;
+    connection.truncateLog();
+    return true;
+}
+
+// Calls `removeSome` with a number of messages, and halves `count` until that fits on the disk.
+template<typename Remove>
+auto removeWhatFits(SqlConnection &connection, size_t &count, const Remove &removeSome)
+{
+    makeRoomToDelete(connection);
+    for (;; count /= 2) {
+        auto removed = removeSome(count);
+        if (removed || !makeRoomToDelete(connection) || count == 1)
+            return removed;
+    }
+}
+
+Result<bool> freeRemovedTables(SqlConnection &connection)
+{
+    size_t messagesPerSlice = 50;
+    return removeWhatFits(connection, messagesPerSlice, [&connection](size_t count) {
+        return Schema::freeRemovedSlice(connection, int(count));
+    });
+}
+
 void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 count)
 {
     for (ConnectorStatistics *row : {&statistics.connectors[connector], &statistics.channel}) {
@@ -146,7 +178,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         pool.attach = [runId](SqlConnection &connection) {
             return confirmClaim(connection, runId);
         };
-        pool.idleWork = Schema::freeRemovedSlice;
+        pool.idleWork = freeRemovedTables;
     }
     auto writers = WriterPool::start(std::move(pool));
     if (!writers)
@@ -214,6 +246,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
 Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 {
     return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
+        makeRoomToDelete(connection);
         const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (channel) // its batches fail from here on
             channel->tables = nullptr;
@@ -241,6 +274,7 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 {
     return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
+        makeRoomToDelete(connection);
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;
@@ -278,13 +312,13 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &removal)
 {
     // Each slice blocks all other commits for a few milliseconds.
-    constexpr size_t messagesPerSlice = 200;
+    size_t messagesPerSlice = 200;
     if (const Result<void> writable = m_writers->checkWritable(); !writable)
         return writable.error();
     RemovalCounts counts;
     const std::span<const MessageId> ids(removal.ids);
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
-        const auto slice = ids.subspan(start, std::min(messagesPerSlice, ids.size() - start));
+        const auto rest = ids.subspan(start);
         const Result<void> removed = m_writers->write(
             [&](SqlConnection &connection) -> Result<void> {
                 const auto local = Schema::localChannelId(connection, removal.channelId);
@@ -292,10 +326,14 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                     return local.error();
                 if (!local->has_value())
                     return noSuchChannel(removal.channelId);
-                const Result<RemovedSlice> done = removeSlice(connection, **local, removal, slice);
+                const Result<RemovedSlice> done = removeWhatFits(
+                    connection, messagesPerSlice, [&](size_t size) {
+                        return removeSlice(connection, **local, removal,
+                                           rest.first(std::min(size, rest.size())));
+                    });
                 if (!done)
                     return done.error();
-                if (start + slice.size() == ids.size())
+                if (rest.size() <= messagesPerSlice)
                     connection.purgeLog();
                 counts.messages += done->counts.messages;
                 counts.contents += done->counts.contents;
@@ -311,6 +349,22 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                              removal.channelId, removed.error().message)};
     }
     return counts;
+}
+
+Result<qint64> SqlMessageStore::reclaimSpace()
+{
+    qint64 unused = 0;
+    const Result<void> read = m_writers->write([&unused](
+                                                   SqlConnection &connection) -> Result<void> {
+        connection.truncateLog();
+        Result<QSqlQuery> row = connection.query(
+            u"SELECT freelist_count * page_size FROM pragma_freelist_count, pragma_page_size"_s);
+        if (!row)
+            return row.error();
+        unused = row->next() ? row->value(0).toLongLong() : 0;
+        return {};
+    });
+    return read ? Result<qint64>(unused) : read.error();
 }
 
 Result<MessageId> SqlMessageStore::nextMessageId(const ChannelId &channelId)

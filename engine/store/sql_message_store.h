@@ -43,6 +43,10 @@ public:
     /// Returns the event log in the same database.
     EventStore &eventStore() { return m_events; }
 
+    /// Shrinks the write-ahead log and returns the bytes in the database file that deleted messages
+    /// have left for new ones. For SQLite only.
+    Result<qint64> reclaimSpace();
+
     Result<void> openChannel(const ChannelId &channelId,
                              const std::vector<MetaDataColumn> &columns) override;
     Result<void> removeChannel(const ChannelId &channelId) override;

@@ -53,6 +53,7 @@ private Q_SLOTS:
     void changedCodeIsNotDeployed();
     void filterHides();
     void reportsProblem();
+    void showsStorageProblemWhileItLasts();
     void actionsFitTheState();
     void groupsHoldTheirChannels();
     void groupsSumAndKeepTheirColours();
@@ -345,6 +346,21 @@ void tst_Dashboard::reportsProblem()
     QVERIFY(waitForIdle());
     QVERIFY(bar->isVisible());
     QVERIFY2(bar->text().contains(QString::number(port)), qPrintable(bar->text()));
+}
+
+void tst_Dashboard::showsStorageProblemWhileItLasts()
+{
+    const ChannelId id = import(u"Waiting"_s, freePort());
+    QVERIFY(waitForIdle());
+    const auto *bar = m_page->findChild<MessageBar *>(u"dashboardStorageProblem"_s);
+    std::vector<ChannelSnapshot> changed{*m_channels->find(id)};
+    changed.front().storageProblem = u"The disk is almost full."_s;
+    Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
+    QVERIFY(bar->isVisible());
+    QVERIFY(bar->text().endsWith(changed.front().storageProblem));
+    changed.front().storageProblem.clear();
+    Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
+    QVERIFY(!bar->isVisible());
 }
 
 void tst_Dashboard::actionsFitTheState()

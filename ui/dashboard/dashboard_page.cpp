@@ -45,7 +45,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
       m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, state, port…"), this)),
       m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
       m_view(new DashboardView(this)), m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
-      m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this))
+      m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this)),
+      m_storageProblem(new MessageBar(this))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -65,10 +66,13 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     m_empty->setAutoFillBackground(true);
 
     m_problem->setDismissable(false);
+    m_storageProblem->setDismissable(false);
+    m_storageProblem->setObjectName(u"dashboardStorageProblem"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeHeader());
+    layout->addWidget(m_storageProblem);
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_problem);
@@ -89,9 +93,11 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     connect(&channels, &ChannelList::listChanged, this, [this] {
         showEmptyState();
         showProblem();
+        showStorageProblem();
     });
     connect(&channels, &ChannelList::channelsChanged, this, [this] {
         showProblem();
+        showStorageProblem();
         refreshConnectorActions();
     });
     connect(&commands, &ChannelCommands::selectionChanged, this, [this] {
@@ -100,6 +106,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     });
     expandGroups();
     showEmptyState();
+    showStorageProblem();
 }
 
 DashboardPage::~DashboardPage()
@@ -343,6 +350,21 @@ void DashboardPage::showProblem()
                     {{tr("Redeploy"), [this, id = channel->id] {
                           m_commands.run(ChannelCommands::Command::Deploy, id);
                       }}});
+}
+
+void DashboardPage::showStorageProblem()
+{
+    const std::vector<ChannelSnapshot> &all = m_channels.all();
+    const auto waiting = std::find_if(all.begin(), all.end(), [](const ChannelSnapshot &channel) {
+        return !channel.storageProblem.isEmpty();
+    });
+    if (waiting == all.end()) {
+        m_storageProblem->dismiss();
+    } else if (m_storageProblem->isHidden()
+               || !m_storageProblem->text().endsWith(waiting->storageProblem)) {
+        m_storageProblem->show(MessageBar::Kind::Error, tr("New messages cannot be received."),
+                               waiting->storageProblem);
+    }
 }
 
 void DashboardPage::showEmptyState()

@@ -64,6 +64,7 @@ private:
     void refreshConnectorActions();
     void runOnConnectors(ChannelCommands::ConnectorCommand command);
     void showProblem();
+    void showStorageProblem();
     void showEmptyState();
     void openCell(const QModelIndex &proxyIndex);
     void expandGroups();
@@ -80,6 +81,7 @@ private:
     QLabel *m_emptyText;
     LinkButton *m_emptyLink;
     MessageBar *m_problem;
+    MessageBar *m_storageProblem;
     QAction *m_startConnector = nullptr;
     QAction *m_stopConnector = nullptr;
     bool m_following = false; ///< True while applying a selection made elsewhere.
