@@ -124,7 +124,6 @@ protected:
         m_panes = std::make_unique<MessagePanes>();
         m_panes->resize(1400, 700);
         m_panes->setChannel(channel());
-        m_panes->setEditorLinks({.storage = true, .steps = true});
         m_panes->setDestination(2);
         m_panes->setMessage(message());
         m_panes->show();

@@ -66,7 +66,6 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
                                   context.channels, location.subject, parent);
-    page->browser()->panes()->setEditorLinks({.storage = true, .steps = true});
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
     return page;

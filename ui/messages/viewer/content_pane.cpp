@@ -204,7 +204,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
     m_isSerialized = stage.isSerialized;
     if (!stage.content) {
         setNotice(m_mask ? m_mask->hidden(stage.reason) : stage.reason); // may quote an error
-        m_storageLink->setVisible(stage.isNotStored && m_hasStorageLink);
+        m_storageLink->setVisible(stage.isNotStored);
         return;
     }
     if (m_stage.type != ContentType::Sent) {

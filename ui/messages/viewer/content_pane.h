@@ -60,8 +60,6 @@ public:
     /// Clears the content and shows `text` instead.
     void setNotice(const QString &text);
 
-    /// Sets whether the notice for content that was not stored links to the storage settings.
-    void setStorageLink(bool isWanted) { m_hasStorageLink = isWanted; }
     void setIndent(Indent indent);
     void setLineEnds(ContentText::LineEnds lineEnds);
     void setView(View view);
@@ -134,7 +132,6 @@ private:
     const Conversions *m_conversions = nullptr;
     std::optional<DataTypeConfig> m_messageType;
     bool m_isSerialized = false;
-    bool m_hasStorageLink = false;
     bool m_showAll = false;
     bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
     bool m_isText = true;

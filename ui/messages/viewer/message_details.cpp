@@ -141,12 +141,6 @@ void MessageDetails::setConnector(MetaDataId connector)
         fillMaps();
 }
 
-void MessageDetails::setLinksToScripts(bool areWanted)
-{
-    m_linksToScripts = areWanted;
-    fillErrors();
-}
-
 void MessageDetails::setPage(Page page)
 {
     m_tabs->setCurrentIndex(int(page));
@@ -204,7 +198,7 @@ void MessageDetails::fillErrors()
             cursor.insertText(connectorLabel(connector.metaDataId, connector.connectorName)
                                   + u" · "_s + kind,
                               heading);
-            if (const QString label = linkText(location); !label.isEmpty() && m_linksToScripts) {
+            if (const QString label = linkText(location); !label.isEmpty()) {
                 QTextCharFormat link;
                 link.setAnchor(true);
                 link.setAnchorHref(u"script:%1"_s.arg(m_scriptLinks.size()));

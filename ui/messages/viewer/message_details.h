@@ -43,8 +43,6 @@ public:
     void setMessage(const Message *message, std::shared_ptr<const PatientMask> mask = {});
     /// Selects the connector whose maps are shown.
     void setConnector(MetaDataId connector);
-    /// Sets whether errors link to the script that raised them.
-    void setLinksToScripts(bool areWanted);
     void setPage(Page page);
     Page page() const;
     int errorCount() const { return m_errorCount; }
@@ -72,7 +70,6 @@ private:
     MetaDataId m_connector = sourceMetaDataId;
     std::shared_ptr<const PatientMask> m_mask;
     int m_errorCount = 0;
-    bool m_linksToScripts = false;
     std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;

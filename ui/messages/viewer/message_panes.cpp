@@ -170,14 +170,6 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
     }
 }
 
-void MessagePanes::setEditorLinks(EditorLinks links)
-{
-    m_links = links;
-    for (ContentPane *pane : m_panes)
-        pane->setStorageLink(links.storage);
-    m_details->setLinksToScripts(links.steps);
-}
-
 void MessagePanes::setChannel(const ChannelConfig &channel)
 {
     m_channel = channel;
@@ -262,7 +254,6 @@ ContentPane *MessagePanes::addPane()
     pane->setIndent(m_tools->isOn(PaneTools::Toggle::Indent) ? Indent::On : Indent::Off);
     pane->setLineEnds(m_tools->isOn(PaneTools::Toggle::LineEnds) ? ContentText::LineEnds::Shown
                                                                  : ContentText::LineEnds::Hidden);
-    pane->setStorageLink(m_links.storage);
     pane->setConversions(&m_conversions);
     if (m_channel)
         pane->setChannel(*m_channel);

@@ -17,13 +17,6 @@ namespace millrace::ui {
 class MessageDetails;
 class StageStrip;
 
-/// Which editors the panes may link to.
-struct EditorLinks
-{
-    bool storage = false; ///< The channel's message storage settings.
-    bool steps = false; ///< Rules, steps and other scripts.
-};
-
 /// The lower half of the Message Browser: the stage strip, up to six ContentPanes for one message,
 /// and MessageDetails beside them. It keeps field highlights, differences, search hits and patient
 /// masking consistent across the panes.
@@ -47,7 +40,6 @@ public:
     void setMessage(Message message);
     /// Returns the displayed message, or null.
     const Message *message() const { return m_message ? &*m_message : nullptr; }
-    void setEditorLinks(EditorLinks links);
     /// Highlights the hits of `search` in the panes that it applies to.
     void setSearch(const ContentSearch &search);
     PaneTools *tools() const { return m_tools; }
@@ -117,7 +109,6 @@ private:
     PaneLayout m_layoutKind = PaneLayout::Everything;
     std::vector<ContentPane *> m_panes;
     int m_active = 1;
-    EditorLinks m_links;
     Conversions m_conversions;
     std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
 
