@@ -354,7 +354,12 @@ void tst_MessageActions::escapeAndDisabledDestinations()
 void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
 {
     QByteArray xml = adtChannel(m_folder->path());
-    xml.replace("<preprocessingScript>", "<preprocessingScript>java.lang.Thread.sleep(100);");
+    // The second reprocessed message waits for as long as this folder exists.
+    QTemporaryDir gate;
+    const QByteArray script = "<preprocessingScript>$gc('count', Number($gc('count')) + 1); if "
+                              "($gc('count') == 22) while (new java.io.File('"
+        + gate.path().toUtf8() + "').exists()) java.lang.Thread.sleep(10);";
+    xml.replace("<preprocessingScript>", script);
     QVERIFY(m_engine->channels().importXml(xml).result());
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     send(1, 20);
@@ -364,13 +369,14 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     press(Qt::Key_R, Qt::ControlModifier);
     click("which1"); // all of them
     click("jobStart");
-    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(QRegularExpression(u"Reprocessing… \\d+ %"_s)),
-                              qPrintable(barText()), pollTimeoutMs);
+    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Reprocessing… 5 %"_s), qPrintable(barText()),
+                              pollTimeoutMs);
     clickLink(u"Cancel"_s);
+    QVERIFY(gate.remove());
     QVERIFY(waitForIdle());
     QVERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
     const size_t stored = m_engine->messages().messageIds(m_channel, 0, 1000).result()->size();
-    QVERIFY2(stored > 20 && stored < 40, qPrintable(QString::number(stored)));
+    QVERIFY2(stored == 21 || stored == 22, qPrintable(QString::number(stored)));
 }
 
 void tst_MessageActions::exportsAndImportsWholeMessages()
