@@ -403,6 +403,16 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll().count('\n'), 3);
 
+    // Enter alone does not replace an existing file.
+    press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
+    find<QLineEdit>("jobPath")->setText(path);
+    QTest::keyClick(find<QLineEdit>("jobPath"), Qt::Key_Return);
+    QVERIFY(waitForIdle());
+    QVERIFY(find<QPushButton>("jobStart"));
+    QCOMPARE(startText(), u"Replace file"_s);
+    click("jobCancel");
+    QVERIFY(waitForIdle());
+
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
     QVERIFY2(meaning().contains(u"stopped and restarted"_s), qPrintable(meaning()));

@@ -26,6 +26,7 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+#include <QWheelEvent>
 
 namespace tst_theme {
 
@@ -43,6 +44,7 @@ private Q_SLOTS:
     void textIsReadable_data();
     void textIsReadable();
     void controlsCanBeSeen();
+    void theWheelLeavesUnfocusedControlsAlone();
     void fieldsHaveTheirFrame_data();
     void fieldsHaveTheirFrame();
     void menusHaveTheirFrame_data() { fieldsHaveTheirFrame_data(); }
@@ -315,6 +317,18 @@ void tst_Theme::lengthsFollowTheFont()
     large.setFont(font);
     QCOMPARE(small.sizeHint().height(), scaled(28, small.font()));
     QVERIFY(large.sizeHint().height() >= 2 * small.sizeHint().height() - 2);
+}
+
+void tst_Theme::theWheelLeavesUnfocusedControlsAlone()
+{
+    Style style;
+    QSpinBox spin;
+    style.polish(&spin);
+    QWheelEvent wheel(QPointF(5, 5), QPointF(5, 5), QPoint(), QPoint(0, 120), Qt::NoButton,
+                      Qt::NoModifier, Qt::NoScrollPhase, false);
+    QApplication::sendEvent(&spin, &wheel);
+    QCOMPARE(spin.value(), 0);
+    QCOMPARE(spin.focusPolicy(), Qt::StrongFocus);
 }
 
 MILLRACE_GUI_TEST(tst_Theme)

@@ -8,11 +8,15 @@
 #include "ui/theme/tokens.h"
 
 #include <QAbstractItemView>
+#include <QAbstractSpinBox>
+#include <QComboBox>
+#include <QEvent>
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QSlider>
 #include <QStyleFactory>
 #include <QStyleOption>
 #include <QTabBar>
@@ -60,6 +64,12 @@ void Style::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (qobject_cast<QTabBar *>(widget))
         widget->setAttribute(Qt::WA_Hover);
+    if (qobject_cast<QAbstractSpinBox *>(widget) || qobject_cast<QComboBox *>(widget)
+        || qobject_cast<QSlider *>(widget)) {
+        if (widget->focusPolicy() == Qt::WheelFocus)
+            widget->setFocusPolicy(Qt::StrongFocus);
+        widget->installEventFilter(this);
+    }
     // A cell editor takes its accessible name from its view.
     const QWidget *viewport = widget->parentWidget();
     const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget()
@@ -67,6 +77,15 @@ void Style::polish(QWidget *widget)
     if (view && view->viewport() == viewport && qobject_cast<QLineEdit *>(widget)
         && widget->accessibleName().isEmpty())
         widget->setAccessibleName(view->accessibleName());
+}
+
+// Scrolling a page must not change the controls that pass under the pointer.
+bool Style::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::Wheel || static_cast<QWidget *>(watched)->hasFocus())
+        return QProxyStyle::eventFilter(watched, event);
+    event->ignore();
+    return true;
 }
 
 int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const

@@ -46,6 +46,9 @@ public:
     void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
                             QPainter *painter, const QWidget *widget = nullptr) const override;
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void drawToolButton(const QStyleOptionToolButton *button, QPainter *painter,
                         const QWidget *widget) const;

@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
@@ -46,6 +47,16 @@ QString asFileName(QString name)
             c = QLatin1Char('_');
     }
     return name;
+}
+
+// Returns a path in the home folder that does not exist yet.
+QString unusedExportPath(const QString &channelName, const QString &suffix)
+{
+    const QString base = QDir::home().filePath(asFileName(channelName));
+    QString path = base + suffix;
+    for (int number = 2; QFileInfo::exists(path); ++number)
+        path = base + u'-' + QString::number(number) + suffix;
+    return path;
 }
 
 QString counted(int messages)
@@ -114,7 +125,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     m_rows->setVerticalSpacing(scaled(6, this));
     m_rows->setColumnStretch(1, 1);
     column->addLayout(m_rows);
-    m_meaning = new QLabel;
+    m_meaning = new ColorLabel(Token::Text);
     m_meaning->setObjectName(u"jobMeaning"_s);
     m_meaning->setWordWrap(true);
     m_meaning->setTextFormat(Qt::PlainText);
@@ -250,7 +261,12 @@ void JobPanel::addPath(const QString &label)
         Q_EMIT browseRequested(m_job, m_how && m_how->checkedId() == SingleContent);
     });
     connect(m_path, &QLineEdit::textChanged, this, &JobPanel::describe);
-    connect(m_path, &QLineEdit::returnPressed, this, &JobPanel::start);
+    connect(m_path, &QLineEdit::returnPressed, this, [this] {
+        if (replacesFile())
+            m_start->setFocus(Qt::OtherFocusReason);
+        else
+            start();
+    });
     addRow(label, inRow(m_path, browse));
 }
 
@@ -292,12 +308,12 @@ void JobPanel::addExport()
     m_includeCredentials->setAccessibleName(m_includeCredentials->text());
     addRow({}, m_includeCredentials);
     addPath(tr("To"));
-    m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + u".messages"_s));
+    m_path->setText(unusedExportPath(m_channel.name, u".messages"_s));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
         one->setVisible(m_how->checkedId() == SingleContent);
         if (isChecked) // Files and folders need different default names.
-            m_path->setText(QDir::home().filePath(
-                asFileName(m_channel.name) + (id == SingleContent ? QString() : u".messages"_s)));
+            m_path->setText(
+                unusedExportPath(m_channel.name, id == SingleContent ? QString() : u".messages"_s));
     });
 }
 
@@ -421,9 +437,16 @@ QString JobPanel::describeDelete()
              "Statistics are kept.");
 }
 
+bool JobPanel::replacesFile() const
+{
+    return m_job == Job::Export && m_how->checkedId() == WholeMessages
+        && QFileInfo(m_path->text().trimmed()).isFile();
+}
+
 QString JobPanel::describeExport()
 {
-    m_start->setText(tr("Export %1").arg(messagesText()));
+    m_start->setText(replacesFile() ? tr("Replace file") : tr("Export %1").arg(messagesText()));
+    m_meaning->setColorToken(replacesFile() ? Token::Error : Token::Text);
     const QString path = m_path->text().trimmed();
     const QFileInfo target(path);
     const bool isOneContent = m_how->checkedId() == SingleContent;

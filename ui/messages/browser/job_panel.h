@@ -16,6 +16,8 @@ class QPushButton;
 
 namespace millrace::ui {
 
+class ColorLabel;
+
 /// The messages that a job can apply to, captured when the panel opens.
 struct JobScope
 {
@@ -81,6 +83,7 @@ private:
     void describe();
     QString describeReprocess();
     QString describeDelete();
+    bool replacesFile() const;
     QString describeExport();
     QString describeImport();
     void start();
@@ -104,7 +107,7 @@ private:
     QComboBox *m_content = nullptr;
     QLineEdit *m_fileName = nullptr;
     QLineEdit *m_path = nullptr;
-    QLabel *m_meaning = nullptr;
+    ColorLabel *m_meaning = nullptr;
     QPushButton *m_start = nullptr;
 };
 
