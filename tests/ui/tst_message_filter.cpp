@@ -202,6 +202,10 @@ void tst_MessageFilter::asks_data()
     row("raw~\"OBX\\|5\"", "pattern 1 'OBX\\|5'");
     row("text!~^ZPD", "not pattern '^ZPD'");
     row("-raw~x", "not pattern 1 'x'");
+    row("mrn=146,12*", "MRN ~ (?s)\\A(?:146|12.*)\\z");
+    row("-mrn==\"a,b\",c*", "not MRN ~ (?-i)\\A(?:a\\,b|c\\*)\\z");
+    row("mrn=\"a,b\"", "MRN = a,b");
+    row("\"PID-5.1=x\"", "text 'PID-5.1=x'");
     row("mrn=123", "MRN = 123");
     row("MRN:123", "MRN = 123");
     row("mrn==Abc", "MRN = Abc exactly");
@@ -273,6 +277,11 @@ void tst_MessageFilter::reportsErrors_data()
     row("urgent=7", "urgent expects true or false");
     row("urgent>true", "urgent expects true or false");
     row("admitted=never", "admitted expects a time");
+    row("mrn=1, 2", "Commas list values");
+    row("weight=1,2", "Commas list values");
+    row("PID-5.1=Probanda", "can't be searched by path");
+    row("OBX[2]-5:\"a b\"", "can't be searched by path");
+    row("mrn = 1", "without spaces");
     row("mrn>", "needs a value to compare with");
     row("status:E or status:Q", "“or” is not supported: list statuses with commas");
     row("smith OR status:Q", "“or” is not supported");

@@ -62,6 +62,7 @@ void readKey(const QString &line, int &at, FilterTerm &term)
 void readValue(const QString &line, int &at, FilterTerm &term)
 {
     bool inQuotes = false;
+    qsizetype choiceStart = 0;
     for (; at < line.size() && (inQuotes || !line[at].isSpace()); ++at) {
         const bool isQuote = line[at] == QLatin1Char('"');
         if (isQuote && inQuotes && at + 1 < line.size() && line[at + 1] == QLatin1Char('"')) {
@@ -70,9 +71,14 @@ void readValue(const QString &line, int &at, FilterTerm &term)
             inQuotes = !inQuotes;
             term.isQuoted = true;
         } else {
+            if (!inQuotes && line[at] == u',') {
+                term.choices += term.value.mid(choiceStart);
+                choiceStart = term.value.size() + 1;
+            }
             term.value += line[at];
         }
     }
+    term.choices += term.value.mid(choiceStart);
 }
 
 } // namespace
@@ -209,7 +215,7 @@ std::vector<FilterTerm> splitFilter(const QString &line)
 QString quotedFilterValue(const QString &value)
 {
     const bool isPlain = !value.isEmpty() && !value.contains(QLatin1Char('"'))
-        && !value.startsWith(QLatin1Char('-'))
+        && !value.contains(u',') && !value.startsWith(QLatin1Char('-'))
         && std::none_of(value.begin(), value.end(), [](QChar c) { return c.isSpace(); });
     return isPlain ? value
                    : QLatin1Char('"')

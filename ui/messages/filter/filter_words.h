@@ -7,7 +7,7 @@
 
 #include "engine/model/content_type.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <vector>
 
@@ -73,6 +73,7 @@ struct FilterTerm
     QString key; ///< As typed; empty for free text.
     FilterOperator op = FilterOperator::None;
     QString value; ///< Without quotes.
+    QStringList choices; ///< `value`, split at the commas outside quotes.
     bool isQuoted = false;
 };
 
@@ -80,7 +81,7 @@ struct FilterTerm
 /// unclosed quote extends to the end of the line.
 std::vector<FilterTerm> splitFilter(const QString &line);
 
-/// Returns `value`, quoted if it contains spaces or quotes.
+/// Returns `value`, quoted if it contains spaces, commas or quotes.
 QString quotedFilterValue(const QString &value);
 /// Returns `line` with `terms` added. Each replaces an existing term with the same key and
 /// operator. A term without a value, such as "connector:", only removes the existing one.

@@ -308,11 +308,33 @@ private:
                 return problem;
             condition.comparison = Comparison::Pattern;
             condition.value = value();
+        } else if (m_term->choices.size() > 1) {
+            if (!isEquality || column.type != MetaDataColumnType::String
+                || m_term->choices.contains(QString()))
+                return MessageFilterTr::tr("Commas list values of a text column, as in name=a,b; "
+                                           "quote a value that contains one");
+            condition.comparison = Comparison::Pattern;
+            condition.value = choicePattern();
         } else if (const QString problem = readComparison(column, condition); !problem.isEmpty()) {
             return problem;
         }
         m_query.columns.push_back(std::move(condition));
         return {};
+    }
+
+    // Matches each choice as readComparison() would match it alone.
+    QString choicePattern() const
+    {
+        const bool isExact = m_term->op == FilterOperator::ExactlyEqual;
+        QStringList patterns;
+        for (const QString &choice : m_term->choices) {
+            QStringList parts = isExact ? QStringList(choice) : choice.split(u'*');
+            for (QString &part : parts)
+                part = QRegularExpression::escape(part);
+            patterns += parts.join(u".*"_s);
+        }
+        return (isExact ? u"(?-i)"_s : u"(?s)"_s)
+            + QRegularExpression::anchoredPattern(patterns.join(u'|'));
     }
 
     QString readComparison(const MetaDataColumn &column, ColumnCondition &condition) const
@@ -414,14 +436,31 @@ QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
         return {};
     const QString word = term.value.toLower();
     if (word == QLatin1String("or"))
-        return MessageFilterTr::tr("“or” is not supported: list statuses with commas, as in "
-                                   "status:E,Q; quote the word to search for it");
+        return MessageFilterTr::tr(
+            "“or” is not supported: list statuses with commas, as in status:E,Q, and likewise the "
+            "values of a column; quote the word to search for it");
     if (word == QLatin1String("and"))
         return MessageFilterTr::tr(
             "“and” is not needed because all terms must match; quote the word to search for it");
     if (word == QLatin1String("not"))
         return MessageFilterTr::tr(
             "Use “-” to negate a term, as in -status:F; quote “not” to search for it");
+    return {};
+}
+
+// Searching for a mistaken comparison as text would find nothing, as if no such message existed.
+// `typed` includes any quotes.
+QString comparisonProblem(const QString &typed)
+{
+    static const QRegularExpression fieldPath(
+        uR"(^-?([A-Z]\w\w?(\[\d+\])?-\d|msg\[|tmp\[|/\w|\$\.)[-\w.\[\]()'/@]*(!?[=~]|[:<>]))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    if (fieldPath.match(typed).hasMatch())
+        return MessageFilterTr::tr("Fields can't be searched by path: search for the value alone "
+                                   "or add a metadata column; use quotes to search for this text");
+    if (typed.startsWith(u'=') || typed.startsWith("!="_L1))
+        return MessageFilterTr::tr(
+            "Write a comparison without spaces, as in name=a; use quotes to search for this text");
     return {};
 }
 
@@ -453,6 +492,8 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
     for (size_t at = 0; at < terms.size(); ++at) {
         const FilterTerm &term = terms[at];
         QString problem = connectiveProblem(terms, at);
+        if (problem.isEmpty())
+            problem = comparisonProblem(line.mid(term.start, term.length));
         if (!term.key.isEmpty()) {
             problem = reader.read(term);
         } else if (continues && problem.isEmpty() && !term.isNegated && !term.isQuoted) {

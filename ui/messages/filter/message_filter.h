@@ -13,6 +13,7 @@
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
 /// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.
 /// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.
+/// - `mrn=12,34`: one of several values of a text column.
 /// - `mrn==Abc` is case-sensitive, and `mrn=` matches a missing value.
 /// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
