@@ -12,6 +12,8 @@
 #include "engine/services/status_reporter.h"
 #include "engine/services/workspace_files.h"
 
+#include <set>
+
 namespace millrace {
 
 namespace {
@@ -130,8 +132,16 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkDestinations(
 
 QFuture<int> LocalChannelService::findFreePort(int first)
 {
+    std::set<int> taken; // A channel that is not running still needs its port.
+    for (const auto &config : m_repository.all()) {
+        for (const ConnectorResource &resource : connectorResources(*config, m_connectors)) {
+            if (resource.use.kind == ExternalResource::Kind::Listens)
+                taken.insert(resource.use.port);
+        }
+    }
     int port = std::max(first, m_lowestSuggestedPort);
-    while (port < 65535 && !Socket::listenOn(u"127.0.0.1"_s, quint16(port)))
+    while (port < 65535
+           && (taken.contains(port) || !Socket::listenOn(u"127.0.0.1"_s, quint16(port))))
         ++port;
     return readyFuture(port);
 }

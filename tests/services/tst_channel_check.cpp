@@ -256,6 +256,9 @@ void TestChannelCheck::finds_data()
         setting("sourceConnector/properties/listenerConnectorProperties/port", "99999"),
         {"Error Property 0 Properties listenerConnectorProperties/port:0"},
         "Source (TCP Listener), Local port: it is \"99999\", but it must be");
+    row("a port as the address",
+        setting("sourceConnector/properties/listenerConnectorProperties/host", "18001"),
+        {"Error Property 0 Properties listenerConnectorProperties/host:0"}, "not a number");
     row("a setting's own rule",
         setting("sourceConnector/properties/sourceConnectorProperties/processingThreads", "0"),
         {"Error Property 0 Properties sourceConnectorProperties/processingThreads:0"},

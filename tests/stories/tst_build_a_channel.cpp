@@ -139,7 +139,6 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
     QVERIFY(m_person->chooseFromMenu("addFirstDestination", {u"File Writer"_s}));
     QVERIFY(m_person->write("field.properties/host", m_folder));
     QVERIFY(m_person->write("field.properties/outputPattern", u"${message.messageId}.hl7"_s));
-    QVERIFY(m_person->write("field.properties/template", u"${message.encodedData}"_s));
     QVERIFY(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s}));
     QVERIFY(m_person->write("field.properties/remoteAddress", u"127.0.0.1"_s));
     QVERIFY(m_person->write("field.properties/remotePort", QString::number(labPort)));

@@ -108,7 +108,7 @@ void tst_FortyEdits::editTheDestinations()
     QVERIFY(m_person->clickTab("editorTabs", u"Destinations"_s));
     QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"File Writer"_s})));
     QVERIFY(isStep(m_person->write("field.properties/host", u"/data/out"_s)));
-    QVERIFY(isStep(m_person->write("field.properties/template", u"${message.encodedData}"_s)));
+    QVERIFY(isStep(m_person->write("field.properties/template", u"${message.rawData}"_s)));
     QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s})));
     QVERIFY(isStep(m_person->write("field.properties/remoteAddress", u"lab.test"_s)));
     QVERIFY(isStep(

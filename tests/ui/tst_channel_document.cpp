@@ -410,6 +410,8 @@ private Q_SLOTS:
         connectorElement(tree, sourceMetaDataId)->set(response, "None");
         setConnectorType(tree, sourceMetaDataId, listener, &reader);
         QCOMPARE(value(), QByteArray("Auto-generate (After source transformer)"));
+        QCOMPARE(tree.value("sourceConnector/properties/listenerConnectorProperties/host"),
+                 QByteArray("127.0.0.1"));
         connectorElement(tree, sourceMetaDataId)->set(response, "Postprocessor");
         setConnectorType(tree, sourceMetaDataId, reader, &listener);
         QCOMPARE(value(), QByteArray("Postprocessor")); // which was chosen

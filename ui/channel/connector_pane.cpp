@@ -2,7 +2,9 @@
 #include "ui/channel/connector_pane.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/channel/data_types_dialog.h"
+#include "ui/core/channel_list.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
@@ -32,6 +34,7 @@ constexpr double paneHeaderHeight = 36;
 constexpr double helpFrom = 900; // The help column is hidden below this width.
 
 const QByteArray propertiesPrefix = "properties/";
+const QByteArray listenerPortKey = "listenerConnectorProperties/port";
 const QByteArray dataTypeKey = "transformer/inboundDataType";
 const QByteArray inboundPrefix = "transformer/inboundProperties/";
 const QByteArray processBatchKey = "properties/sourceConnectorProperties/processBatch";
@@ -261,10 +264,23 @@ void ConnectorPane::changeType(int row)
         return;
     const ConnectorTypeInfo *before = findConnectorType(m_types, connector->transportName,
                                                         connector->mode);
-    [[maybe_unused]] const auto done = m_document.edit(
-        tr("Change connector type to %1").arg(name),
-        [&](PropertyTree &document) { setConnectorType(document, m_id, *type, before); });
-    Q_ASSERT(done.ok());
+    const auto change = [this, id = m_id, type, before](std::optional<int> port) {
+        if (id != m_id || m_type->currentText() != type->transportName)
+            return; // The user has moved on.
+        [[maybe_unused]] const auto done = m_document.edit(
+            tr("Change connector type to %1").arg(type->transportName),
+            [&](PropertyTree &document) {
+                setConnectorType(document, id, *type, before);
+                if (PropertyTree *element = connectorElement(document, id); element && port)
+                    element->set(propertiesPrefix + listenerPortKey, QByteArray::number(*port));
+            });
+        Q_ASSERT(done.ok());
+    };
+    const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);
+    if (portSpec == type->properties.end() || connector->properties.find(listenerPortKey))
+        change(std::nullopt);
+    else
+        whenReady(this, m_channels.findFreePort(portSpec->defaultValue.toInt()), change);
 }
 
 void ConnectorPane::setProblems(const std::vector<ChannelProblem> &problems)

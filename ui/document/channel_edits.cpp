@@ -66,6 +66,17 @@ PropertyTree &made(PropertyTree &tree, QByteArrayView path)
     return *tree.find(path);
 }
 
+// With OIE's defaults, a new listener is open to the network and some destinations send nothing.
+QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
+{
+    if (spec.kind == PropertyKind::HostName && spec.key.startsWith("listenerConnectorProperties/"))
+        return "127.0.0.1";
+    if (spec.key == type.payloadKey && spec.kind == PropertyKind::MultiLine
+        && spec.defaultValue.isEmpty())
+        return "${message.encodedData}";
+    return spec.defaultValue;
+}
+
 } // namespace
 
 PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId)
@@ -84,7 +95,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     PropertyTree properties = element("properties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
     for (const PropertySpec &spec : type.properties)
-        properties.set(spec.key, spec.defaultValue);
+        properties.set(spec.key, initialValue(type, spec));
     for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
                                "pollConnectorProperties", "listenerConnectorProperties"}) {
         if (PropertyTree *part = properties.child(shared))
@@ -132,7 +143,7 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
                 [&](const PropertySpec &other) { return other.key == spec.key; });
             if (same != type.properties.end()
                 && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
-                properties.set(same->key, same->defaultValue);
+                properties.set(same->key, initialValue(type, *same));
         }
         *old = std::move(properties);
     } else {

@@ -13,7 +13,8 @@ namespace millrace::ui {
 /// Returns `<sourceConnector>` or the destination's `<connector>`, or null if there is none.
 PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId);
 
-/// Returns the properties element of `type` with default values.
+/// Returns the properties element of a new connector. It has the default values, except that it
+/// listens on loopback only and sends the encoded message.
 PropertyTree defaultProperties(const ConnectorTypeInfo &type);
 /// Changes the connector's type. Customized settings that both types share are kept; the others get
 /// their defaults. `before` is the current type, or null if that is unsupported.

@@ -141,6 +141,10 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         if (isEmpty && type.expectsPayload && spec.key == type.payloadKey) // OIE allows this.
             warning(ProblemKind::Property, location, field,
                     u"this setting is empty, so the destination will send empty content."_s);
+        // The resolver would accept the number as an IPv4 address.
+        if (spec.kind == PropertyKind::HostName && value.trimmed().toUInt() > 0)
+            error(ProblemKind::Property, location, field,
+                  u"this must be a host name or an IP address, not a number."_s);
         // A value that varies by message cannot be validated here.
         const bool isTemplate = spec.use == PropertyUse::Template && value.contains('$');
         if (!spec.validate || (isEmpty && hasDefaultWhenEmpty(spec)) || isTemplate
