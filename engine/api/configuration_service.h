@@ -56,7 +56,7 @@ public:
     virtual QFuture<Result<QByteArray>> exportWorkspace() = 0;
 
 Q_SIGNALS:
-    /// Emitted after the result of any getter may have changed.
+    /// Emitted after the result of any getter, or the Data Pruner's settings, may have changed.
     void workspaceChanged();
 };
 

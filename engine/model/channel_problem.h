@@ -43,6 +43,7 @@ enum class ProblemKind {
     Function, ///< A call to an undefined function.
     Unreachable, ///< A destination's peer accepts no connection.
     Setting, ///< An unknown, malformed or unsupported element of the channel file.
+    Pruning, ///< The Data Pruner is not set up to do what the channel asks.
 };
 
 /// The part of the channel editor that shows a problem.

@@ -157,9 +157,9 @@ struct Engine::Components
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
-    LocalChannelService channelService{
-        runner,   repository,     status,     compiler,
-        deployer, workspaceFiles, connectors, options.lowestSuggestedPort};
+    LocalChannelService channelService{runner,     repository, status,
+                                       compiler,   deployer,   workspaceFiles,
+                                       connectors, pruner,     options.lowestSuggestedPort};
     LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
@@ -169,8 +169,9 @@ struct Engine::Components
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     const EngineServices services{channelService,       deploymentService, messageService,
                                   configurationService, monitorService,    options.dataDir};
-    ChangeNotifier notifier{services, [this] { return configurationService.version(); }, deployer,
-                            events};
+    ChangeNotifier notifier{services,
+                            [this] { return configurationService.version() + pruner.version(); },
+                            deployer, events};
 };
 
 Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)

@@ -8,6 +8,7 @@
 #include "engine/services/channel_deployer.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/destination_check.h"
+#include "engine/services/prune_scheduler.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/status_reporter.h"
 #include "engine/services/workspace_files.h"
@@ -63,9 +64,9 @@ LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepositor
                                          const StatusReporter &status,
                                          const ChannelCompiler &compiler, ChannelDeployer &deployer,
                                          WorkspaceFiles &files, const ConnectorRegistry &connectors,
-                                         int lowestSuggestedPort)
+                                         const PruneScheduler &pruner, int lowestSuggestedPort)
     : m_runner(runner), m_repository(repository), m_status(status), m_compiler(compiler),
-      m_deployer(deployer), m_files(files), m_connectors(connectors),
+      m_deployer(deployer), m_files(files), m_connectors(connectors), m_pruner(pruner),
       m_lowestSuggestedPort(lowestSuggestedPort)
 {}
 
@@ -116,7 +117,14 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkChannel(const Cha
 {
     const auto work = [this, channel] {
         const ThreadName name(u"Channel Check Thread"_s);
-        return m_compiler.check(channel);
+        std::vector<ChannelProblem> problems = m_compiler.check(channel);
+        if (!channel.pruning.metadataDays && !channel.pruning.contentDays)
+            return problems; // Saves a query.
+        if (const Result<PrunerSettings> pruner = m_pruner.settings()) {
+            for (ChannelProblem &problem : checkPruning(channel.pruning, *pruner))
+                problems.push_back(std::move(problem));
+        }
+        return problems;
     };
     return m_runner.run(work, {});
 }

@@ -9,6 +9,7 @@ namespace millrace {
 class ChannelCompiler;
 class ChannelDeployer;
 class ConnectorRegistry;
+class PruneScheduler;
 class RequestRunner;
 class StatusReporter;
 class WorkspaceFiles;
@@ -23,7 +24,8 @@ public:
     LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
                         const StatusReporter &status, const ChannelCompiler &compiler,
                         ChannelDeployer &deployer, WorkspaceFiles &files,
-                        const ConnectorRegistry &connectors, int lowestSuggestedPort);
+                        const ConnectorRegistry &connectors, const PruneScheduler &pruner,
+                        int lowestSuggestedPort);
 
     std::vector<ChannelSnapshot> snapshots() const override;
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
@@ -52,6 +54,7 @@ private:
     ChannelDeployer &m_deployer;
     WorkspaceFiles &m_files;
     const ConnectorRegistry &m_connectors;
+    const PruneScheduler &m_pruner;
     const int m_lowestSuggestedPort;
 };
 

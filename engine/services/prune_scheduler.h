@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/pruner_settings.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <stop_token>
@@ -44,6 +45,8 @@ public:
     QStringList changesTo(const PrunerSettings &wanted) const;
     /// Saves the settings and reschedules. Fails with Invalid or Io.
     Result<void> setSettings(const PrunerSettings &settings);
+    /// Returns a counter that increases whenever the settings are saved.
+    int version() const { return m_version; }
 
     /// Prunes on the calling thread, even if scheduling is disabled. Fails with Busy during another
     /// run, Stopped after close(), or Io. An error in one channel appears in its report and does
@@ -63,6 +66,7 @@ private:
 
     const ChannelRepository &m_channels;
     const Stores m_stores;
+    std::atomic<int> m_version = 0;
     EventBus &m_bus;
 
     mutable std::mutex m_mutex;

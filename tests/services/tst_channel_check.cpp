@@ -117,7 +117,7 @@ QByteArray written(const ChannelProblem &problem)
         "Name",        "Storage",   "Encryption",  "ConnectorType", "DataType", "Property",
         "Attachments", "Batch",     "Step",        "Script",        "File",     "Folder",
         "Dependency",  "PortClash", "Destination", "TargetChannel", "Response", "Variable",
-        "Word",        "Function",  "Unreachable", "Setting"};
+        "Word",        "Function",  "Unreachable", "Setting",       "Pruning"};
     static const QByteArrayList parts{
         "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
         "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
@@ -256,6 +256,18 @@ void TestChannelCheck::finds_data()
         setting("sourceConnector/properties/listenerConnectorProperties/port", "99999"),
         {"Error Property 0 Properties listenerConnectorProperties/port:0"},
         "Source (TCP Listener), Local port: it is \"99999\", but it must be");
+    row("pruning without a schedule",
+        setting("exportData/metadata/pruningSettings/pruneContentDays", "7"),
+        {"Warning Pruning - Summary exportData/metadata/pruningSettings/pruneContentDays:0",
+         "Warning Pruning - Summary exportData/metadata/pruningSettings/archiveEnabled:0"},
+        "schedule is off");
+    row(
+        "appending through a temporary file",
+        [](PropertyTree &c) {
+            destination(c, 0).set("properties/outputAppend", "true");
+            destination(c, 0).set("properties/temporary", "true");
+        },
+        {"Warning Setting 1 Properties outputAppend:0"}, "no effect");
     row("a port as the address",
         setting("sourceConnector/properties/listenerConnectorProperties/host", "18001"),
         {"Error Property 0 Properties listenerConnectorProperties/host:0"}, "not a number");

@@ -184,6 +184,7 @@ QWidget *ChannelPage::makeSummary()
     connect(
         m_summary->storage(), &StorageView::subpathRequested, this,
         [this](const QStringList &subpath) { goTo({u"channel"_s, m_document->id(), subpath}); });
+    m_summary->setProblems(m_problems.problemsOf(m_document->id()));
     return m_summary;
 }
 
@@ -373,6 +374,8 @@ void ChannelPage::showProblems()
     m_problemCounts = atConnectors;
     for (const QString &tab : m_tabNames)
         setBadge(tab, atTabs[tab]);
+    if (m_summary)
+        m_summary->setProblems(m_problems.problemsOf(channel.id));
     if (m_source)
         m_source->setProblems(m_problems.problemsOf(channel.id));
     if (m_destinations) {

@@ -246,6 +246,10 @@ QWidget *SummaryView::makeLeft()
     layout->addWidget(m_columns);
     layout->addSpacing(scaled(8, this));
     addForm(pruningGroups());
+    m_pruningWarning = new ColorLabel(Token::Warning, left);
+    m_pruningWarning->setWordWrap(true);
+    m_pruningWarning->hide();
+    layout->addWidget(m_pruningWarning);
     layout->addStretch();
     connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
         const std::vector<MetaDataColumn> columns = m_columns->columns();
@@ -366,6 +370,17 @@ int SummaryView::problemCount(const ChannelDocument &document)
     for (const std::vector<FormGroup> &groups : {channelGroups(), pruningGroups()})
         count += int(propertyProblems(groups.front().specs, document.tree()).size());
     return count + (metaDataColumnProblem(document.channel().metaDataColumns).isEmpty() ? 0 : 1);
+}
+
+void SummaryView::setProblems(const std::vector<ChannelProblem> &problems)
+{
+    QStringList warnings;
+    for (const ChannelProblem &problem : problems) {
+        if (problem.kind == ProblemKind::Pruning)
+            warnings << problem.text;
+    }
+    m_pruningWarning->setText(warnings.join(u' '));
+    m_pruningWarning->setVisible(!warnings.isEmpty());
 }
 
 void SummaryView::goTo(const QString &item)

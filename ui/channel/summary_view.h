@@ -4,6 +4,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/authoring/data_types.h"
+#include "engine/model/channel_problem.h"
 
 #include <QWidget>
 
@@ -36,6 +37,8 @@ public:
     StorageView *storage() const { return m_storage; }
     /// Returns the number of problems on this tab, without creating it.
     static int problemCount(const ChannelDocument &document);
+    /// Shows the warnings about pruning that are among `problems`.
+    void setProblems(const std::vector<ChannelProblem> &problems);
     /// Navigates to "storage", "dataTypes", "attachments", "dependencies" or a property key.
     void goTo(const QString &item);
 
@@ -61,6 +64,7 @@ private:
     std::vector<PropertyForm *> m_forms;
     QLabel *m_dataTypes = nullptr;
     QLabel *m_tagProblem = nullptr;
+    QLabel *m_pruningWarning = nullptr;
     MetaDataColumnsTable *m_columns = nullptr;
     ChipRow *m_tags = nullptr;
     ChipRow *m_dependencies = nullptr;

@@ -28,6 +28,8 @@ struct ConnectorType : ConnectorTypeInfo
     std::optional<QStringList> sourceMapKeys;
     /// The elements that channel files may have besides `properties`. Any others are reported.
     SettingSchema otherSettings = {};
+    /// Returns a warning for each setting that another one makes ineffective. May be null.
+    std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
 };
 
 } // namespace millrace

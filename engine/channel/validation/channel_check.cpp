@@ -228,6 +228,29 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
     return report.take();
 }
 
+std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
+                                         const PrunerSettings &pruner)
+{
+    if (!channel.metadataDays && !channel.contentDays)
+        return {};
+    ProblemReport report;
+    const auto warn = [&report](const QString &key, const QString &text) {
+        report.warning(ProblemKind::Pruning,
+                       {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/"_s + key},
+                       {}, text);
+    };
+    if (!pruner.enabled) {
+        warn(channel.metadataDays ? u"pruneMetaDataDays"_s : u"pruneContentDays"_s,
+             u"Messages are not pruned automatically: "
+             "the Data Pruner's schedule is off in Settings."_s);
+    }
+    if (channel.archive && !pruner.archives) {
+        warn(u"archiveEnabled"_s,
+             u"Pruned messages are not archived: archiving is off in Settings."_s);
+    }
+    return report.take();
+}
+
 std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
                                          const ChannelServices &services,
                                          const ValidationContext &validation)

@@ -6,6 +6,7 @@
 /// otherwise. They can be called from any thread and may access the file system.
 
 #include "engine/channel/channel_builder.h"
+#include "engine/model/pruner_settings.h"
 
 #include <memory>
 #include <vector>
@@ -42,6 +43,10 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
 std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
                                            const ChannelServices &services,
                                            const ValidationContext &validation);
+
+/// Returns warnings if the channel asks for pruning or archiving that `pruner` turns off.
+std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
+                                         const PrunerSettings &pruner);
 
 /// Returns pointers to the source and the enabled destinations in `config`.
 std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &config);

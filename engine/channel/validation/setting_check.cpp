@@ -159,7 +159,12 @@ public:
     {
         SettingSchema schema = type.otherSettings;
         schema.properties(type.properties, config.properties);
-        add(schema.check(config.properties), {config.metaDataId, ProblemPart::Properties},
+        std::vector<SettingProblem> problems = schema.check(config.properties);
+        if (type.overriddenSettings) {
+            for (const SettingProblem &problem : type.overriddenSettings(config.properties))
+                problems.push_back(problem);
+        }
+        add(problems, {config.metaDataId, ProblemPart::Properties},
             u"%1 (%2)"_s.arg(describeConnector(config), config.transportName));
     }
 

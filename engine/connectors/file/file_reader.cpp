@@ -207,6 +207,18 @@ ConnectorType FileReader::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.file.FileReceiverProperties";
     type.properties = propertySpecs();
     type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        std::vector<SettingProblem> problems;
+        const SourceSettings source = SourceSettings::from(properties);
+        const QByteArray action = properties.value("errorResponseAction").trimmed();
+        if ((action == "MOVE" || action == "DELETE")
+            && (source.processBatch || source.responseVariable == "None"_L1)) {
+            problems.push_back(
+                {ProblemSeverity::Warning, "errorResponseAction",
+                 u"this has no effect if Process Batch is on or the response is None."_s});
+        }
+        return problems;
+    };
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "fileFilter");

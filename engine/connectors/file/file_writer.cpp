@@ -113,6 +113,16 @@ ConnectorType FileWriter::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.file.FileDispatcherProperties";
     type.properties = propertySpecs();
     type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        std::vector<SettingProblem> problems;
+        if (properties.flag("outputAppend", true)
+            && (properties.flag("temporary", false) || properties.flag("errorOnExists", false))) {
+            problems.push_back({ProblemSeverity::Warning, "outputAppend",
+                                u"appending has no effect with a temporary file, "
+                                "or if an existing file is an error."_s});
+        }
+        return problems;
+    };
     type.iconName = u"file"_s;
     type.summary = [](const PropertyTree &properties) {
         return pathSummary(properties, "outputPattern");
