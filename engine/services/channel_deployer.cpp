@@ -320,6 +320,7 @@ Result<void> ChannelDeployer::remove(const ChannelId &id)
     Worker &worker = workerFor(id);
     ++worker.generation;
     worker.globalChannelMap.clear();
+    m_deployments.clearLastMessageDate(id);
     return {};
 }
 

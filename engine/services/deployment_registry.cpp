@@ -2,6 +2,9 @@
 #include "engine/services/deployment_registry.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/channel.h"
+
+#include <algorithm>
 
 namespace millrace {
 
@@ -26,6 +29,16 @@ void DeploymentRegistry::setDeployment(const ChannelId &id, Deployment deploymen
 {
     const std::lock_guard lock(m_mutex);
     std::swap(m_entries[id].deployment, deployment); // Releases the old one outside the lock.
+    if (deployment.channel) {
+        Timestamp &last = m_entries[id].lastMessageDate;
+        last = std::max(last, deployment.channel->lastMessageDate());
+    }
+}
+
+void DeploymentRegistry::clearLastMessageDate(const ChannelId &id)
+{
+    const std::lock_guard lock(m_mutex);
+    m_entries[id].lastMessageDate = 0;
 }
 
 void DeploymentRegistry::beginTask(const ChannelId &id, std::optional<ChannelState> transition)

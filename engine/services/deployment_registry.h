@@ -37,6 +37,7 @@ public:
         Deployment deployment;
         std::optional<ChannelState> transition; ///< Set while a lifecycle task is running.
         QString problem; ///< The error of the last task, if any.
+        Timestamp lastMessageDate = 0; ///< Of the earlier deployments since startup.
     };
 
     Entry entry(const ChannelId &id) const;
@@ -44,6 +45,8 @@ public:
     std::shared_ptr<Channel> channel(const ChannelId &id) const;
 
     void setDeployment(const ChannelId &id, Deployment deployment);
+    /// Forgets when a removed channel last received a message.
+    void clearLastMessageDate(const ChannelId &id);
     void beginTask(const ChannelId &id, std::optional<ChannelState> transition);
     /// Clears the transition and sets the problem in one step.
     void endTask(const ChannelId &id, const QString &problem);

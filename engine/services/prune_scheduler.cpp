@@ -150,7 +150,6 @@ Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
         ++m_settingsVersion;
     }
     m_changed.notify_all();
-    ++m_version;
     return {};
 }
 

@@ -46,7 +46,7 @@ public:
     /// Saves the settings and reschedules. Fails with Invalid or Io.
     Result<void> setSettings(const PrunerSettings &settings);
     /// Returns a counter that increases whenever the settings are saved.
-    int version() const { return m_version; }
+    int version() const { return m_settingsVersion; }
 
     /// Prunes on the calling thread, even if scheduling is disabled. Fails with Busy during another
     /// run, Stopped after close(), or Io. An error in one channel appears in its report and does
@@ -66,14 +66,13 @@ private:
 
     const ChannelRepository &m_channels;
     const Stores m_stores;
-    std::atomic<int> m_version = 0;
     EventBus &m_bus;
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     bool m_isRunning = false; ///< Guarded by m_mutex.
     bool m_isClosing = false; ///< Guarded by m_mutex.
-    int m_settingsVersion = 0; ///< Counts changes. Guarded by m_mutex.
+    std::atomic<int> m_settingsVersion = 0; ///< Counts changes. Guarded by m_mutex.
     std::stop_source m_halt; ///< Replaced for each run. Guarded by m_mutex.
     std::jthread m_thread; ///< Declared last because it uses the other members.
 };

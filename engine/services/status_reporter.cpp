@@ -18,7 +18,7 @@ namespace {
 void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
 {
     snapshot.deployedRevision = channel.config().revision;
-    snapshot.lastMessageDate = channel.lastMessageDate();
+    snapshot.lastMessageDate = std::max(snapshot.lastMessageDate, channel.lastMessageDate());
 
     ConnectorSnapshot &source = snapshot.connectors.front();
     source.endpoint = channel.parts().source->endpoint();
@@ -63,6 +63,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.storageMode = saved.storageMode;
     result.problem = entry.problem;
     result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
+    result.lastMessageDate = entry.lastMessageDate;
     result.deployedDate = entry.deployment.date;
     result.changedCode = entry.deployment.changedCode;
     ChannelStatistics statistics = m_store.statistics(saved.id);

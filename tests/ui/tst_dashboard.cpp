@@ -5,6 +5,7 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
+#include "ui/dashboard/connector_labels.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/shell/main_window.h"
@@ -44,6 +45,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void numbersAndTimes();
+    void aListenerWithoutClientsIsIdle();
     void seriesMoveOn();
     void rowsFollowTheChannels();
     void indexOutlivesItsNeighbour();
@@ -646,6 +648,16 @@ void tst_Dashboard::sortIsFrozenUnderThePointer()
     QCoreApplication::sendEvent(m_page->view()->viewport(), &leave);
     QVERIFY(waitForIdle());
     QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Beta"_s);
+}
+
+void tst_Dashboard::aListenerWithoutClientsIsIdle()
+{
+    ConnectorSnapshot source;
+    source.state = ChannelState::Started;
+    source.connection = ConnectionState::Disconnected;
+    QCOMPARE(connectionStateText(source), u"Idle"_s);
+    source.connectionCount = 2;
+    QCOMPARE(connectionStateText(source), u"2 connected"_s);
 }
 
 MILLRACE_GUI_TEST(tst_Dashboard)

@@ -434,7 +434,7 @@ void tst_Problems::theWindowCounts()
     window.show();
     auto *count = window.findChild<QToolButton *>(u"statusProblems"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(count->text(), u"2 problems"_s);
+    QCOMPARE(count->text(), u"Problems: 1 error, 1 warning"_s);
     auto *bottom = window.findChild<BottomPanel *>(u"bottom"_s);
     QVERIFY(bottom->isFolded());
     QVERIFY(waitForIdle());

@@ -39,9 +39,13 @@ QString connectionStateText(const ConnectorSnapshot &connector)
         return ConnectorLabelsTr::tr("Disabled");
     if (connector.state != ChannelState::Started)
         return channelStateLabel(connector.state);
-    if (connector.connection == ConnectionState::Connected && connector.connectionCount > 0)
+    // For a running source, Disconnected only means that one of its clients has left.
+    const bool hasClientLeft = connector.metaDataId == sourceMetaDataId
+        && connector.connection == ConnectionState::Disconnected;
+    if ((hasClientLeft || connector.connection == ConnectionState::Connected)
+        && connector.connectionCount > 0)
         return ConnectorLabelsTr::tr("%1 connected").arg(connector.connectionCount);
-    return connectionStateLabel(connector.connection);
+    return connectionStateLabel(hasClientLeft ? ConnectionState::Idle : connector.connection);
 }
 
 QString endpointText(const ConnectorSnapshot &connector)

@@ -365,9 +365,7 @@ void MainWindow::addProblems()
     const auto refresh = [this, errors, count] {
         const ProblemList::Count all = m_problems.count();
         errors->setCount(all.errors);
-        count->setText(all.total() == 1 ? tr("1 problem")
-                                        : tr("%n problems", nullptr, all.total()));
-        count->setToolTip(ProblemList::countText(all));
+        count->setText(u"%1: %2"_s.arg(tr("Problems"), ProblemList::countText(all)));
         count->setIcon(icon(all.errors > 0 ? u"error"_s : u"warning"_s,
                             all.errors > 0 ? Token::Error : Token::Warning));
         count->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
