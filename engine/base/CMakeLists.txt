@@ -6,8 +6,8 @@ millrace_add_module(millrace_base
     PRIVATE_DEPENDS
         spdlog::spdlog
     SOURCES
-        budget.cpp
         actor.cpp
+        budget.cpp
         cron_schedule.cpp
         durable_file.cpp
         fair_semaphore.cpp
@@ -15,6 +15,7 @@ millrace_add_module(millrace_base
         log.cpp
         ordered_tasks.cpp
         private_files.cpp
+        side_thread.cpp
         thread_name.cpp
         worker_pool.cpp
 )

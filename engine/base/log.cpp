@@ -18,6 +18,8 @@
 #include <cstdio>
 #include <deque>
 #include <mutex>
+#include <poll.h>
+#include <unistd.h>
 
 namespace millrace {
 
@@ -90,6 +92,13 @@ std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> openLogFile(const QString 
     return file;
 }
 
+// A reader that has stalled must not block the threads that log. The file still gets the entry.
+bool isStderrWritable()
+{
+    pollfd output{STDERR_FILENO, POLLOUT, 0};
+    return ::poll(&output, 1, 0) > 0 && output.revents == POLLOUT;
+}
+
 // Never destroyed, so that threads can log during shutdown.
 struct Sinks
 {
@@ -141,7 +150,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     const QByteArray bytes = withControlsEscaped(withoutPasswords(line)).toUtf8();
     const spdlog::details::log_msg message(
         logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
-    if (s.console->should_log(message.level)) {
+    if (s.console->should_log(message.level) && isStderrWritable()) {
         s.console->log(message);
         s.console->flush();
     }
@@ -152,8 +161,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
             s.file = openLogFile(s.folder);
         if (s.file) {
             s.file->log(message);
-            if (level >= LogLevel::Warning)
-                s.file->flush();
+            s.file->flush();
         }
     } catch (const spdlog::spdlog_ex &failure) { // a full disk must not end the process
         s.file.reset();

@@ -19,8 +19,9 @@ namespace {
 std::mutex registryMutex;
 std::map<long, QString> &registry()
 {
-    static std::map<long, QString> names;
-    return names;
+    // Never destroyed, because a SideThread can still be running at exit.
+    static auto *const names = new std::map<long, QString>;
+    return *names;
 }
 
 thread_local QString currentName;

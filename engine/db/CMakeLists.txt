@@ -12,5 +12,6 @@ millrace_add_module(millrace_db
         sql_connection.cpp
         sql_dialect.cpp
         sqlite_connection.cpp
+        statement_canceler.cpp
         writer_pool.cpp
 )

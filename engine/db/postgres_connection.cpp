@@ -32,16 +32,6 @@ struct FreeWith
 };
 using ResultPointer = std::unique_ptr<PGresult, FreeWith<PQclear>>;
 
-PGconn *postgresHandle(const QSqlDatabase &database)
-{
-    const QVariant handle = database.driver()->handle();
-    // The reported type name depends on the Qt version.
-    const QByteArray type = handle.isValid() ? handle.typeName() : "";
-    return type == "PGconn*" || type == "pg_conn*"
-        ? *static_cast<PGconn *const *>(handle.constData())
-        : nullptr;
-}
-
 // Later lines of a server message may quote patient data.
 QString firstLine(const char *text)
 {
@@ -134,6 +124,16 @@ QString addressOf(std::map<QByteArray, QByteArray> parts)
 }
 
 } // namespace
+
+PGconn *postgresHandle(const QSqlDatabase &database)
+{
+    const QVariant handle = database.driver()->handle();
+    // The reported type name depends on the Qt version.
+    const QByteArray type = handle.isValid() ? handle.typeName() : "";
+    return type == "PGconn*" || type == "pg_conn*"
+        ? *static_cast<PGconn *const *>(handle.constData())
+        : nullptr;
+}
 
 // Values are texts that end with a null byte, or bytes of a given length.
 struct PostgresConnection::Values

@@ -10,6 +10,9 @@ struct pg_result;
 
 namespace millrace {
 
+/// Returns the native handle of an open connection, or null if it is not to PostgreSQL.
+pg_conn *postgresHandle(const QSqlDatabase &database);
+
 /// A SqlConnection to a PostgreSQL server. Posted statements use libpq's pipeline mode, so a
 /// transaction takes two round trips regardless of its size.
 ///

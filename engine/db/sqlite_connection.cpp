@@ -38,13 +38,6 @@ Error sqliteError(sqlite3 *handle, int code)
                 QString::fromUtf8(handle ? sqlite3_errmsg(handle) : sqlite3_errstr(code)))};
 }
 
-sqlite3 *sqliteHandle(const QSqlDatabase &database)
-{
-    const QVariant handle = database.driver()->handle();
-    const bool isSqlite = handle.isValid() && std::strcmp(handle.typeName(), "sqlite3*") == 0;
-    return isSqlite ? *static_cast<sqlite3 *const *>(handle.constData()) : nullptr;
-}
-
 // A read-only connection must create the shared-memory file if no writer has. If the folder is
 // read-only, no writer can either, so the database can be treated as immutable.
 bool mustOpenImmutable(const QString &path)
@@ -125,6 +118,13 @@ private:
 };
 
 } // namespace
+
+sqlite3 *sqliteHandle(const QSqlDatabase &database)
+{
+    const QVariant handle = database.driver()->handle();
+    const bool isSqlite = handle.isValid() && std::strcmp(handle.typeName(), "sqlite3*") == 0;
+    return isSqlite ? *static_cast<sqlite3 *const *>(handle.constData()) : nullptr;
+}
 
 Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &path,
                                                               DatabaseAccess access)

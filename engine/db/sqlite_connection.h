@@ -7,6 +7,9 @@ struct sqlite3;
 
 namespace millrace {
 
+/// Returns the native handle of an open connection, or null if it is not to SQLite.
+sqlite3 *sqliteHandle(const QSqlDatabase &database);
+
 /// A SqlConnection to a SQLite file in write-ahead log mode. Posted statements run immediately.
 ///
 /// A locked database gives Busy, a damaged one Corrupt, rejected values Invalid, and other errors

@@ -30,6 +30,7 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     setText(CURLOPT_URL, url);
     set(CURLOPT_PROTOCOLS_STR, protocols);
     set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_QUICK_EXIT, 1L); // An interrupted transfer does not wait for its name lookup.
     set(CURLOPT_PROXY, "");
     set(CURLOPT_PREREQFUNCTION, &onConnected);
     set(CURLOPT_PREREQDATA, this);

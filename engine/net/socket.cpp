@@ -2,6 +2,8 @@
 #include "engine/net/socket.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/side_thread.h"
+#include "engine/base/thread_name.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -58,6 +60,17 @@ Result<AddressList> resolve(const QString &host, quint16 port, int flags)
     return Error{ErrorCode::Invalid, u"address %1 is not known: %2"_s.arg(host, why)};
 }
 
+// getaddrinfo() cannot be interrupted while it waits for a name server.
+Result<AddressList> resolveUnlessStopped(const QString &host, quint16 port, int flags,
+                                         const StopSignal &stop)
+{
+    if (Result<AddressList> numeric = resolve(host, port, flags | AI_NUMERICHOST))
+        return numeric;
+    return SideThread(u"Resolver Thread < "_s + ThreadName::current())
+        .call([host, port, flags] { return resolve(host, port, flags); },
+              [&stop] { return stop.isRaised(); });
+}
+
 SocketAddress addressOf(const sockaddr_storage &storage)
 {
     char text[INET6_ADDRSTRLEN] = {};
@@ -93,9 +106,10 @@ void configureStream(const FileDescriptor &fd)
     setSocketOption(fd, IPPROTO_TCP, TCP_KEEPCNT, 6);
 }
 
-Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port)
+Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port,
+                    const StopSignal &stop)
 {
-    const Result<AddressList> local = resolve(host, port, AI_PASSIVE);
+    const Result<AddressList> local = resolveUnlessStopped(host, port, AI_PASSIVE, stop);
     if (!local)
         return local.error();
     setSocketOption(fd, SOL_SOCKET, SO_REUSEADDR, 1);
@@ -187,9 +201,9 @@ Result<Socket> Socket::listenOn(const QString &host, quint16 port)
 Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QString &localHost,
                                  quint16 localPort, Timeout timeout, const StopSignal &stop)
 {
-    const Result<AddressList> list = resolve(host, port, 0);
+    const Result<AddressList> list = resolveUnlessStopped(host, port, 0, stop);
     if (!list)
-        return Error{ErrorCode::Io, list.error().message};
+        return Error{stop.isRaised() ? ErrorCode::Stopped : ErrorCode::Io, list.error().message};
     Error last{ErrorCode::Io, {}};
     for (const addrinfo *address = list->get(); address; address = address->ai_next) {
         Socket socket(newSocket(*address));
@@ -199,7 +213,7 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
         }
         configureStream(socket.m_fd);
         if (!localHost.isEmpty() || localPort != 0) {
-            if (const Result<void> bound = bindTo(socket.m_fd, localHost, localPort); !bound)
+            if (const Result<void> bound = bindTo(socket.m_fd, localHost, localPort, stop); !bound)
                 return bound.error();
         }
         if (::connect(socket.m_fd.get(), address->ai_addr, address->ai_addrlen) == 0)

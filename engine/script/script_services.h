@@ -13,6 +13,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -86,7 +87,7 @@ public:
 };
 
 /// A script's database connection, closed on destruction. Methods fail with Io and the database's
-/// message. Use it on the thread that opened it.
+/// message. Use it from one thread at a time.
 class ScriptDatabase
 {
 public:
@@ -125,8 +126,10 @@ public:
         QString password;
         TextPairs properties;
     };
-    /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io.
-    virtual Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address) = 0;
+    /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and
+    /// all later calls poll `isCanceled` while they block, and fail with Stopped if it is true.
+    virtual Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address,
+                                                            std::function<bool()> isCanceled) = 0;
 };
 
 /// Supplies the key for EncryptionUtil.

@@ -4,5 +4,6 @@ millrace_add_module(millrace_script_database
         millrace_db
         millrace_script
     SOURCES
+        cancelable_database.cpp
         sql_script_databases.cpp
 )

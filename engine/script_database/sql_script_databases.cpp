@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/jdbc_url.h"
+#include "engine/db/statement_canceler.h"
+#include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>
 #include <QSqlDatabase>
@@ -94,6 +96,8 @@ public:
         m_database.setNumericalPrecisionPolicy(QSql::HighPrecision); // a numeric keeps its digits
     }
     ~SqlScriptDatabase() override { close(); }
+
+    void cancelOn(std::stop_token stop) { m_canceler.emplace(m_database, std::move(stop)); }
 
     Result<void> open()
     {
@@ -210,12 +214,14 @@ private:
     const bool m_isPostgres;
     QString m_name; // The Qt connection name, or empty when closed.
     QSqlDatabase m_database;
+    std::optional<StatementCanceler> m_canceler;
     bool m_isInTransaction = false;
 };
 
 } // namespace
 
-Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(const Address &address)
+Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
+    const Address &address, std::function<bool()> isCanceled)
 {
     Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
     if (!url)
@@ -238,8 +244,16 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(const Addres
                      u"PostgreSQL needs Qt's driver for it, which is not installed "
                      "(Debian: libqt6sql6-psql)"_s};
     }
-    auto database = std::make_unique<SqlScriptDatabase>(*url);
-    if (const auto opened = database->open(); !opened)
+    const auto openReal =
+        [target = *url](std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
+        auto real = std::make_unique<SqlScriptDatabase>(target);
+        if (const auto opened = real->open(); !opened)
+            return opened.error();
+        real->cancelOn(std::move(abandoned));
+        return std::unique_ptr<ScriptDatabase>(std::move(real));
+    };
+    auto database = std::make_unique<CancelableDatabase>(std::move(isCanceled));
+    if (const auto opened = database->open(openReal); !opened)
         return opened.error();
     return std::unique_ptr<ScriptDatabase>(std::move(database));
 }

@@ -14,7 +14,8 @@ class SqlScriptDatabases final : public ScriptDatabases
 public:
     /// Fails with Invalid for an unsupported URL, NotFound if Qt's driver is not installed, and Io
     /// if the database cannot be opened.
-    Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address) override;
+    Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address,
+                                                    std::function<bool()> isCanceled) override;
 };
 
 } // namespace millrace

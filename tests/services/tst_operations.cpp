@@ -109,6 +109,9 @@ private Q_SLOTS:
     void failureBlocksDependents();
     void failedStopKeepsDependenciesRunning();
     void affectsOnlyRequestedChannels();
+    void haltOfASetOvertakesABlockedOperation();
+    void channelsThatStopTogetherStillReachEachOther_data();
+    void channelsThatStopTogetherStillReachEachOther();
     void oneChannelAloneRunsTheGlobalScriptsToo();
     void aGlobalScriptThatFailsStopsNothing();
     void channelsThatWouldDependOnEachOtherAreRefused();
@@ -308,6 +311,67 @@ void tst_Operations::affectsOnlyRequestedChannels()
     QCOMPARE(said(), u"up c, up a"_s);
     QVERIFY(m_engine->deployment().applyToSet(ChannelAction::Undeploy, {u"c"_s}).result().empty());
     QCOMPARE(snapshot(u"a"_s).state, ChannelState::Started);
+}
+
+void tst_Operations::haltOfASetOvertakesABlockedOperation()
+{
+    const QByteArray hang = "logger.info('in ' + channelName); java.lang.Thread.sleep(600000);";
+    make({.name = u"a"_s, .step = "router.routeMessage('b', 'x');"});
+    make({.name = u"b"_s, .step = hang});
+    make({.name = u"other"_s, .step = hang});
+    DeploymentService &deployment = m_engine->deployment();
+    QVERIFY(deployment.deployAll().result().empty());
+    const auto release = qScopeGuard([&deployment] { deployment.interruptAll(); });
+    RawMessage raw;
+    raw.content = "m";
+    m_engine->messages().send(u"a"_s, raw);
+    m_engine->messages().send(u"other"_s, raw);
+    QString heard;
+    QTRY_VERIFY_WITH_TIMEOUT((heard += said()).contains(u"in b"_s) && heard.contains(u"in other"_s),
+                             pollTimeoutMs);
+    const auto stopping = deployment.applyToSet(ChannelAction::Stop, {u"other"_s});
+
+    const auto halting = deployment.applyToSet(ChannelAction::Halt, {u"b"_s, u"a"_s});
+    QVERIFY(waitForFinished(halting));
+    QVERIFY(halting.result().empty());
+    QVERIFY(!stopping.isFinished());
+    for (const QString &id : {u"a"_s, u"b"_s}) {
+        QCOMPARE(snapshot(id).state, ChannelState::Stopped);
+        QCOMPARE(snapshot(id).statistics.current.error, 0);
+    }
+    QVERIFY(waitForFinished(deployment.applyToSet(ChannelAction::Halt, {u"other"_s})));
+    QVERIFY(waitForFinished(stopping));
+}
+
+void tst_Operations::channelsThatStopTogetherStillReachEachOther_data()
+{
+    QTest::addColumn<int>("action");
+    QTest::newRow("stop") << int(ChannelAction::Stop);
+    QTest::newRow("undeploy") << int(ChannelAction::Undeploy);
+    QTest::newRow("redeploy") << int(ChannelAction::Deploy);
+}
+
+void tst_Operations::channelsThatStopTogetherStillReachEachOther()
+{
+    QFETCH(int, action);
+    make({.name = u"a"_s,
+          .step = "logger.info('inside'); while (globalMap.get('open') != 'yes') "
+                  "java.lang.Thread.sleep(5); router.routeMessage('between', 'x');"});
+    make({.name = u"between"_s, .step = "router.routeMessage('b', 'x');"});
+    make({.name = u"b"_s, .step = "logger.info('arrived');"});
+    make({.name = u"gate"_s, .step = "globalMap.put('open', 'yes');"});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    RawMessage raw;
+    raw.content = "m";
+    m_engine->messages().send(u"a"_s, raw);
+    QString heard;
+    QTRY_VERIFY_WITH_TIMEOUT((heard += said()).contains(u"inside"_s), pollTimeoutMs);
+    const auto operation = m_engine->deployment().applyToSet(ChannelAction(action),
+                                                             {u"a"_s, u"b"_s});
+    QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"b"_s).state != ChannelState::Started, pollTimeoutMs);
+    QVERIFY(send(u"gate"_s));
+    QVERIFY(operation.result().empty());
+    QVERIFY(said().contains(u"arrived"_s));
 }
 
 void tst_Operations::oneChannelAloneRunsTheGlobalScriptsToo()

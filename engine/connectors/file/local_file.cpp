@@ -94,6 +94,17 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
     return deleteFile(from);
 }
 
+// Fails for a FIFO without a reader, where open() would block indefinitely.
+int openWithoutWaiting(const QByteArray &path, int flags)
+{
+    const int fd = ::open(path.constData(), flags | O_NONBLOCK, newFileMode);
+    if (fd >= 0)
+        ::fcntl(fd, F_SETFL, flags);
+    else if (errno == EWOULDBLOCK) // A file server holds a lease, which the kernel will break.
+        return ::open(path.constData(), flags, newFileMode);
+    return fd;
+}
+
 } // namespace
 
 Error fileError(const char *what, const QByteArray &path)
@@ -111,11 +122,11 @@ File::~File()
 
 Result<File> File::openForWriting(const QByteArray &path, int flags)
 {
-    int fd = ::open(path.constData(), flags | O_WRONLY | O_CREAT | O_CLOEXEC, newFileMode);
+    int fd = openWithoutWaiting(path, flags | O_WRONLY | O_CREAT | O_CLOEXEC);
     if (fd < 0 && errno == ENOENT) {
         if (const auto created = createFolderOf(path); !created)
             return created.error();
-        fd = ::open(path.constData(), flags | O_WRONLY | O_CREAT | O_CLOEXEC, newFileMode);
+        fd = openWithoutWaiting(path, flags | O_WRONLY | O_CREAT | O_CLOEXEC);
     }
     if (fd < 0)
         return fileError("cannot open", path);

@@ -177,7 +177,8 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     if (!checkAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
         return JS_EXCEPTION;
     address.properties = std::move(*properties);
-    Result<std::unique_ptr<ScriptDatabase>> database = databases->connect(address);
+    Result<std::unique_ptr<ScriptDatabase>> database = databases->connect(
+        address, Host::of(context).environment().shouldStop);
     if (!database)
         return sqlException(context, database.error());
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));

@@ -298,7 +298,8 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     changedFilesOf(context).add(*to);
     const bool replaces = JS_ToBool(context, arguments.value(2)) == 1;
-    Descriptor source(::open(from->constData(), O_RDONLY | O_CLOEXEC));
+    // Opening a FIFO would otherwise block until its other end is opened.
+    Descriptor source(::open(from->constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
     struct stat info{};
     if (!source.isOpen() || ::fstat(source.get(), &info) != 0)
         return errnoResult(context, -1);
@@ -307,9 +308,10 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return made != 0 && errno == EEXIST && replaces ? JS_NewInt32(context, 0)
                                                         : errnoResult(context, made);
     }
-    Descriptor target(::open(to->constData(),
-                             O_WRONLY | O_CREAT | O_CLOEXEC | (replaces ? O_TRUNC : O_EXCL),
-                             info.st_mode & 0777));
+    Descriptor target(
+        ::open(to->constData(),
+               O_WRONLY | O_CREAT | O_CLOEXEC | O_NONBLOCK | (replaces ? O_TRUNC : O_EXCL),
+               info.st_mode & 0777));
     if (!target.isOpen())
         return errnoResult(context, -1);
     QByteArray buffer(pieceBytes, Qt::Uninitialized);

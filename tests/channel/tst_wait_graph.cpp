@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "engine/channel/wait_graph.h"
+#include "tests/support/test_main.h"
+
+#include <QtTest>
+
+namespace tst_wait_graph {
+
+using namespace millrace;
+using Wait = WaitGraph::Wait;
+
+class tst_WaitGraph : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aCycleNeedsEveryPermit()
+    {
+        WaitGraph graph;
+        const MessageTrail first{u"a"_s, 2}, second{u"a"_s, 2}, inB{u"b"_s, 1};
+        const Wait chain(graph, &first, Wait::For::Permit, {u"b"_s});
+        const Wait parallelChain(graph, &first, Wait::For::Permit, {u"b"_s});
+        const Wait back(graph, &inB, Wait::For::Permit, {u"a"_s});
+        QVERIFY(!back.closesCycle());
+        const Wait last(graph, &second, Wait::For::Permit, {u"b"_s});
+        QVERIFY(last.closesCycle());
+    }
+
+    void aQueueHoldsNoPermit()
+    {
+        WaitGraph graph;
+        const MessageTrail queued{u"a"_s, 0};
+        const Wait wait(graph, &queued, Wait::For::Permit, {u"a"_s});
+        QVERIFY(!wait.closesCycle());
+    }
+
+    void aCycleThroughATransitionIsBrokenThere()
+    {
+        WaitGraph graph;
+        const MessageTrail recovered{u"a"_s, 0}, inB{u"b"_s, 1}, inC{u"c"_s, 1};
+        std::optional<Wait> start;
+        start.emplace(graph, &inB, Wait::For::Transition, std::set<ChannelId>{u"a"_s});
+        const Wait permit(graph, &recovered, Wait::For::Permit, {u"b"_s});
+        QVERIFY(!permit.closesCycle());
+        const Wait bystander(graph, &inC, Wait::For::Transition, {u"a"_s});
+        QVERIFY(!bystander.closesCycle());
+        start.emplace(graph, &inB, Wait::For::Transition, std::set<ChannelId>{u"a"_s});
+        QVERIFY(start->closesCycle());
+    }
+};
+
+MILLRACE_TEST(tst_WaitGraph)
+
+} // namespace tst_wait_graph
+
+#include "tst_wait_graph.moc"
