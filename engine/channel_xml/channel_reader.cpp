@@ -577,7 +577,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
             m_file.newChannelColumns->push_back(readMetaDataColumn(column));
     }
     if (const PropertyTree *plugins = configuration.child("pluginProperties"))
-        m_file.settings = readMillraceSettings(*plugins);
+        m_file.settings = readMillraceSettings(*plugins, m_file.warnings);
     QStringList leftOut;
     for (const PropertyTree &part : configuration.children) {
         const bool isOwn = m_file.settings

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/millrace_settings.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
 
 namespace millrace {
@@ -10,9 +11,31 @@ namespace {
 constexpr char productName[] = "Millrace";
 constexpr char prunerPrefix[] = "pruner.";
 
+// A value that was understood is written back unchanged.
+bool wereAllRead(const PropertyTree &properties, const MillraceSettings &settings,
+                 QStringList &warnings)
+{
+    const PropertyTree written = writeMillraceSettings(settings);
+    std::map<QByteArray, QByteArray> understood;
+    for (const PropertyTree &property : written.find("entry/properties")->children)
+        understood.emplace(property.attribute("name"), property.text);
+    for (const PropertyTree &property : properties.children) {
+        const QString name = QString::fromUtf8(property.attribute("name"));
+        const auto found = understood.find(property.attribute("name"));
+        if (found == understood.end()) {
+            warnings << u"The unknown workspace setting %1 was skipped"_s.arg(name);
+        } else if (found->second != property.text) {
+            warnings << u"The workspace settings were skipped, because %1 is invalid"_s.arg(name);
+            return false;
+        }
+    }
+    return true;
+}
+
 } // namespace
 
-std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties)
+std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties,
+                                                     QStringList &warnings)
 {
     for (const PropertyTree &plugin : pluginProperties.children) {
         if (plugin.children.size() != 2 || plugin.children[0].text.trimmed() != productName)
@@ -35,6 +58,8 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
         settings.pruner.archiveFolder = pruner("archiveFolder");
         if (const QString days = pruner("eventDays"); !days.isEmpty())
             settings.pruner.eventDays = days.toInt();
+        if (!wereAllRead(plugin.children[1], settings, warnings))
+            return std::nullopt;
         return settings;
     }
     return std::nullopt;

@@ -16,8 +16,10 @@ struct MillraceSettings
     WorkspaceSettings workspace;
     PrunerSettings pruner;
 };
-/// Reads the settings from `<pluginProperties>`. Returns nullopt if it has no Millrace entry.
-std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties);
+/// Reads the settings from `<pluginProperties>`. Returns nullopt if it has no Millrace entry, or
+/// if a value is invalid. Invalid and unknown settings are reported in `warnings`.
+std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties,
+                                                     QStringList &warnings);
 /// Returns the element that readMillraceSettings() reads. Cannot fail.
 PropertyTree writeMillraceSettings(const MillraceSettings &settings);
 

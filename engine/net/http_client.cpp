@@ -14,8 +14,6 @@ namespace millrace {
 
 namespace {
 
-constexpr int maxRedirects = 50;
-
 auto headerNamed(QByteArrayView name)
 {
     return
@@ -221,14 +219,15 @@ Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &c
                     {ErrorCode::Invalid,
                      u"\"%1\" is not a valid method"_s.arg(QString::fromUtf8(request.method))});
     }
-    for (int redirects = 0; redirects <= maxRedirects; ++redirects) {
+    for (int redirects = 0; redirects <= request.maxRedirects; ++redirects) {
         Result<HttpResponse> response = sendAuthenticated(request, cancellation);
         if (!response || !shouldRedirect(request, *response))
             return response;
         applyRedirect(request, *response);
     }
-    return fail(HttpFailure::TooManyRedirects,
-                {ErrorCode::Io, u"the server redirected more than %1 times"_s.arg(maxRedirects)});
+    return fail(
+        HttpFailure::TooManyRedirects,
+        {ErrorCode::Io, u"the server redirected more than %1 times"_s.arg(request.maxRedirects)});
 }
 
 Result<HttpResponse> HttpClient::sendAuthenticated(const HttpRequest &request,

@@ -56,6 +56,7 @@ struct HttpRequest
     HttpAuthentication authentication = HttpAuthentication::None;
     HttpCredentials credentials;
     HttpRedirects redirects = HttpRedirects::None;
+    int maxRedirects = 50; ///< The request fails after this many, even if it is 0.
     QByteArray proxy; ///< "host:port", or empty to connect directly.
     bool verifiesCertificate = true;
     std::chrono::milliseconds connectTimeout{0};
@@ -93,7 +94,7 @@ public:
     HttpClient();
     ~HttpClient();
 
-    /// Sends `request`, answers authentication challenges, follows up to 50 redirects and returns
+    /// Sends `request`, answers authentication challenges, follows redirects and returns
     /// the final response. An HTTP error status is not a failure. Fails with Invalid (bad method,
     /// URL or header name), Timeout, Stopped or Io.
     Result<HttpResponse> send(HttpRequest request, const Cancellation &cancellation);

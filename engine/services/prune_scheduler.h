@@ -72,7 +72,7 @@ private:
     std::condition_variable_any m_changed;
     bool m_isRunning = false; ///< Guarded by m_mutex.
     bool m_isClosing = false; ///< Guarded by m_mutex.
-    std::atomic<int> m_settingsVersion = 0; ///< Counts changes. Guarded by m_mutex.
+    std::atomic<int> m_settingsVersion = 0; ///< Counts changes. Written under m_mutex.
     std::stop_source m_halt; ///< Replaced for each run. Guarded by m_mutex.
     std::jthread m_thread; ///< Declared last because it uses the other members.
 };

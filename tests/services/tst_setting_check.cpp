@@ -95,6 +95,7 @@ private Q_SLOTS:
     void findsEveryMalformedFlag();
     void findsUnknownElementsAtEveryLevel();
     void everyDeclaredSettingIsRead();
+    void malformedBackupSettingsAreNotImported();
 };
 
 void TestSettingCheck::classifiesEdits_data()
@@ -224,6 +225,17 @@ void TestSettingCheck::everyDeclaredSettingIsRead()
                                u"serializationProperties/stripNamespaces"_s,
                                u"deserializationProperties/useStrictValidation"_s};
     QCOMPARE(unread.join(u' '), expected.join(u' '));
+}
+
+void TestSettingCheck::malformedBackupSettingsAreNotImported()
+{
+    PropertyTree plugins = writeMillraceSettings({});
+    QStringList warnings;
+    QVERIFY(readMillraceSettings(plugins, warnings));
+    QVERIFY(warnings.isEmpty());
+    plugins.find("entry/properties")->children.back().text = "a year";
+    QVERIFY(!readMillraceSettings(plugins, warnings));
+    QVERIFY(warnings.value(0).contains(u"pruner.eventDays"_s));
 }
 
 MILLRACE_TEST(TestSettingCheck)

@@ -270,6 +270,8 @@ void tst_Dashboard::lifetimeOutlivesADeploy()
     m_page->findChild<SegmentedSwitch *>(u"dashboardPeriod"_s)->setCurrent(1);
     QVERIFY(waitForIdle());
     QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
+    QVERIFY(m_workspace->engine().channels().snapshots().front().lastMessageDate > 0);
 }
 
 void tst_Dashboard::savedIsNotDeployed()

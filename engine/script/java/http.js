@@ -445,6 +445,7 @@ class CloseableHttpClient {
             followsRedirects: ['GET', 'HEAD'].includes(String(request.getMethod()))
                 && isOn('redirectsEnabled') && !this.settings.disableRedirectHandling,
             proxy: proxy === null ? null : proxy.host + ':' + proxy.port,
+            maxRedirects: get('maxRedirects'),
             trustsAll: Boolean(trustsAll(this.settings)),
             connectTimeout: Number(get('connectTimeout') || 0),
             readTimeout: Number(get('socketTimeout') || 0),

@@ -53,6 +53,10 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
     if (!request.credentials.userName.isEmpty())
         request.authentication = HttpAuthentication::DigestOrBasic;
     request.redirects = flag("followsRedirects") ? HttpRedirects::All : HttpRedirects::None;
+    QByteArray maxRedirects;
+    text("maxRedirects", maxRedirects);
+    if (maxRedirects.toInt() > 0)
+        request.maxRedirects = maxRedirects.toInt();
     request.verifiesCertificate = !flag("trustsAll");
     request.connectTimeout = millis("connectTimeout");
     request.idleTimeout = millis("readTimeout");
