@@ -220,6 +220,9 @@ void CommandParser::addChannelCommands()
         .option("--destination", "N", "Stop only this destination; it must have a queue");
     add("pause", "Stop a channel's source connector").channel();
     add("halt", "Stop a channel, interrupting its messages").channel();
+    add("readdress", "List the queues that still use a former address")
+        .channel()
+        .option("--destination", "N", "Send this destination's queue to its current address");
     add("clear-statistics", "Reset a channel's current statistics")
         .channel()
         .option("--connector", "N", "Only this connector (repeatable)")

@@ -103,7 +103,7 @@ std::map<QString, RequestMembers> membersByCommand()
         add(command, {});
     for (const char *command : {"deploy", "undeploy", "pause", "halt"})
         add(command, {channel});
-    for (const char *command : {"start", "stop"})
+    for (const char *command : {"start", "stop", "readdress"})
         add(command, {channel, {"destination", int32}});
     add("send",
         {channel,

@@ -29,10 +29,21 @@ QJsonObject countersJson(const Counters &counters)
             {u"queued"_s, counters.queued}};
 }
 
+QJsonObject outdatedQueuesJson(const std::vector<OutdatedQueue> &queues)
+{
+    QJsonArray rows;
+    for (const OutdatedQueue &queue : queues) {
+        rows.append(QJsonObject{{u"destination"_s, queue.metaDataId},
+                                {u"oldAddress"_s, queue.oldAddress},
+                                {u"newAddress"_s, queue.newAddress}});
+    }
+    return {{u"queues"_s, rows}};
+}
+
 bool isMessageJob(const QString &command)
 {
     static const QStringList names{u"reprocess"_s, u"delete-messages"_s, u"import-messages"_s,
-                                   u"clear-statistics"_s};
+                                   u"clear-statistics"_s, u"readdress"_s};
     return names.contains(command);
 }
 
@@ -258,6 +269,13 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
                                            overwrites ? ReprocessRequest::Target::Overwrite
                                                       : ReprocessRequest::Target::NewMessages}),
             answerTo(jobJson));
+    } else if (command == QLatin1String("readdress")) {
+        const QJsonValue destination = request.value(QLatin1String("destination"));
+        if (destination.isUndefined())
+            whenReady(this, m_services.messages.outdatedQueues({id}), answerTo(outdatedQueuesJson));
+        else
+            whenReady(this, m_services.messages.readdressQueue(id, destination.toInt()),
+                      answerTo(jobJson));
     } else if (command == QLatin1String("import-messages")) {
         QStringList files;
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())

@@ -68,6 +68,19 @@ ExitCode reprocess(const CommandLine &line)
     return requestJob(line, request);
 }
 
+ExitCode readdress(const CommandLine &line)
+{
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
+    if (!destinations)
+        return wrongUsage(destinations.error());
+    if (destinations->size() > 1)
+        return wrongUsage(Error{ErrorCode::Invalid, u"--destination can be given only once"_s});
+    QJsonObject request;
+    if (!destinations->empty())
+        request.insert(u"destination"_s, destinations->front());
+    return requestJob(line, request);
+}
+
 ExitCode deleteMessages(const CommandLine &line)
 {
     const auto selection = messageSelection(line);

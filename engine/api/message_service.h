@@ -63,6 +63,13 @@ public:
     /// channel is not deployed, or Invalid if its storage is disabled.
     virtual QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
                                                        const QStringList &files) = 0;
+    /// Returns the queues of deployed channels whose messages still have a former address.
+    virtual QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(
+        const std::vector<ChannelId> &ids) = 0;
+    /// A job that gives a destination's queued messages its current address. Fails with Stopped if
+    /// the channel is not deployed.
+    virtual QFuture<Result<JobOutcome>> readdressQueue(const ChannelId &id,
+                                                       MetaDataId destination) = 0;
     /// Resets the selected counters.
     virtual QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) = 0;
 

@@ -33,6 +33,7 @@ millrace_add_module(millrace_channel
         pending_commits.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp
+        queue/queue_addresses.cpp
         queue/queue_buffer.cpp
         queue/source_queue.cpp
         queue/thread_assignment.cpp

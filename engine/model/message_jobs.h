@@ -61,6 +61,16 @@ struct ExportRequest
     Credentials credentials = Credentials::Masked;
 };
 
+/// A destination queue whose messages have an address that the deployed channel no longer uses.
+struct OutdatedQueue
+{
+    ChannelId channelId;
+    MetaDataId metaDataId = 0;
+    QString destinationName;
+    QString oldAddress; ///< That of the oldest such message.
+    QString newAddress; ///< Where that message would go after readdressing.
+};
+
 /// A message that a job could not handle.
 struct MessageFailure
 {

@@ -141,6 +141,23 @@ QFuture<Result<JobOutcome>> LocalMessageService::importMessages(const ChannelId 
     return m_runner.job(u"Message Import Thread"_s, channelAudit(u"Import messages"_s, id), work);
 }
 
+QFuture<Result<std::vector<OutdatedQueue>>> LocalMessageService::outdatedQueues(
+    const std::vector<ChannelId> &ids)
+{
+    return m_runner.run([this, ids] { return m_jobs.outdatedQueues(ids); });
+}
+
+QFuture<Result<JobOutcome>> LocalMessageService::readdressQueue(const ChannelId &id,
+                                                                MetaDataId destination)
+{
+    const auto work = [this, id, destination](const JobControl &control) {
+        return m_jobs.readdressQueue(id, destination, control);
+    };
+    RequestRunner::Audit audit = channelAudit(u"Readdress queued messages"_s, id);
+    audit.attributes.insert(u"destination"_s, QString::number(destination));
+    return m_runner.job(u"Queue Readdress Thread"_s, audit, work);
+}
+
 QFuture<Result<void>> LocalMessageService::clearStatistics(const ClearStatisticsRequest &request)
 {
     return m_runner.change(u"statistics"_s, channelAudit(u"Clear statistics"_s, request.channelId),

@@ -40,6 +40,10 @@ public:
     QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override;
     QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
                                                const QStringList &files) override;
+    QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(
+        const std::vector<ChannelId> &ids) override;
+    QFuture<Result<JobOutcome>> readdressQueue(const ChannelId &id,
+                                               MetaDataId destination) override;
     QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) override;
     QFuture<Result<PrunerSettings>> prunerSettings() override;
     QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) override;

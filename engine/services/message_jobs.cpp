@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/queue/queue_addresses.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/message_audit.h"
@@ -196,6 +197,39 @@ Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request, const JobCo
             const Result<void> started = wasPaused ? channel->startPaused() : channel->start();
             return removed ? started : removed;
         });
+}
+
+Result<std::vector<OutdatedQueue>> MessageJobs::outdatedQueues(const std::vector<ChannelId> &ids)
+{
+    std::vector<OutdatedQueue> queues;
+    const auto collect = [&queues](Channel *channel) -> Result<void> {
+        if (!channel)
+            return {};
+        const auto found = findOutdatedQueues(*channel);
+        if (!found)
+            return found.error();
+        queues.insert(queues.end(), found->begin(), found->end());
+        return {};
+    };
+    for (const ChannelId &id : ids) {
+        if (const Result<void> ran = m_deployer.runJob(id, u"CheckQueues"_s, collect); !ran)
+            return ran.error();
+    }
+    return queues;
+}
+
+Result<JobOutcome> MessageJobs::readdressQueue(const ChannelId &id, MetaDataId destination,
+                                               const JobControl &control)
+{
+    Result<JobOutcome> outcome = Error{ErrorCode::Stopped, u"The channel is not deployed"_s};
+    const Result<void> ran = m_deployer.runJob(id, u"ReaddressQueue"_s, [&](Channel *channel) {
+        if (channel)
+            outcome = readdressQueuedMessages(*channel, destination, control.stop);
+        return Result<void>();
+    });
+    if (!ran)
+        return ran.error();
+    return outcome;
 }
 
 } // namespace millrace

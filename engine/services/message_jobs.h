@@ -66,6 +66,11 @@ public:
     /// Deletes all messages of a channel. If it is running, fails with Invalid or restarts it, as
     /// the request says; a failed restart is returned too.
     Result<void> deleteAll(const DeleteAllRequest &request, const JobControl &control);
+    /// See MessageService::outdatedQueues().
+    Result<std::vector<OutdatedQueue>> outdatedQueues(const std::vector<ChannelId> &ids);
+    /// See MessageService::readdressQueue().
+    Result<JobOutcome> readdressQueue(const ChannelId &id, MetaDataId destination,
+                                      const JobControl &control);
 
 private:
     Result<void> reprocessOne(MessageReader &reader, const ReprocessRequest &request,

@@ -166,7 +166,7 @@ private Q_SLOTS:
             << QByteArrayList{"outputPattern="} << u"outputPattern"_s << true;
         QTest::newRow("folder is a file")
             << QByteArrayList{"host=/dev/null"} << u"/dev/null/f.txt"_s << true;
-        QTest::newRow("file is a folder") << QByteArrayList{"outputPattern=."} << u"/."_s << true;
+        QTest::newRow("file is a folder") << QByteArrayList{"outputPattern=."} << u"/."_s << false;
         QTest::newRow("disk full")
             << QByteArrayList{"host=/dev", "outputPattern=full"} << u"/dev/full"_s << true;
         QTest::newRow("not base64")

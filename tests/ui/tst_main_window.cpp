@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/channel_xml/channel_reader.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -76,6 +77,7 @@ private Q_SLOTS:
     void aChannelMadeThisMomentCanBeOpened();
     void copiesLeaveSharedPartsUnchanged();
     void deployingSavesFirst();
+    void offersNewAddressForQueuedMessages();
     void failedSavePreventsDeploy();
     void lifecycleFromTheToolBar();
     void removeWarnsAboutDataLoss();
@@ -596,6 +598,32 @@ void tst_MainWindow::deployingSavesFirst()
     QCOMPARE(notice()->text().trimmed(), u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
+}
+
+void tst_MainWindow::offersNewAddressForQueuedMessages()
+{
+    const ChannelId id = deployed(u"Feed"_s);
+    Engine &engine = m_workspace->engine();
+    const auto redeployWithTarget = [&](const QByteArray &target) {
+        PropertyTree document = engine.channels().channelConfig(id)->document;
+        document.set("properties/messageStorageMode", "DEVELOPMENT");
+        PropertyTree *writer = document.find("destinationConnectors/connector/properties");
+        writer->set("destinationConnectorProperties/queueEnabled", "true");
+        writer->set("channelId", target);
+        QVERIFY(await(engine.channels().saveChannel(readChannel(document).value())).ok());
+        QVERIFY(waitForIdle());
+        m_window->registry()->run(u"channel.deploy"_s);
+        QVERIFY(waitForIdle());
+    };
+    redeployWithTarget("retired");
+    QVERIFY(await(engine.messages().send(id, someMessage())).ok());
+    redeployWithTarget("none");
+    QVERIFY2(notice()->text().contains(u"queued for retired; the new address is none."_s),
+             qPrintable(notice()->text()));
+    QCOMPARE(channel(u"Feed"_s)->statistics.current.queued, qint64(1));
+    clickLink(notice(), u"Send to the new address"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(channel(u"Feed"_s)->statistics.current.sent, qint64(1),
+                              pollTimeoutMs);
 }
 
 void tst_MainWindow::failedSavePreventsDeploy()

@@ -186,8 +186,10 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
     const auto runAction =
         [this, channelAction = channelAction->second](const std::vector<ChannelId> &fit) {
             whenReady(this, m_deploymentService.applyToSet(channelAction, fit),
-                      [this, channelAction,
+                      [this, channelAction, fit,
                        count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
+                          if (channelAction == ChannelAction::Deploy)
+                              checkQueueAddresses(fit);
                           QStringList reasons;
                           for (const ChannelFailure &failure : failures)
                               reasons << failure.error.message;
@@ -248,15 +250,17 @@ void ChannelCommands::deploy(const ChannelId &id)
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
             const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
-            whenReady(
-                this, m_deploymentService.apply(ChannelAction::Deploy, channel),
-                [this, wasReported, name = m_channels.name(channel)](const Result<void> &done) {
-                    if (!done)
-                        Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
-                                      done.error().message);
-                    else if (!wasReported)
-                        Q_EMIT deployed(tr("%1 is deployed.").arg(name));
-                });
+            whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, channel),
+                      [this, channel, wasReported,
+                       name = m_channels.name(channel)](const Result<void> &done) {
+                          if (!done)
+                              Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
+                                            done.error().message);
+                          else if (!wasReported)
+                              Q_EMIT deployed(tr("%1 is deployed.").arg(name));
+                          if (done)
+                              checkQueueAddresses({channel});
+                      });
         }
     });
 }
@@ -299,7 +303,31 @@ void ChannelCommands::run(Command command, const ChannelId &id)
     }
 }
 
-// Queued messages will be sent with the new settings, which matters if a destination changed.
+void ChannelCommands::checkQueueAddresses(const std::vector<ChannelId> &ids)
+{
+    whenReady(this, m_messageService.outdatedQueues(ids),
+              [this](const Result<std::vector<OutdatedQueue>> &queues) {
+                  // A queue that cannot be read reports that itself.
+                  if (queues && !queues->empty())
+                      Q_EMIT queuesOutdated(*queues);
+              });
+}
+
+void ChannelCommands::readdress(const std::vector<OutdatedQueue> &queues)
+{
+    for (const OutdatedQueue &queue : queues) {
+        const QString lead =
+            tr("Some messages for %1 still have the old address.").arg(queue.destinationName);
+        whenReady(this, m_messageService.readdressQueue(queue.channelId, queue.metaDataId),
+                  [this, lead](const Result<JobOutcome> &outcome) {
+                      if (!outcome)
+                          Q_EMIT failed(lead, outcome.error().message);
+                      else if (!outcome->failures.empty())
+                          Q_EMIT failed(lead, outcome->failures.front().reason);
+                  });
+    }
+}
+
 bool ChannelCommands::reportQueuedMessages(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;

@@ -70,6 +70,8 @@ public:
     /// Removes all messages of the channels without asking for confirmation.
     void removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics);
     void clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what);
+    /// Sends the messages of these queues to their destinations' current addresses.
+    void readdress(const std::vector<OutdatedQueue> &queues);
     /// The commands that apply to a single connector.
     enum class ConnectorCommand { Start, Stop };
     /// Starts or stops one connector. Connector 0 is the source.
@@ -85,6 +87,8 @@ Q_SIGNALS:
     void deployed(const QString &lead);
     /// Reports a consequence that the user should know about, such as messages left in a queue.
     void noticeRaised(const QString &lead, const QString &text);
+    /// Reports, after a deployment, the queues whose messages still have a former address.
+    void queuesOutdated(const std::vector<millrace::OutdatedQueue> &queues);
     void removeMessagesRequested(const std::vector<QString> &channelIds);
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
@@ -106,6 +110,7 @@ private:
     void whenSaved(std::vector<ChannelId> ids,
                    const std::function<void(const std::vector<ChannelId> &saved)> &then);
     void deploy(const ChannelId &id);
+    void checkQueueAddresses(const std::vector<ChannelId> &ids);
     bool reportQueuedMessages(const ChannelSnapshot &channel);
     void report(const QFuture<Result<void>> &done, const QString &lead);
     bool fits(Command command, const ChannelSnapshot &channel) const;

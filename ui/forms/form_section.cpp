@@ -120,8 +120,11 @@ void MoreLine::paintEvent(QPaintEvent *)
         painter.setPen(tokens[Token::Text2]);
         const int start = std::max(m_labelWidth, textRect.right()) + scaled(labelGap, this);
         const QRect rest(start, 0, width() - start, height());
-        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter,
-                         fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width()));
+        // Omit whole settings, because a label without its value reads as if it were on.
+        QString shown = fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width());
+        if (shown != m_summary)
+            shown = shown.first(shown.lastIndexOf(u'·') + 1) + u" …"_s;
+        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, shown);
     }
     if (hasFocus())
         paintFocusRing(&painter,

@@ -44,6 +44,7 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
             [this](const QString &id) { Q_EMIT navigationRequested(targetForMessages(id)); });
     connect(&commands, &ChannelCommands::exportRequested, this, &ChannelDialogs::chooseExport);
     connect(&commands, &ChannelCommands::removeRequested, this, &ChannelDialogs::askRemove);
+    connect(&commands, &ChannelCommands::queuesOutdated, this, &ChannelDialogs::askReaddress);
     connect(&commands, &ChannelCommands::removeMessagesRequested, this,
             &ChannelDialogs::askRemoveMessages);
     connect(&commands, &ChannelCommands::clearStatisticsRequested, this,
@@ -314,6 +315,25 @@ QString ChannelDialogs::namesOf(const std::vector<ChannelId> &ids) const
 {
     return ids.size() == 1 ? m_channels.name(ids.front())
                            : tr("%n channels", nullptr, int(ids.size()));
+}
+
+// This replaces the general notice about queued messages, and leaves an open question alone.
+void ChannelDialogs::askReaddress(const std::vector<OutdatedQueue> &queues)
+{
+    QStringList lines;
+    for (const OutdatedQueue &queue : queues) {
+        lines << tr("%1, %2: queued for %3; the new address is %4.")
+                     .arg(m_channels.name(queue.channelId), queue.destinationName, queue.oldAddress,
+                          queue.newAddress);
+    }
+    const auto readdress = [this, queues] {
+        m_commands.readdress(queues);
+        m_notice->dismiss();
+    };
+    m_notice->show(MessageBar::Kind::Warning, tr("Queued messages still have the old address."),
+                   lines.join(u'\n'),
+                   {{tr("Send to the new address"), readdress},
+                    {tr("Keep the old address"), [this] { m_notice->dismiss(); }}});
 }
 
 void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)

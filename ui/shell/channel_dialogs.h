@@ -3,6 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/api/message_service.h"
+#include "engine/model/message_jobs.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/navigation_target.h"
@@ -55,6 +56,7 @@ Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
+    void askReaddress(const std::vector<OutdatedQueue> &queues);
     void confirmReplace(const std::vector<ChannelId> &ids);
     void cancelImport();
     void showImport(const Importer::Outcome &outcome);

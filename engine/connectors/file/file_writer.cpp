@@ -10,9 +10,11 @@
 #include "engine/connectors/shared_properties.h"
 
 #include <QFile>
+#include <QFileInfo>
 
 #include <atomic>
 #include <cerrno>
+#include <climits>
 #include <limits>
 #include <utility>
 
@@ -21,6 +23,23 @@
 #include <unistd.h>
 
 namespace millrace {
+
+namespace {
+
+// Returns whether a write failed because of the file name, which a sender may have chosen. Retrying
+// it would block the queue forever.
+bool isUnusableName(const QString &folder, const QString &name)
+{
+    for (qsizetype slash = name.indexOf(u'/'); slash >= 0; slash = name.indexOf(u'/', slash + 1)) {
+        if (QFileInfo(folder + u'/' + name.first(slash)).isFile())
+            return true;
+    }
+    const QString temporaryName = name.section(u'/', -1) + u".tmp"_s;
+    return QFileInfo(folder + u'/' + name).isDir()
+        || QFile::encodeName(temporaryName).size() > NAME_MAX;
+}
+
+} // namespace
 
 // A file that is open for appending. Thread-safe.
 class FileWriter::OpenFile
@@ -266,8 +285,9 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
     const Result<void> written = write(QFile::encodeName(path), content, *message.properties,
                                        message.durability);
     if (!written)
-        return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
-                           written.error().message);
+        return sendFailure(isUnusableName(folder, name) ? MessageStatus::Error
+                                                        : MessageStatus::Queued,
+                           transport, u"Error writing file"_s, written.error().message);
     Response response;
     response.statusMessage = u"File successfully written: "_s + path;
     return response;

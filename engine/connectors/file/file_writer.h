@@ -10,7 +10,7 @@
 namespace millrace {
 
 /// The File Writer destination. Writes or appends each message to a local file, creating missing
-/// folders. An I/O error fails the send as QUEUED, and invalid Base64 in binary mode as ERROR.
+/// folders. An I/O error fails the send as QUEUED, and an unusable name or invalid Base64 as ERROR.
 ///
 /// If the message requires it, the file and its folder are synced before send() returns.
 ///

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/queue/queue_addresses.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/channel.h"
+#include "engine/channel/script_contexts.h"
+
+namespace millrace {
+
+namespace {
+
+Result<std::vector<ConnectorMessage>> queuedAfter(const CompiledChannel &parts,
+                                                  const Destination &destination, MessageId after)
+{
+    ConnectorMessageQuery query;
+    query.channelId = parts.config.id;
+    query.metaDataId = destination.config().metaDataId;
+    query.after = after;
+    return parts.store->openReader()->connectorMessages(query);
+}
+
+Result<std::optional<OutgoingProperties::Readdressed>> readdressed(const CompiledChannel &parts,
+                                                                   const Destination &destination,
+                                                                   const ConnectorMessage &message)
+{
+    if (!message.sent || !message.damage.isEmpty())
+        return std::optional<OutgoingProperties::Readdressed>();
+    return destination.properties().readdress(message.sent->data, {&message, sharedMaps(parts)});
+}
+
+Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destination &destination,
+                                    const std::stop_token &stop)
+{
+    JobOutcome outcome;
+    for (MessageId last = 0; !stop.stop_requested();) {
+        const auto page = queuedAfter(parts, destination, last);
+        if (!page)
+            return page.error();
+        if (page->empty())
+            return outcome;
+        WriteBatch batch(parts.config.id, parts.storage, Transaction::Queued);
+        for (const ConnectorMessage &message : *page) {
+            const auto change = readdressed(parts, destination, message);
+            if (!change) {
+                outcome.addFailure(message.messageId, change.error().message);
+            } else if (*change) {
+                batch.storeContent(message, ContentType::Sent, (*change)->sent);
+                ++outcome.done;
+            }
+        }
+        if (const auto stored = parts.store->commit(std::move(batch), Durability::Durable); !stored)
+            return stored.error();
+        last = page->back().messageId;
+    }
+    return Error{ErrorCode::Stopped, u"Readdressing was interrupted"_s};
+}
+
+} // namespace
+
+Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel)
+{
+    const CompiledChannel &parts = channel.parts();
+    std::vector<OutdatedQueue> queues;
+    for (const auto &destination : parts.destinations) {
+        if (!destination->queue() || destination->settings().regenerateTemplate)
+            continue;
+        const auto page = queuedAfter(parts, *destination, 0);
+        if (!page)
+            return page.error();
+        for (const ConnectorMessage &message : *page) {
+            if (const auto change = readdressed(parts, *destination, message); change && *change) {
+                queues.push_back({parts.config.id, message.metaDataId, destination->config().name,
+                                  (*change)->oldAddress, (*change)->newAddress});
+                break;
+            }
+        }
+    }
+    return queues;
+}
+
+Result<JobOutcome> readdressQueuedMessages(Channel &channel, MetaDataId metaDataId,
+                                           std::stop_token stop)
+{
+    for (const auto &destination : channel.parts().destinations) {
+        if (destination->config().metaDataId != metaDataId || !destination->queue())
+            continue;
+        const bool wasStarted = destination->isStarted();
+        if (const auto stopped = wasStarted ? channel.stopConnector(metaDataId) : Result<void>();
+            !stopped)
+            return stopped.error();
+        const Result<JobOutcome> outcome = rewriteAddresses(channel.parts(), *destination, stop);
+        destination->queue()->buffer().invalidate();
+        if (const auto started = wasStarted ? channel.startConnector(metaDataId) : Result<void>();
+            !started)
+            return started.error();
+        return outcome;
+    }
+    return Error{ErrorCode::NotFound, u"There is no destination %1 with a queue"_s.arg(metaDataId)};
+}
+
+} // namespace millrace
