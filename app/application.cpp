@@ -101,8 +101,7 @@ Result<void> Application::openWorkspace(const QString &folder)
     if (const auto listening = m_control->listen(); !listening)
         Log::warning("app", listening.error().message); // Only the command line needs the socket.
     showWindow();
-    if (m_engine->configuration().workspaceSettings().deployAtStart)
-        m_engine->deployment().deployAll(); // Failures are shown on each channel.
+    m_engine->deployment().deployAtStartup({}); // Failures are shown on each channel.
     return {};
 }
 

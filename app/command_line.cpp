@@ -172,7 +172,8 @@ CommandParser::CommandParser()
     OptionBuilder{&m_app}.dataDir().flag("--version", "Print the version and exit");
 
     add("serve", "Run the engine without the UI")
-        .option("--deploy", "FILE", "Import this file first (repeatable)")
+        .option("--deploy", "FILE", "Import this trusted file and deploy it (repeatable)")
+        .flag("--deploy-all", "Deploy every enabled channel, including imported ones")
         .flag("--log-confidential", "Also log error details, which may contain patient data")
         .flag("--keep-going", "Keep running if an import or deployment fails")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")

@@ -110,7 +110,7 @@ std::map<QString, RequestMembers> membersByCommand()
          {"content", isBase64Text, required},
          {"sourceMap", isTextMap},
          {"destinations", connectors}});
-    add("import", {{"xml", isBase64Text, required}});
+    add("import", {{"xml", isBase64Text, required}, {"accept", nonEmptyListOf(name)}});
     add("alert", {{"verb", verb, required}, {"name", text, required}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});

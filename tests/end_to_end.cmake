@@ -20,6 +20,7 @@ add_end_to_end_test(cases_on_postgres cases 300 on_postgres.py run_cases.py --on
 set_tests_properties(cases_on_postgres PROPERTIES SKIP_RETURN_CODE 77)
 add_end_to_end_test(case_runner cases 300 test_run_cases.py)
 
+add_end_to_end_test(untrusted_imports rig 600 untrusted_imports.py)
 add_end_to_end_test(signals rig 300 signals.py)
 add_end_to_end_test(lifecycle rig 600 lifecycle.py --restarts 3)
 add_end_to_end_test(lifecycle_on_postgres rig 300 on_postgres.py lifecycle.py --only halt_cancels_a_query)

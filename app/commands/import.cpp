@@ -31,11 +31,11 @@ struct Target
 
 Result<QStringList> importByEngine(const CommandLine &line, const QByteArray &xml)
 {
-    const auto asked = sendControlRequest(
-        line.dataDir,
-        {{u"command"_s, u"import"_s},
-         {u"accept"_s, QJsonArray::fromStringList(line.values(u"--accept"_s))},
-         {u"xml"_s, QString::fromLatin1(xml.toBase64())}});
+    QJsonObject request{{u"command"_s, u"import"_s},
+                        {u"xml"_s, QString::fromLatin1(xml.toBase64())}};
+    if (line.has(u"--accept"_s))
+        request.insert(u"accept"_s, QJsonArray::fromStringList(line.values(u"--accept"_s)));
+    const auto asked = sendControlRequest(line.dataDir, request);
     if (!asked || !*asked)
         return asked ? asked->error() : asked.error();
     QStringList warnings;

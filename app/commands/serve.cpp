@@ -3,6 +3,7 @@
 #include "app/commands/console.h"
 #include "app/control_server.h"
 #include "app/engine_process.h"
+#include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
@@ -36,7 +37,7 @@ std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &n
         printError(u"%1: %2"_s.arg(name, outcome.error().message));
         return std::nullopt;
     }
-    for (const QString &warning : outcome->warnings)
+    for (const QString &warning : importWarnings(*outcome))
         printError(u"%1: warning: %2"_s.arg(name, warning));
     return outcome->channels;
 }
@@ -60,20 +61,19 @@ Imported importAll(Engine &engine, const QStringList &names)
 }
 
 // Deploys the imported channels file by file, since later files may depend on earlier ones, and
-// then the other enabled channels.
-bool deployAll(Engine &engine, const Imported &imported)
+// then the others: all enabled ones with --deploy-all, or else those that were deployed before.
+bool deployChannels(Engine &engine, const Imported &imported, const CommandLine &line)
 {
-    if (!engine.configuration().workspaceSettings().deployAtStart)
-        return true;
     std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
             return std::ranges::find(ids, channel.id) != ids.end();
         });
-        if (channel.enabled)
+        if (channel.enabled && (file != imported.files.end() || line.has(u"--deploy-all"_s)))
             groups[size_t(file - imported.files.begin())].push_back(channel.id);
     }
-    const std::vector<ChannelFailure> failures = engine.deployment().deployInOrder(groups).result();
+    const std::vector<ChannelFailure> failures =
+        engine.deployment().deployAtStartup(groups).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
     return failures.empty();
@@ -130,7 +130,7 @@ ExitCode serve(const CommandLine &line)
         const bool keepGoing = line.has(u"--keep-going"_s);
         const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
         const bool deployed = !isStopping && (imported.all || keepGoing)
-            && deployAll(*engine, imported);
+            && deployChannels(*engine, imported, line);
         if (isStopping)
             return;
         if (keepGoing || (imported.all && deployed)) {

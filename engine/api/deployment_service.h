@@ -21,8 +21,7 @@ public:
     virtual ~DeploymentService() = default;
 
     /// Returns what each of these channels uses, if it was imported and has not been deployed
-    /// since.
-    /// Show this to the user first, because deploying a channel marks it as trusted.
+    /// since. Show this to the user first, because deploying a channel marks it as trusted.
     virtual QFuture<Result<std::vector<ChannelReview>>> reviewImports(
         const std::vector<ChannelId> &ids) = 0;
 
@@ -44,16 +43,18 @@ public:
     /// destination without a queue.
     virtual QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) = 0;
 
-    /// Deploys each group as a set, one after another. Messages routed to a later group wait for
-    /// it.
-    virtual QFuture<std::vector<ChannelFailure>> deployInOrder(
+    /// Deploys each group as a set, one after another. Then, if the workspace settings ask for it,
+    /// restores the other enabled channels that were deployed when the engine last ran, each in its
+    /// last state. Messages routed to a later channel wait for it.
+    virtual QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) = 0;
     /// Deploys all enabled channels.
     virtual QFuture<std::vector<ChannelFailure>> deployAll() = 0;
     /// Undeploys all channels, clears the global map if the settings ask for it, and deploys the
     /// enabled channels.
     virtual QFuture<std::vector<ChannelFailure>> redeployAll() = 0;
-    /// Cancels other operations on several channels and undeploys all. Returns the first error.
+    /// Cancels other operations on several channels and undeploys all, for shutdown:
+    /// deployAtStartup() will restore them. Returns the first error.
     virtual QFuture<Result<void>> undeployAll() = 0;
     /// Interrupts message processing in all channels so that undeployAll() finishes promptly.
     virtual void interruptAll() = 0;

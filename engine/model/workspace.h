@@ -69,7 +69,7 @@ using ConfigurationMap = std::vector<ConfigurationEntry>; ///< In the order ente
 /// Settings that apply to all channels of a workspace.
 struct WorkspaceSettings
 {
-    bool deployAtStart = true; ///< Deploys all enabled channels at startup.
+    bool deployAtStart = true; ///< Restores the last run's deployments at startup.
     bool clearGlobalMapAtRedeploy = true; ///< Applies to Redeploy All.
     // Script permissions and limits take effect when a channel is next deployed.
     bool scriptsMayUseFiles = true;

@@ -21,6 +21,7 @@ millrace_add_module(millrace_services
         channel_repository.cpp
         channel_transitions.cpp
         connection_log.cpp
+        deployment_record.cpp
         deployment_registry.cpp
         destination_check.cpp
         disk_monitor.cpp

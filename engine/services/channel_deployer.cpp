@@ -9,6 +9,7 @@
 #include "engine/services/channel_repository.h"
 #include "engine/services/channel_transitions.h"
 #include "engine/services/connection_log.h"
+#include "engine/services/deployment_record.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
@@ -33,6 +34,7 @@ TaskInfo taskInfo(ChannelDeployer::Task task)
 {
     using enum ChannelDeployer::Task;
     switch (task) {
+    case Restore:
     case Deploy: return {u"Deploy"_s, ChannelState::Deploying};
     case Undeploy: return {u"Undeploy"_s, ChannelState::Undeploying};
     case Start: return {u"Start"_s, ChannelState::Starting};
@@ -71,11 +73,12 @@ struct ChannelDeployer::Worker
 };
 
 ChannelDeployer::ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
-                                 const ChannelCompiler &compiler, GlobalScripts &globalScripts,
-                                 ConnectionLog &connections, MessageStore &store, EventBus &events,
+                                 DeploymentRecord &record, const ChannelCompiler &compiler,
+                                 GlobalScripts &globalScripts, ConnectionLog &connections,
+                                 MessageStore &store, EventBus &events,
                                  ChannelTransitions &transitions,
                                  std::chrono::milliseconds haltTimeout)
-    : m_repository(repository), m_deployments(deployments), m_compiler(compiler),
+    : m_repository(repository), m_deployments(deployments), m_record(record), m_compiler(compiler),
       m_globalScripts(globalScripts), m_connections(connections), m_store(store), m_events(events),
       m_transitions(transitions), m_haltTimeout(haltTimeout)
 {}
@@ -152,12 +155,13 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
     if (task == Task::Halt)
         interrupt({id});
     ChannelTransitions::Guard starting;
-    if (task == Task::Deploy || task == Task::Start)
+    if (task == Task::Deploy || task == Task::Restore || task == Task::Start)
         starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {id});
     const auto work = [this, task, scope, connector, starting,
                        actor = Actor::current()](const ChannelConfig &config) {
         const ActorScope requester(actor);
         m_deployments.beginTask(config.id, taskInfo(task).transition);
+        recordRequest(config.id, task, scope, connector);
         Result<void> outcome = run(config, task, scope, connector);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
         if (task != Task::Drain)
@@ -221,6 +225,7 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
     const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
     switch (task) {
     case Task::Deploy: return deploy(config, scope);
+    case Task::Restore: return restore(config.id, scope);
     case Task::Undeploy: undeploy(config.id, scope); return {};
     case Task::Remove: return remove(config.id);
     case Task::Start:
@@ -246,6 +251,40 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
     case Task::Pause: return channel ? channel->pause() : notDeployed(config.name);
     }
     return {};
+}
+
+// Runs before the task, so that the request holds even if the process ends while the task waits.
+void ChannelDeployer::recordRequest(const ChannelId &id, Task task, Scope scope,
+                                    MetaDataId connector)
+{
+    // Sets are also undeployed for shutdown and redeployment, so ChannelOperations decides there.
+    if (task == Task::Remove || (task == Task::Undeploy && scope == Scope::Alone))
+        return m_record.remove(id);
+    const std::shared_ptr<Channel> channel = m_deployments.channel(id);
+    if (!channel || connector != sourceMetaDataId)
+        return;
+    const ChannelState state = channel->state();
+    if (task == Task::Stop || task == Task::Halt)
+        m_record.update(id, InitialState::Stopped);
+    else if (task == Task::Start || (task == Task::StartConnector && state == ChannelState::Paused))
+        m_record.update(id, InitialState::Started);
+    else if ((task == Task::Pause || task == Task::StopConnector) && state == ChannelState::Started)
+        m_record.update(id, InitialState::Paused);
+}
+
+Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
+{
+    const ChannelRepository::ConfigPtr trusted = m_repository.trusted(id);
+    const std::optional<InitialState> state = m_record.state(id);
+    if (!trusted || !state || isDeployed(id))
+        return {}; // The user was faster.
+    if (m_repository.needsReview(id)) {
+        Log::warning("engine", u"The previous version runs until the imported one is deployed"_s,
+                     {{"channel", trusted->name}});
+    }
+    ChannelConfig config = *trusted;
+    config.initialState = *state;
+    return deploy(config, scope);
 }
 
 Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
@@ -274,6 +313,13 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
         m_deployments.setDeployment(config.id, {});
         return fail(ran.error());
     }
+    if (const Result<void> approved = m_repository.approve(config); !approved) {
+        Log::error("engine",
+                   u"The imported version will not be restored after a restart. "_s
+                       + approved.error().message,
+                   {{"channel", config.name}});
+    }
+    m_record.add(config.id, config.initialState);
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
     if (config.initialState != InitialState::Stopped)
@@ -360,7 +406,7 @@ Error ChannelDeployer::skip(const ChannelId &id, Task task, const ChannelId &cau
         const auto config = m_repository.find(channel);
         return config ? config->name : channel;
     };
-    const bool isStarting = task == Task::Deploy || task == Task::Start;
+    const bool isStarting = task == Task::Deploy || task == Task::Restore || task == Task::Start;
     const QString text = isStarting
         ? u"Channel \"%1\" was skipped: it depends on \"%2\", which did not start"_s
         : u"Channel \"%1\" keeps running: \"%2\", which depends on it, did not stop"_s;
@@ -385,6 +431,26 @@ std::optional<Error> ChannelDeployer::checkRedeploy(const ChannelId &id,
     m_deployments.setProblem(id, error.message);
     report(*config, Task::Deploy, error);
     return error;
+}
+
+void ChannelDeployer::reportStrandedMessages()
+{
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    for (const auto &config : m_repository.all()) {
+        if (isDeployed(config->id))
+            continue;
+        qint64 waiting = m_store.statistics(config->id).channel.current.queued;
+        if (const auto source = reader->queueExtent(config->id, sourceMetaDataId,
+                                                    MessageStatus::Received))
+            waiting += source->count;
+        if (waiting == 0)
+            continue;
+        const QString text = u"The channel is not deployed, but has queued messages (%1)"_s.arg(
+            waiting);
+        Log::warning("engine", text, {{"channel", config->name}});
+        if (m_deployments.entry(config->id).problem.isEmpty())
+            m_deployments.setProblem(config->id, text);
+    }
 }
 
 void ChannelDeployer::compareSharedCode()

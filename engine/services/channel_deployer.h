@@ -21,6 +21,7 @@ class ChannelCompiler;
 class ChannelRepository;
 class ChannelTransitions;
 class ConnectionLog;
+class DeploymentRecord;
 class DeploymentRegistry;
 class EventBus;
 class GlobalScripts;
@@ -36,6 +37,7 @@ class ChannelDeployer
 public:
     enum class Task {
         Deploy,
+        Restore, ///< Deploys the trusted version in the state that the DeploymentRecord has.
         Undeploy,
         Start,
         Drain, ///< The first step in stopping a set; see Channel::drain(). Is not logged.
@@ -54,9 +56,10 @@ public:
 
     /// The arguments must outlive this object. See EngineOptions for `haltTimeout`.
     ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
-                    const ChannelCompiler &compiler, GlobalScripts &globalScripts,
-                    ConnectionLog &connections, MessageStore &store, EventBus &events,
-                    ChannelTransitions &transitions, std::chrono::milliseconds haltTimeout);
+                    DeploymentRecord &record, const ChannelCompiler &compiler,
+                    GlobalScripts &globalScripts, ConnectionLog &connections, MessageStore &store,
+                    EventBus &events, ChannelTransitions &transitions,
+                    std::chrono::milliseconds haltTimeout);
     /// Rejects new tasks, waits for the queued ones and undeploys all channels.
     ~ChannelDeployer();
 
@@ -82,6 +85,9 @@ public:
     std::optional<Error> checkRedeploy(const ChannelId &id,
                                        const std::vector<ChannelId> &undeployed,
                                        const std::vector<ChannelId> &deployed);
+    /// Warns, in the log and as the channel's problem, of undeployed channels with waiting
+    /// messages.
+    void reportStrandedMessages();
     /// Updates Deployment::changedCode of all channels. Slow after a save, and cheap otherwise.
     void compareSharedCode();
 
@@ -99,6 +105,8 @@ private:
     void enqueue(const ChannelId &id, const QString &name, const Work &work, const Done &done);
     Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector);
     Result<void> deploy(const ChannelConfig &config, Scope scope);
+    Result<void> restore(const ChannelId &id, Scope scope);
+    void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
     void undeploy(const ChannelId &id, Scope scope);
     Done withHaltTimeout(const ChannelId &id, const Done &done);
     void reportBlockedThreads(const ChannelId &id);
@@ -108,6 +116,7 @@ private:
 
     ChannelRepository &m_repository;
     DeploymentRegistry &m_deployments;
+    DeploymentRecord &m_record;
     const ChannelCompiler &m_compiler;
     GlobalScripts &m_globalScripts;
     ConnectionLog &m_connections;

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/deployment_record.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/global_scripts.h"
 
@@ -28,6 +29,7 @@ std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
 {
     switch (task) {
     case ChannelDeployer::Task::Deploy:
+    case ChannelDeployer::Task::Restore:
     case ChannelDeployer::Task::Start: return dependencies.dependentsOf(id);
     case ChannelDeployer::Task::Stop:
     case ChannelDeployer::Task::Pause: return dependencies.dependenciesOf(id);
@@ -37,7 +39,8 @@ std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
 
 bool isStartup(ChannelDeployer::Task task)
 {
-    return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Start;
+    return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Restore
+        || task == ChannelDeployer::Task::Start;
 }
 
 } // namespace
@@ -90,16 +93,31 @@ void ChannelOperations::halt(const std::vector<ChannelId> &ids, const Done &done
     }
 }
 
-void ChannelOperations::deployInOrder(std::vector<std::vector<ChannelId>> groups, Done done)
+void ChannelOperations::deployAtStartup(std::vector<std::vector<ChannelId>> groups,
+                                        Previous previous, Done done)
 {
-    const auto operation = [this, groups = std::move(groups)](const std::stop_token &stop) {
+    const auto operation = [this, previous,
+                            groups = std::move(groups)](const std::stop_token &stop) {
         std::vector<ChannelId> all;
         for (const auto &group : groups)
             all.insert(all.end(), group.begin(), group.end());
+        std::vector<ChannelId> restored;
+        for (const ChannelId &id : m_repository.ids()) {
+            if (!m_record.state(id) || m_deployer.isDeployed(id) || std::ranges::count(all, id) > 0)
+                continue;
+            const auto config = m_repository.trusted(id);
+            if (previous == Previous::Restore && config && config->enabled)
+                restored.push_back(id);
+            else
+                m_record.remove(id);
+        }
+        all.insert(all.end(), restored.begin(), restored.end());
         return bringUp(all, stop, [&] {
             Failures failures;
             for (const auto &group : groups)
                 std::ranges::move(deploy(group, stop), std::back_inserter(failures));
+            std::ranges::move(restore(restored, stop), std::back_inserter(failures));
+            m_deployer.reportStrandedMessages();
             return failures;
         });
     };
@@ -127,6 +145,10 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
                     failures.begin(), failures.end(),
                     [&id](const ChannelFailure &refused) { return refused.id == id; });
             });
+            for (const ChannelId &id : deployed) {
+                if (std::ranges::count(enabled, id) == 0)
+                    m_record.remove(id);
+            }
             const Failures others = bringUp(enabled, stop, [&] {
                 undeploy(deployed, stop);
                 // Channels that keep running still use the map.
@@ -149,6 +171,7 @@ void ChannelOperations::undeployAll(Done done)
     }
     superseded.request_stop();
     const auto operation = [this](const std::stop_token &stop) {
+        m_record.freeze();
         std::vector<ChannelId> stuck = m_deployer.activeIds();
         std::erase_if(stuck, [this](const ChannelId &id) { return !isRecoveryStuck(id); });
         if (!stuck.empty()) {
@@ -157,6 +180,7 @@ void ChannelOperations::undeployAll(Done done)
         }
         Failures failures = undeploy(m_deployer.activeIds(), stop);
         m_abandoned.reset();
+        m_record.thaw();
         return failures;
     };
     post(operation, std::move(done));
@@ -170,8 +194,11 @@ ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
         return bringUp(ids, stop, [&] { return deploy(ids, stop); });
     if (action == ChannelAction::Start)
         return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop); });
-    if (action == ChannelAction::Undeploy)
+    if (action == ChannelAction::Undeploy) {
+        for (const ChannelId &id : ids)
+            m_record.remove(id);
         return undeploy(ids, stop);
+    }
     if (action == ChannelAction::Stop)
         return drainAndRun(Task::Stop, ids, stop);
     const auto pausing = m_transitions.begin(Kind::Pausing, ids);
@@ -308,6 +335,15 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     return failures;
 }
 
+ChannelOperations::Failures ChannelOperations::restore(const std::vector<ChannelId> &ids,
+                                                       const std::stop_token &stop)
+{
+    if (ids.empty() || stop.stop_requested())
+        return {};
+    m_globalScripts.runDeploy();
+    return runTiers(Task::Restore, ids, stop);
+}
+
 ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<ChannelId> &ids,
                                                         const std::stop_token &stop)
 {
@@ -322,7 +358,9 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                                         const std::vector<ChannelId> &ids,
                                                         const std::stop_token &stop)
 {
-    const ChannelDependencies dependencies = m_repository.dependencies();
+    const ChannelDependencies dependencies = task == Task::Restore
+        ? m_repository.trustedDependencies()
+        : m_repository.dependencies();
     const auto plan = dependencies.plan(ids,
                                         isStartup(task)
                                             ? ChannelDependencies::Order::DependenciesFirst

@@ -28,10 +28,12 @@ class ChannelOperations
 public:
     /// The arguments must outlive this object.
     ChannelOperations(const ChannelRepository &repository, ChannelDeployer &deployer,
-                      DeploymentRegistry &deployments, ChannelTransitions &transitions,
-                      GlobalScripts &globalScripts, SharedMap &globalMap)
+                      DeploymentRegistry &deployments, DeploymentRecord &record,
+                      ChannelTransitions &transitions, GlobalScripts &globalScripts,
+                      SharedMap &globalMap)
         : m_repository(repository), m_deployer(deployer), m_deployments(deployments),
-          m_transitions(transitions), m_globalScripts(globalScripts), m_globalMap(globalMap)
+          m_record(record), m_transitions(transitions), m_globalScripts(globalScripts),
+          m_globalMap(globalMap)
     {}
     /// Waits for all queued operations.
     ~ChannelOperations() { m_tasks.finish(); }
@@ -43,8 +45,10 @@ public:
     /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
     /// Halt does not wait for earlier operations.
     void run(ChannelAction action, std::vector<ChannelId> ids, Done done);
-    /// Deploys one group after another. Messages routed to a later group wait for it.
-    void deployInOrder(std::vector<std::vector<ChannelId>> groups, Done done);
+    /// What to do with the deployments of the last run.
+    enum class Previous { Restore, Forget };
+    /// Implements DeploymentService::deployAtStartup().
+    void deployAtStartup(std::vector<std::vector<ChannelId>> groups, Previous previous, Done done);
     /// Deploys all enabled channels.
     void deployAll(Done done);
     enum class GlobalMap { Keep, Clear };
@@ -63,6 +67,7 @@ private:
     Failures runAction(ChannelAction action, const std::vector<ChannelId> &ids,
                        const std::stop_token &stop);
     Failures deploy(std::vector<ChannelId> ids, const std::stop_token &stop);
+    Failures restore(const std::vector<ChannelId> &ids, const std::stop_token &stop);
     Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);
     void halt(const std::vector<ChannelId> &ids, const Done &done);
@@ -77,6 +82,7 @@ private:
     const ChannelRepository &m_repository;
     ChannelDeployer &m_deployer;
     DeploymentRegistry &m_deployments;
+    DeploymentRecord &m_record;
     ChannelTransitions &m_transitions;
     GlobalScripts &m_globalScripts;
     SharedMap &m_globalMap;

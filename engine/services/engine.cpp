@@ -15,6 +15,7 @@
 #include "engine/services/channel_operations.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/connection_log.h"
+#include "engine/services/deployment_record.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/disk_monitor.h"
 #include "engine/services/event_log.h"
@@ -75,6 +76,10 @@ struct Engine::Components
             return loaded;
         if (auto loaded = repository.load(); !loaded)
             return loaded;
+        if (options.access == EngineOptions::Access::Run) {
+            if (auto loaded = deploymentRecord.load(repository, *store); !loaded)
+                return loaded;
+        }
         return alerts.load();
     }
 
@@ -128,6 +133,7 @@ struct Engine::Components
     ChannelRepository repository{store->configuration(), workspace};
     AttemptJournal attempts;
     DeploymentRegistry deployments;
+    DeploymentRecord deploymentRecord{store->configuration()};
     ChannelTransitions transitions;
     const std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     ConnectionLog connections{events};
@@ -142,13 +148,14 @@ struct Engine::Components
 
     ChannelCompiler compiler{commonChannelServices(), repository, deployments, workspace,
                              globalScripts};
-    ChannelDeployer deployer{repository, deployments, compiler,    globalScripts,      connections,
-                             *store,     events,      transitions, options.haltTimeout};
+    ChannelDeployer deployer{repository,    deployments,        deploymentRecord, compiler,
+                             globalScripts, connections,        *store,           events,
+                             transitions,   options.haltTimeout};
     AlertManager alerts{store->configuration(), router, events};
     PruneScheduler pruner{
         repository, {*store, store->configuration(), store->eventStore()}, events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
-    ChannelOperations operations{repository,  deployer,      deployments,
+    ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};

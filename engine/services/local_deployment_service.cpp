@@ -63,11 +63,13 @@ QFuture<Result<void>> LocalDeploymentService::stopConnector(const ChannelId &id,
     return postTask(m_deployer, id, ChannelDeployer::Task::StopConnector, connector);
 }
 
-QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployInOrder(
+QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
     const std::vector<std::vector<ChannelId>> &groups)
 {
     const SharedPromise<std::vector<ChannelFailure>> promise;
-    m_operations.deployInOrder(groups, promise);
+    using enum ChannelOperations::Previous;
+    m_operations.deployAtStartup(groups, m_workspace.settings().deployAtStart ? Restore : Forget,
+                                 promise);
     return promise.future();
 }
 

@@ -200,8 +200,7 @@ int runAsProgram(const QString &folder)
     FirstPaint first;
     window.installEventFilter(&first);
     window.show();
-    if (engine->configuration().workspaceSettings().deployAtStart)
-        engine->deployment().deployAll();
+    engine->deployment().deployAll(); // The worst case: every channel was deployed before.
     return QApplication::exec();
 }
 

@@ -31,9 +31,9 @@ class StartupError(RuntimeError):
 class Millrace:
     """Runs `millrace serve` on the workspace `data` and waits until it is ready."""
 
-    def __init__(self, binary, data, channels):
+    def __init__(self, binary, data, channels, options=()):
         self.binary, self.data = binary, data
-        args = [binary, "serve", "--data-dir", str(data)]
+        args = [binary, "serve", "--data-dir", str(data), *options]
         for c in channels:
             args += ["--deploy", str(c)]
         self.log = open(data / "serve.log", "wb")

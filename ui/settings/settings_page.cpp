@@ -194,7 +194,7 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
 {
     addSection(layout, tr("Deployment"), {});
     m_deployAtStart = addCheck(layout, u"deployAtStart"_s,
-                               tr("Deploy all enabled channels when the workspace is opened"));
+                               tr("Restore deployed channels when the workspace is opened"));
     m_clearGlobalMap = addCheck(layout, u"clearGlobalMap"_s,
                                 tr("Clear global map on redeploy of all channels"));
 }

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+
+#include <atomic>
+#include <map>
+#include <mutex>
+
+namespace millrace {
+
+class ChannelRepository;
+class ConfigurationStore;
+class MessageStore;
+
+/// Remembers across restarts which channels are deployed, and the state requested for each. A
+/// channel that failed to start is therefore started again.
+///
+/// Changes block until they are stored. A failure is only logged, because channels must remain
+/// controllable while the database is in trouble. Thread-safe.
+class DeploymentRecord
+{
+public:
+    /// `store` must outlive this object.
+    explicit DeploymentRecord(ConfigurationStore &store) : m_store(store) {}
+
+    /// Loads the record. If the workspace predates it, channels that have ever been deployed are
+    /// added, and the others are marked for review. Fails with the stores' errors.
+    Result<void> load(ChannelRepository &channels, MessageStore &messages);
+
+    /// Returns the state to restore, or nothing if the channel was not deployed.
+    std::optional<InitialState> state(const ChannelId &id) const;
+    void add(const ChannelId &id, InitialState state);
+    /// Changes the state of a channel that is in the record.
+    void update(const ChannelId &id, InitialState state);
+    void remove(const ChannelId &id);
+
+    /// Makes update() do nothing until thaw(), so that a shutdown leaves the states as they were.
+    void freeze() { m_isFrozen = true; }
+    void thaw() { m_isFrozen = false; }
+
+private:
+    Result<void> create(ChannelRepository &channels, MessageStore &messages);
+    Result<void> write(const ChannelId &id, std::optional<InitialState> wanted);
+    void writeOrLog(const ChannelId &id, std::optional<InitialState> wanted);
+
+    ConfigurationStore &m_store;
+    std::atomic<bool> m_isFrozen = false;
+    mutable std::mutex m_mutex; ///< Held while writing to the store.
+    std::map<ChannelId, InitialState> m_states; ///< As stored. Guarded by m_mutex.
+};
+
+} // namespace millrace
