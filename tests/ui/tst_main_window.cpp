@@ -610,7 +610,7 @@ void tst_MainWindow::offersNewAddressForQueuedMessages()
         PropertyTree *writer = document.find("destinationConnectors/connector/properties");
         writer->set("destinationConnectorProperties/queueEnabled", "true");
         writer->set("channelId", target);
-        QVERIFY(await(engine.channels().saveChannel(readChannel(document).value())).ok());
+        QVERIFY(await(engine.channels().saveChannel(readChannel(document)->channel)).ok());
         QVERIFY(waitForIdle());
         m_window->registry()->run(u"channel.deploy"_s);
         QVERIFY(waitForIdle());
