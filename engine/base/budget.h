@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 
 #include <chrono>
@@ -100,7 +101,7 @@ public:
         const qint64 m_used;
     };
 
-    /// Sets the thread's budgets aside while it processes another message, such as a routed one.
+    /// Sets the thread's budgets aside for work that belongs to another message or must finish.
     class Suspension
     {
     public:
@@ -141,6 +142,18 @@ Result<void> withinBudget(const BudgetLimits &limits, qint64 inputBytes,
     } catch (const std::bad_alloc &) {
         budget.failAllocation();
         return *budget.error();
+    }
+}
+
+/// Returns the Result of `work`, or Io if the system runs out of memory. This is for bookkeeping
+/// outside a budget, where the message is not at fault and can be tried again.
+template<typename Work>
+auto unlessOutOfMemory(Work &&work) -> decltype(work())
+{
+    try {
+        return work();
+    } catch (const std::bad_alloc &) {
+        return Error{ErrorCode::Io, u"the system is out of memory"_s};
     }
 }
 

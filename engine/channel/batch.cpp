@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/batch.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/script_splitter.h"
@@ -17,6 +18,34 @@ std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts,
         return parts.batching->format.createSplitter(input);
     return std::make_unique<ScriptSplitter>(parts, envelope.sourceMap, input);
 }
+
+// Gives each call of another splitter its own budget.
+class BudgetedSplitter final : public BatchSplitter
+{
+public:
+    BudgetedSplitter(std::unique_ptr<BatchSplitter> splitter, const BudgetLimits &limits,
+                     std::stop_token halted)
+        : m_splitter(std::move(splitter)), m_limits(limits), m_halted(std::move(halted))
+    {}
+
+    Result<std::optional<QByteArray>> next() override
+    {
+        Result<std::optional<QByteArray>> message = std::optional<QByteArray>();
+        const auto done = withinBudget(m_limits, 0, m_halted,
+                                       [&] { message = m_splitter->next(); });
+        if (done)
+            return message;
+        Error error = done.error();
+        if (error.code == ErrorCode::Timeout) // Sources would try that again and again.
+            error.code = ErrorCode::Exhausted;
+        return error;
+    }
+
+private:
+    const std::unique_ptr<BatchSplitter> m_splitter;
+    const BudgetLimits m_limits;
+    const std::stop_token m_halted;
+};
 
 // Copies a result for replying at the end of the batch, without its permit and callbacks.
 DispatchResult answerOf(const DispatchResult &result)
@@ -68,24 +97,25 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &
 
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
-                                const DispatchOne &dispatch)
+                                const std::stop_token &halted, const DispatchOne &dispatch)
 {
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
                      u"Binary data cannot be split into messages (Process Batch is on)"_s};
     ByteOrderMarkFilter text(payload);
-    const std::unique_ptr<BatchSplitter> splitter = makeSplitter(
-        parts, envelope, {text, options.origin, options.maxMessageBytes});
+    BudgetedSplitter splitter(
+        makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}),
+        parts.budget, halted);
     DispatchResult answer = answerOf({});
 
-    const Result<BatchPosition> first = skipAccepted(parts, *splitter, options.inputId);
+    const Result<BatchPosition> first = skipAccepted(parts, splitter, options.inputId);
     if (!first)
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
     answer.messageId = place.firstId.value_or(0);
-    auto content = splitter->next();
+    auto content = splitter.next();
     while (content && *content) {
-        auto following = splitter->next();
+        auto following = splitter.next();
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);

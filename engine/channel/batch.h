@@ -18,11 +18,13 @@ using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
 /// splitter or dispatch error ends the batch: earlier messages stay processed and later ones are
 /// not read.
 ///
+/// Splitting off each message has its own Budget, and fails with Exhausted or Stopped.
+///
 /// With `options.inputId`, continues after the stored position. Fails with Busy if the input no
 /// longer splits as it did; the next call then starts over.
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
-                                const DispatchOne &dispatch);
+                                const std::stop_token &halted, const DispatchOne &dispatch);
 
 /// Deletes the stored position of an input. Blocks; a failure is logged.
 void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/channel.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -620,7 +621,7 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     const auto visit = enterBatch(admission);
     if (!visit)
         return visit.error();
-    return runBatch(m_parts, std::move(envelope), payload, options,
+    return runBatch(m_parts, std::move(envelope), payload, options, haltToken(),
                     [this](RawMessage message) -> Result<DispatchResult> {
                         // A large file could fill the disk, and it resumes later anyway.
                         if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
@@ -633,6 +634,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
     const ThreadName name(
         u"Channel Dispatch Thread on %1 < %2"_s.arg(m_parts.threadSuffix, ThreadName::current()));
+    const Budget::Suspension suspension; // The caller may be a script of another channel.
     auto permit = admit(raw, admission);
     if (!permit)
         return permit.error();
@@ -647,8 +649,9 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     const auto enqueue = [this](ConnectorMessage received) {
         m_sourceQueue->add(std::move(received));
     };
-    const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue)
-                                      : path->run(std::move(raw));
+    const auto stored = unlessOutOfMemory([&] {
+        return m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
+    });
     if (!stored) {
         Log::error("channel",
                    u"A message could not be stored completely: "_s + stored.error().message,

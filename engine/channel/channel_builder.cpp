@@ -85,6 +85,7 @@ public:
         m_parts.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
         m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits,
                                              services.codeTemplates);
+        m_parts.budget = services.scriptLimits.message;
         m_parts.globalChannelMap = &globalChannelMap;
         m_parts.globalMap = &services.globalMap;
         m_parts.configurationMap = &services.configurationMap;

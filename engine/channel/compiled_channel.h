@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/budget.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/channel_connector_context.h"
 #include "engine/channel/connector_host.h"
@@ -64,6 +65,7 @@ struct CompiledChannel
     ChannelConfig config;
     StorageSettings storage;
     SourceSettings sourceSettings;
+    BudgetLimits budget = {}; ///< For each stage of a message.
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
 
     std::unique_ptr<ScriptPool> scripts;

@@ -5,6 +5,8 @@
 
 #include <QDateTime>
 
+#include <new>
+
 namespace millrace {
 
 ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
@@ -29,7 +31,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
 
 void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run,
               const ProcessingContext &processing, PendingCommits &pending)
-{
+try {
     for (size_t i = 0; i < run.destinations.size(); ++i) {
         if (processing.stop.stop_requested()) {
             run.complete = false; // Halted; recovery continues from the last commit.
@@ -55,6 +57,8 @@ void runChain(const CompiledChannel &parts, const ConnectorMessage &source, Chai
         if (!continues)
             return;
     }
+} catch (const std::bad_alloc &) { // Other chains may still be using the message.
+    run.complete = false;
 }
 
 } // namespace millrace

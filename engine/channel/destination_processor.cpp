@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/destination_processor.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -12,6 +13,8 @@
 #include "engine/channel/script_contexts.h"
 
 #include <QDateTime>
+
+#include <algorithm>
 
 namespace millrace {
 
@@ -40,6 +43,19 @@ QString normalizeStatus(Response &response, bool queueEnabled)
     return reason;
 }
 
+// Templates can draw on the maps as well as on the content.
+qint64 inputBytesOf(const ConnectorMessage &message)
+{
+    qint64 bytes = message.response ? message.response->message.size() : 0;
+    for (const auto *content : {&message.raw, &message.encoded, &message.sent})
+        bytes = std::max<qint64>(bytes, *content ? (*content)->data.size() : 0);
+    for (const ValueMap *map : {&message.sourceMap, &message.channelMap, &message.responseMap}) {
+        for (const Value &value : *map)
+            bytes += value.memoryUse();
+    }
+    return bytes;
+}
+
 QString missingContentError(const QString &content)
 {
     return u"The message cannot be sent: its %1 content is missing from the database."_s.arg(
@@ -57,6 +73,36 @@ DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destina
 {}
 
 DestinationProcessor::Processed DestinationProcessor::process()
+{
+    return runStage(Stage::Chain);
+}
+
+DestinationProcessor::Processed DestinationProcessor::retry()
+{
+    return runStage(Stage::Queue);
+}
+
+// Exceeding the budget is final even with a queue, because every attempt would exceed it.
+DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
+{
+    m_stage = stage;
+    std::optional<Processed> processed;
+    const auto done = withinBudget(m_parts.budget, inputBytesOf(m_message), m_processing.stop, [&] {
+        processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue());
+    });
+    if (done)
+        return std::move(*processed);
+    if (halted())
+        return {Outcome::Lost, std::nullopt};
+    QString reason = done.error().message;
+    if (m_wasDelivered || m_stored == MessageStatus::Pending)
+        reason.prepend(u"The message was sent, but its response cannot be processed. "_s);
+    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+                                 Response{MessageStatus::Error, {}, reason, reason});
+    return endUnsendable(reason);
+}
+
+DestinationProcessor::Processed DestinationProcessor::processInChain()
 {
     if (!m_message.damage.isEmpty()) {
         return endUnsendable(m_stored == MessageStatus::Pending
@@ -95,9 +141,8 @@ DestinationProcessor::Processed DestinationProcessor::process()
     return endSent(std::move(response));
 }
 
-DestinationProcessor::Processed DestinationProcessor::retry()
+DestinationProcessor::Processed DestinationProcessor::processInQueue()
 {
-    m_stage = Stage::Queue;
     if (!m_message.damage.isEmpty())
         return endUnsendable(m_message.damage);
     // Clear the errors of earlier attempts.
@@ -190,12 +235,17 @@ Response DestinationProcessor::send(const PropertyTree &properties)
 
 Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
 {
+    const Budget::Scope budgetScope;
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
     Response response = m_destination.connector().send(outgoing, m_processing.stop);
+    m_wasDelivered = response.status == MessageStatus::Sent;
+    Budget::addInput(response.message.size());
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
         publishError(m_parts, m_message, ErrorEventType::DestinationConnector, response.error);
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent) {
+        // This takes linear time. Interrupting it would make recovery send the message again.
+        const Budget::Suspension suspension;
         const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
         const TemplateScope scope{&m_message, sharedMaps(m_parts)};
         response = m_destination.responseTransformer().inbound().validateResponse(

@@ -43,6 +43,9 @@ public:
 private:
     enum class Stage { Chain, Queue };
 
+    Processed runStage(Stage stage);
+    Processed processInChain();
+    Processed processInQueue();
     FilterTransformer::Verdict transform();
     Result<PropertyTree> build();
     OutgoingMessage outgoing(const PropertyTree &properties);
@@ -78,6 +81,7 @@ private:
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
     bool m_isTransformed = false;
+    bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
     std::optional<PropertyTree> m_withAttachments; ///< Set if the properties had tokens.
 };

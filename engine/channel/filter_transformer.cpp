@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/filter_transformer.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
+
+#include <algorithm>
 
 namespace millrace {
 
@@ -15,6 +18,12 @@ MessageForm formOf(SerializationKind kind)
     case SerializationKind::Raw: return MessageForm::Raw;
     }
     return MessageForm::Raw;
+}
+
+// What a script adds to the message, such as a document from a file, counts as input.
+void allowForGrowth(const FilterTransformerInput &input, const FilterTransformerOutput &output)
+{
+    Budget::addInput(std::max<qsizetype>(0, output.message.size() - input.message.size()));
 }
 
 // Formats the error in OIE's layout.
@@ -114,8 +123,8 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
         message.transformed = Content{*serialized,
                                       serializationKindName(m_inbound->serializationKind())};
 
-    auto outcome = m_scripts->runFilterTransformer(m_script, context,
-                                                   inputFor(std::move(*serialized)));
+    const FilterTransformerInput input = inputFor(std::move(*serialized));
+    auto outcome = m_scripts->runFilterTransformer(m_script, context, input);
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
         message.setError(ErrorKind::Processing,
@@ -131,6 +140,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
                                   serializationKindName(m_outbound->serializationKind())};
     if (!outcome.value->accepted)
         return Verdict::Rejected;
+    allowForGrowth(input, *outcome.value);
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded) {
         message.setError(ErrorKind::Processing, serializerError(*m_outbound, encoded.error()));
@@ -179,6 +189,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
 
     message.responseTransformed = Content{outcome.value->message,
                                           serializationKindName(m_outbound->serializationKind())};
+    allowForGrowth(input, *outcome.value);
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/message_processor.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -80,7 +81,7 @@ Result<void> MessageProcessor::process(ConnectorMessage received)
 {
     m_processing.messageId = received.messageId;
     m_source = std::move(received);
-    if (auto processed = processToTheEnd(); !processed)
+    if (auto processed = unlessOutOfMemory([this] { return processToTheEnd(); }); !processed)
         return processed;
     return waitForFinalCommits();
 }
@@ -212,8 +213,10 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (!m_source.raw)
         failSource(u"The message cannot be processed: its Raw content is missing from the "
                    "database, or the storage mode kept no raw message when it was received."_s);
-    else if (runPreprocessor())
-        processSource();
+    else if (!m_extractionError.isEmpty())
+        failSource(m_extractionError);
+    else
+        runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         // T1 and T2 must be committed before anything is sent.
         if (auto settled = m_pending.waitForAll(); !settled)
@@ -229,7 +232,17 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     ScriptContext context = scriptContext(m_parts);
     context.maps.source = &m_source.sourceMap;
-    auto extracted = m_parts.attachmentHandler->extract(raw, m_source, context);
+    Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
+    const auto done = withinBudget(m_parts.budget, raw.content.size(), m_processing.stop, [&] {
+        extracted = m_parts.attachmentHandler->extract(raw, m_source, context);
+    });
+    if (!done && (halted() || !m_parts.sourceSettings.respondAfterProcessing)) {
+        extracted = done.error(); // The source queue would process the message as it is.
+    } else if (!done) { // The whole message is stored, as an error.
+        m_extractionError = u"Attachment handler: "_s + done.error().message;
+        publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, m_extractionError);
+        extracted->content = raw.form == ContentForm::Binary ? raw.content.toBase64() : raw.content;
+    }
     if (!extracted) {
         if (!halted()) {
             publishError(m_parts, m_source, ErrorEventType::AttachmentHandler,
@@ -244,6 +257,29 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     std::move(extracted->attachments.begin(), extracted->attachments.end(),
               std::back_inserter(m_attachments));
     return {};
+}
+
+void MessageProcessor::runSourceStage()
+{
+    const auto done = withinBudget(m_parts.budget, m_source.raw->data.size(), m_processing.stop,
+                                   [this] {
+                                       if (!runPreprocessor())
+                                           return;
+                                       if (m_source.processedRaw)
+                                           Budget::addInput(m_source.processedRaw->data.size());
+                                       processSource();
+                                   });
+    if (done)
+        return;
+    // T2 was not submitted. Release its content, in case the system is short of memory.
+    m_runs.clear();
+    m_source.status = MessageStatus::Received;
+    m_source.processedRaw = m_source.transformed = m_source.encoded = std::nullopt;
+    m_source.connectorMap = m_source.channelMap = m_source.responseMap = ValueMap();
+    if (halted())
+        return;
+    publishError(m_parts, m_source, ErrorEventType::Serializer, done.error().message);
+    failSource(done.error().message);
 }
 
 // Returns false if it failed (the error is stored) or was halted (nothing is stored).
@@ -477,7 +513,14 @@ void MessageProcessor::finish()
 void MessageProcessor::reply()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-    auto selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
+    Result<std::optional<Response>> selected = std::optional<Response>();
+    // A halt does not interrupt this, because the sender of an accepted message should be told so.
+    const auto done = withinBudget(
+        m_parts.budget, m_source.raw ? m_source.raw->data.size() : 0, {}, [&] {
+            selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
+        });
+    if (!done)
+        selected = done.error();
     if (selected) {
         m_response = std::move(*selected);
         return;

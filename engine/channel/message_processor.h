@@ -64,6 +64,7 @@ private:
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(const WhenStored &whenStored = {});
     Result<void> processToTheEnd();
+    void runSourceStage();
     bool runPreprocessor();
     void failSource(const QString &error, const SourceLocation &location = {});
     void processSource();
@@ -85,6 +86,7 @@ private:
     PendingCommits m_pending;
     ConnectorMessage m_source;
     std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.
+    QString m_extractionError; ///< Set if extracting the attachments exceeded the budget.
     std::optional<Reprocessing> m_reprocessing;
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;

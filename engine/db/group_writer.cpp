@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/group_writer.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -189,6 +190,7 @@ void GroupWriter::useConnection(Lock &lock, const Group &group, const std::funct
 
 void GroupWriter::writeNext(Lock &lock, On thread)
 {
+    const Budget::Suspension suspension; // The group includes the writes of other messages.
     const Group group = takeGroup(thread);
     useConnection(lock, group, [this, &group] {
         if (group.front()->barrier)

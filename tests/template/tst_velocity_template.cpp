@@ -365,6 +365,9 @@ void TestVelocityTemplate::endlessTemplatesEnd_data()
     QTest::newRow("replaced") << QByteArray(
         "#set($s = 'aaaaaaaaaa')#foreach($i in [1..99])#set($s = $s.replace('a', $s))#end");
     QTest::newRow("repeated") << QByteArray("#set($s = 'aaaaaaaaaa'.x)$str.repeat(2147483647)");
+    QTest::newRow("map as its own key") << QByteArray("#set($m = {})$m.put($m, 1)$m");
+    QTest::newRow("entry in its own value")
+        << QByteArray("#set($m = {'a': []})#foreach($e in $m.entrySet())$e.value.add($e)$e#end");
     QTest::newRow("macros") << QByteArray("#macro(a)#a()#a()#end#a()$str");
     QTest::newRow("define") << QByteArray("#define($d)$d$d#end$d");
     QTest::newRow("evaluate") << QByteArray("#set($e = '#evaluate($e)')#evaluate($e)");

@@ -6,7 +6,7 @@
 
 Prints one line per check, then 'N passed, N failed'.
 """
-import argparse, contextlib, json, pathlib, re, socket, sqlite3, subprocess, sys, tempfile, threading, time
+import argparse, contextlib, json, pathlib, re, resource, socket, sqlite3, subprocess, sys, tempfile, threading, time
 
 from rig import Millrace, Mllp, Tally, accepted, adt, reserve_port, load_channel
 
@@ -334,10 +334,10 @@ def of_segments(control, count):
 
 
 def frame_of_many_segments(folder):
-    """A large result, 1.7 MB in 20,000 segments, parsed and edited by the script."""
+    """A large result, 3.5 MB in 40,000 segments, parsed and edited by the script."""
     with beside_a_bystander(folder):
         connection = Mllp(folder.port, timeout=300)
-        reply = connection.send(of_segments(b"MANY", 20_000))
+        reply = connection.send(of_segments(b"MANY", 40_000))
         expect(accepted(reply, b"MANY"), f"the answer is {reply!r}")
         (many,) = others(folder)
         expect(source_of(many)["status"] == "TRANSFORMED", f"its status is {source_of(many)['status']}")
@@ -353,6 +353,26 @@ def script_over_its_memory_limit(folder):
         huge, _ = others(folder)
         text = source_of(huge)["errors"]["processing"] or ""
         expect(source_of(huge)["status"] == "ERROR" and re.search("(?i)memory", text), f"the error is {text[:300]!r}")
+
+
+def frame_that_expands(folder, queued=False):
+    """60 KB whose XML would take 1.6 GB: an error that names the setting."""
+    channel = folder.edited(("<respondAfterProcessing>true", "<respondAfterProcessing>false")) if queued else folder.channel_file
+    with folder.engine(channel) as engine:
+        resource.prlimit(engine.process.pid, resource.RLIMIT_CPU, (20, 20))     # contains a regression
+        connection = Mllp(folder.port, timeout=120)
+        reply = connection.send(adt(b"BOMB") + b"Z" * 20_000 + b"|a" * 20_000)
+        expect(reply is not None and (b"MSA|AA|BOMB" if queued else b"MSA|AE|BOMB") in reply, f"the answer is {reply!r}")
+        expect(accepted(connection.send(adt(b"NEXT")), b"NEXT"), "the connection does not go on")
+        while (source := source_of(folder.messages()[0]))["status"] == "RECEIVED":
+            expect(engine.process.poll() is None, "the engine has ended")
+            time.sleep(0.1)
+        text = source["errors"]["processing"] or ""
+        expect(source["status"] == "ERROR" and "messageMegabytes" in text, f"the error is {text[:300]!r}")
+
+
+def frame_that_expands_in_the_source_queue(folder):
+    frame_that_expands(folder, queued=True)
 
 
 def send_until_closed(connection, start, chunk, most):
@@ -430,7 +450,7 @@ CHECKS = [
     script_syntax_in_preprocessor, script_unclosed_xml, bad_channel_beside_a_good_one, port_in_use,
     folder_not_writable, folder_in_use, folder_from_newer_version, folder_with_a_broken_database, command_line,
     frame_not_hl7, frame_empty, frame_of_50_mb, frame_of_many_segments, script_over_its_memory_limit, frame_that_never_ends, frame_over_the_limit,
-    frame_cut_off, frame_amid_noise, frame_in_another_encoding,
+    frame_cut_off, frame_amid_noise, frame_that_expands, frame_that_expands_in_the_source_queue, frame_in_another_encoding,
 ]
 
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/attachment_handler.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/spi/template_text.h"
@@ -237,6 +238,8 @@ private:
             const QStringView found = match.capturedView(group);
             if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
                 continue;
+            constexpr qint64 bytesPerAttachment = 1024; // Its ID, its token and its row.
+            Budget::charge(bytesPerAttachment + found.size());
             attachments.push_back(
                 {Attachment::newId(), type, replaced(content.bytes(found), m_inbound)});
             rest += QStringView(text).mid(done, match.capturedStart(group) - done);

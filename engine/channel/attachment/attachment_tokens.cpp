@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/attachment_tokens.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/compiled_channel.h"
@@ -78,6 +79,7 @@ Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach wh
     const auto dicom = wholeDicom();
     if (!dicom)
         return dicom.error();
+    Budget::charge(replaced->count(dicomToken) * dicom->size());
     replaced->replace(dicomToken, *dicom);
     return replaced;
 }
@@ -110,6 +112,7 @@ Result<QByteArray> Reattacher::wholeDicom()
         auto attachment = reader().attachment(m_parts.config.id, m_messageId, info.id);
         if (!attachment)
             return attachment.error();
+        Budget::addInput(attachment->content.size());
         pieces.push_back(std::move(attachment->content));
     }
     const auto bytes = dicomFromBase64(header->data);
@@ -137,6 +140,7 @@ Result<QByteArray> Reattacher::replaceAttachments(const QByteArray &text, Reatta
         if (!content)
             return content.error();
         replaced += QByteArrayView(text).sliced(done, token->start - done);
+        Budget::charge(content->size());
         replaced += *content;
         done = token->start + token->size;
     }
@@ -156,8 +160,16 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
     if (token.isLocal() && !m_parts.storage.enabled)
         return QByteArray();
     Result<Attachment> attachment = reader().attachment(channelId, messageId, token.id);
-    if (attachment)
+    Budget::check();
+    if (attachment) {
+        // A message can repeat a token, but the attachment counts as input only once.
+        if (const QByteArray key = absoluteAttachmentToken(channelId, messageId, token.id);
+            !m_loaded.contains(key)) {
+            m_loaded.insert(key);
+            Budget::addInput(attachment->content.size());
+        }
         return m_parts.attachmentHandler->outbound(std::move(attachment->content));
+    }
     if (attachment.error().code == ErrorCode::NotFound)
         return QByteArray();
     return attachment.error();

@@ -7,6 +7,7 @@
 #include "engine/store/message_store.h"
 
 #include <QByteArray>
+#include <QSet>
 
 #include <memory>
 #include <optional>
@@ -69,6 +70,7 @@ private:
     const MessageId m_messageId;
     const ConnectorMessage *m_message = nullptr;
     std::unique_ptr<MessageReader> m_reader;
+    QSet<QByteArray> m_loaded; ///< The absolute tokens of the attachments that have been read.
 };
 
 /// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the

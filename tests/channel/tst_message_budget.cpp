@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/budget.h"
+#include "engine/base/literals.h"
+#include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
+
+namespace tst_message_budget {
+
+using namespace millrace;
+using namespace millrace::test;
+
+namespace {
+
+Response acceptAll(const OutgoingMessage &, std::stop_token)
+{
+    return PipelineHarness::sent();
+}
+
+// Verifies that `content` ends as ERROR at `connector`, and that the next message is sent.
+void verifyRunsOut(PipelineHarness &h, const QByteArray &content, MetaDataId connector)
+{
+    QVERIFY(h.deploy());
+    const MessageId first = h.process(content).messageId;
+    const MessageId second = h.process("next").messageId;
+    QVERIFY(h.waitForQueues());
+    const Message failed = h.load(first), next = h.load(second);
+    const ConnectorMessage *part = h.connectorMessage(failed, connector);
+    QCOMPARE(part->status, MessageStatus::Error);
+    QVERIFY2(part->processingError.contains(u"messageMegabytes"),
+             qPrintable(part->processingError));
+    QCOMPARE(h.connectorMessage(next, 1)->status, MessageStatus::Sent);
+}
+
+} // namespace
+
+class TestMessageBudget : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void failedAllocationDoesNotBlockAQueue()
+    {
+        PipelineHarness h;
+        const Send send = [](const OutgoingMessage &outgoing, std::stop_token) {
+            if (outgoing.message->messageId == 1)
+                throw std::bad_alloc();
+            return PipelineHarness::sent();
+        };
+        h.addDestination(u"out"_s, send)
+            .properties.set("destinationConnectorProperties/queueEnabled", "true");
+        verifyRunsOut(h, "first", 1);
+    }
+
+    void templateIsNotSentAsLiteralText()
+    {
+        PipelineHarness h;
+        h.addDestination(u"out"_s, acceptAll)
+            .properties.set("template",
+                            "${message.encodedData.replace('a', $message.encodedData)}");
+        verifyRunsOut(h, QByteArray(30'000, 'a'), 1);
+    }
+
+    void repeatedTokens()
+    {
+        PipelineHarness h;
+        ConnectorConfig &destination = h.addDestination(u"out"_s, acceptAll);
+        destination.properties.set("destinationConnectorProperties/reattachAttachments", "true");
+        verifyRunsOut(h, QByteArray("${DICOMMESSAGE}").repeated(3000), 1);
+    }
+
+    void manyAttachments()
+    {
+        PipelineHarness h;
+        h.config.attachmentHandler.type = u"Regex"_s;
+        h.config.attachmentHandler.properties.insert(u"regex.pattern"_s, u"a"_s);
+        h.addDestination(u"out"_s, acceptAll);
+        verifyRunsOut(h, QByteArray(100'000, 'a'), 0);
+    }
+};
+
+MILLRACE_TEST(TestMessageBudget)
+
+} // namespace tst_message_budget
+
+#include "tst_message_budget.moc"
