@@ -2,7 +2,6 @@
 #include "engine/channel/destination.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/counted_attempt.h"
@@ -99,9 +98,9 @@ bool Destination::waitForRetry(std::stop_token halted)
     return !isStopped() && !halted.stop_requested();
 }
 
-std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &parts,
-                                                         const ConnectorMessage &message,
-                                                         const PropertyTree &properties) const
+Result<std::optional<PropertyTree>> Destination::withAttachments(
+    const CompiledChannel &parts, const ConnectorMessage &message,
+    const PropertyTree &properties) const
 {
     std::optional<PropertyTree> replaced;
     Reattacher reattacher(parts, message);
@@ -111,13 +110,8 @@ std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &
             continue;
         auto content = reattacher.replaceTokens(
             text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
-        if (!content) { // As in OIE, the send proceeds without them.
-            Log::error("channel", u"Attachments can't be reattached: "_s + content.error().message,
-                       {{"channel", parts.config.name},
-                        {"connector", m_config.name},
-                        {"message", QString::number(message.messageId)}});
-            content = QByteArray();
-        }
+        if (!content)
+            return content.error();
         if (!replaced)
             replaced = properties;
         replaced->set(path, *content);

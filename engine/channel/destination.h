@@ -82,10 +82,10 @@ public:
 
     const OutgoingProperties &properties() const { return m_properties; }
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
-    /// tokens. A failure to read attachments is logged.
-    std::optional<PropertyTree> withAttachments(const CompiledChannel &parts,
-                                                const ConnectorMessage &message,
-                                                const PropertyTree &properties) const;
+    /// tokens. Fails if an attachment cannot be read or merged.
+    Result<std::optional<PropertyTree>> withAttachments(const CompiledChannel &parts,
+                                                        const ConnectorMessage &message,
+                                                        const PropertyTree &properties) const;
 
 private:
     const ConnectorConfig m_config;

@@ -179,7 +179,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return endRefused(properties.error().message);
 
     const ThreadName name(m_destination.threadName());
-    Response response = attempt(outgoing(*properties));
+    Response response = attempt(*properties);
     if (response.status != MessageStatus::Sent && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
@@ -209,8 +209,7 @@ Result<PropertyTree> DestinationProcessor::build()
 OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 {
     OutgoingMessage outgoing;
-    m_withAttachments = m_destination.withAttachments(m_parts, m_message, properties);
-    outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
+    outgoing.properties = &properties;
     outgoing.message = &m_message;
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
@@ -223,22 +222,36 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 // Sends from a chain, retrying up to the destination's Retry Count.
 Response DestinationProcessor::send(const PropertyTree &properties)
 {
-    const OutgoingMessage message = outgoing(properties);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
-        Response response = attempt(message);
+        Response response = attempt(properties);
         if (response.status == MessageStatus::Sent || left <= 0
             || !m_destination.waitForRetry(m_processing.stop))
             return response;
     }
 }
 
-Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
+Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
+{
+    const auto whole = m_destination.withAttachments(m_parts, m_message, properties);
+    if (whole)
+        return m_destination.connector().send(outgoing(*whole ? **whole : properties),
+                                              m_processing.stop);
+    const Error &error = whole.error();
+    const bool isOutage = error.code == ErrorCode::Io || error.code == ErrorCode::Busy;
+    Response response;
+    response.status = isOutage ? MessageStatus::Queued : MessageStatus::Error;
+    response.statusMessage = u"Attachments can't be reattached"_s;
+    response.error = response.statusMessage + u": "_s + error.message;
+    return response;
+}
+
+Response DestinationProcessor::attempt(const PropertyTree &properties)
 {
     const Budget::Scope budgetScope;
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
-    Response response = m_destination.connector().send(outgoing, m_processing.stop);
+    Response response = sendWithAttachments(properties);
     m_wasDelivered = response.status == MessageStatus::Sent;
     Budget::addInput(response.message.size());
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())

@@ -50,7 +50,8 @@ private:
     Result<PropertyTree> build();
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(const PropertyTree &properties);
-    Response attempt(const OutgoingMessage &outgoing);
+    Response sendWithAttachments(const PropertyTree &properties);
+    Response attempt(const PropertyTree &properties);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
@@ -83,7 +84,6 @@ private:
     bool m_isTransformed = false;
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
-    std::optional<PropertyTree> m_withAttachments; ///< Set if the properties had tokens.
 };
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that

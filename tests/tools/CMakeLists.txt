@@ -6,3 +6,8 @@ add_executable(mllp_load mllp_load.c)
 target_compile_options(mllp_load PRIVATE -w)
 target_link_libraries(mllp_load PRIVATE Threads::Threads)
 target_link_options(mllp_load PRIVATE -fno-sanitize=all)
+
+add_library(disk_shim MODULE disk_shim.c)
+target_compile_options(disk_shim PRIVATE -fno-sanitize=all -fvisibility=default)
+target_link_options(disk_shim PRIVATE -fno-sanitize=all)
+target_link_libraries(disk_shim PRIVATE ${CMAKE_DL_LIBS})
