@@ -79,7 +79,7 @@ qsizetype utf16Length(QByteArrayView utf8)
     return length;
 }
 
-QByteArrayView trimmed(QByteArrayView text)
+QByteArrayView withoutLeadingBlanks(QByteArrayView text)
 {
     while (!text.isEmpty()) {
         const qsizetype skipped = uchar(text.front()) <= 0x20 ? 1 : byteOrderMarkSize(text);
@@ -87,6 +87,12 @@ QByteArrayView trimmed(QByteArrayView text)
             break;
         text = text.sliced(skipped);
     }
+    return text;
+}
+
+QByteArrayView trimmed(QByteArrayView text)
+{
+    text = withoutLeadingBlanks(text);
     while (!text.isEmpty() && uchar(text.back()) <= 0x20)
         text.chop(1);
     return text;

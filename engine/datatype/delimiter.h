@@ -27,6 +27,8 @@ qsizetype utf16Length(QByteArrayView utf8);
 /// Removes leading and trailing characters up to U+0020, like Java's String.trim(), and leading
 /// byte order marks.
 QByteArrayView trimmed(QByteArrayView text);
+/// Like trimmed(), for the start of `text` only.
+QByteArrayView withoutLeadingBlanks(QByteArrayView text);
 
 /// Replaces every CRLF, CR and LF with `delimiter`.
 QByteArray convertLineBreaks(const QByteArray &text, QByteArrayView delimiter);

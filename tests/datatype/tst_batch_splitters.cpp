@@ -20,6 +20,12 @@ class tst_BatchSplitters : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void concatenatedFilesWithByteOrderMarks()
+    {
+        compareSplit(*formatOf(u"HL7V2"_s, {}), "MSH|1\r\xef\xbb\xbfMSH|2\r", BatchOrigin::Payload,
+                     {"MSH|1\r", "MSH|2\r"});
+    }
+
     void hl7_data()
     {
         QTest::addColumn<Properties>("properties");

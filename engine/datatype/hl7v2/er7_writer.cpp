@@ -121,7 +121,7 @@ bool Er7Writer::startElement(QByteArrayView name)
 void Er7Writer::startSegment(QByteArrayView name)
 {
     if (m_openSegments++ > 0)
-        m_out.repeat(m_fieldDelimiter, 1);
+        m_out.append(m_fieldDelimiter);
     m_out.append(name);
     m_fieldWritten = false;
     m_fieldName = {};
@@ -132,13 +132,13 @@ void Er7Writer::startField(QByteArrayView name, int number)
 {
     const bool isHeader = number <= 2 && isHeaderSegment(name.first(name.indexOf('.')));
     if (isHeader && number == 1) {
-        m_out.repeat(m_fieldDelimiter, 1);
+        m_out.append(m_fieldDelimiter);
         m_inSeparatorField = true;
     } else if (isHeader && number == 2) {
         m_out.repeat(m_fieldDelimiter, m_field == 0 ? 1 : 0);
         m_encodingStart = m_out.size();
     } else if (name == m_fieldName) {
-        m_out.repeat(m_repetitionDelimiter, 1);
+        m_out.append(m_repetitionDelimiter);
     } else {
         m_out.repeat(m_fieldDelimiter, std::max(1, number - m_field));
     }

@@ -22,13 +22,6 @@ bool isEnvelope(QByteArrayView line)
     return false;
 }
 
-QByteArrayView withoutLeadingBlanks(QByteArrayView text)
-{
-    while (!text.isEmpty() && uchar(text.front()) <= 0x20)
-        text = text.sliced(1);
-    return text;
-}
-
 QByteArray lineEnds(const Er7ReadOptions &reading)
 {
     QByteArray ends = reading.segmentDelimiter;

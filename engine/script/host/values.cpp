@@ -11,11 +11,11 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/script_array.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <cmath>
 #include <vector>
-
-#include <QScopeGuard>
 
 namespace millrace {
 
