@@ -12,6 +12,7 @@ millrace_add_module(millrace_app AUTOMOC
         Qt6::Network
     PRIVATE_DEPENDS
         CLI11::CLI11
+        Qt6Keychain::Qt6Keychain
     SOURCES
         application.cpp
         command_line.cpp
@@ -24,10 +25,12 @@ millrace_add_module(millrace_app AUTOMOC
         commands/open_workspace.cpp
         commands/pruner.cpp
         commands/serve.cpp
+        commands/storage.cpp
         commands/workspace.cpp
         control_protocol.cpp
         control_request.cpp
         control_server.cpp
+        desktop_keyring.cpp
         engine_process.cpp
         message_selection.cpp
         workspace_actions.cpp

@@ -84,10 +84,12 @@ void Application::close()
     m_engine.reset();
 }
 
-Result<void> Application::openWorkspace(const QString &folder)
+Result<void> Application::openWorkspace(const QString &folder, const QString &keyFile)
 {
     EngineOptions options;
     options.dataDir = folder;
+    options.keyFile = keyFile;
+    options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
     if (!opened)
@@ -140,7 +142,7 @@ int runUi(int argc, char **argv, const CommandLine &line)
     Application application;
     QString folder = line.dataDir;
     for (;;) {
-        const auto opened = application.openWorkspace(folder);
+        const auto opened = application.openWorkspace(folder, line.value(u"--key-file"_s));
         if (opened)
             break;
         commands::printError(opened.error().message);
@@ -154,4 +156,5 @@ int runUi(int argc, char **argv, const CommandLine &line)
 
 } // namespace millrace
 
+#include "app/desktop_keyring.h"
 #include "moc_application.cpp"

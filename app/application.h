@@ -32,8 +32,8 @@ public:
 
     /// Opens the workspace in `folder`, closes the previous one and shows the main window. On
     /// failure, such as Busy if another engine is using the folder, the previous workspace stays
-    /// open.
-    Result<void> openWorkspace(const QString &folder);
+    /// open. `keyFile` is as in EngineOptions.
+    Result<void> openWorkspace(const QString &folder, const QString &keyFile = {});
 
 private:
     void openAnother(const QString &folder);

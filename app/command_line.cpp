@@ -48,7 +48,11 @@ struct OptionBuilder
         return *this;
     }
 
-    OptionBuilder dataDir() const { return option("--data-dir", "DIR", "The workspace folder"); }
+    OptionBuilder dataDir() const
+    {
+        return option("--data-dir", "DIR", "The workspace folder")
+            .option("--key-file", "FILE", "The workspace key, if it is kept outside that folder");
+    }
     OptionBuilder channel() const { return option("--channel", "NAME", "The channel (required)"); }
 
     OptionBuilder destinations() const
@@ -265,6 +269,11 @@ void CommandParser::addMessageCommands()
 
 void CommandParser::addWorkspaceCommands()
 {
+    add("backup", "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1});
+    add("restore", "Create the workspace from a backup", {" FOLDER", 1, 1})
+        .option("--database", "URL", "Restore into postgresql://user@host/name");
+    add("check", "Verify the database and every stored message");
+    add("export-key", "Write the workspace key to a new file", {" FILE", 1, 1});
     add("prune", "Run the Data Pruner now").flag("--halt", "Stop the current run instead");
     add("pruner-settings", "Change and print the Data Pruner's settings")
         .flag("--enable", "Enable scheduled pruning")
@@ -370,6 +379,8 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
     if (folder.isEmpty())
         return usageError(u"--data-dir is empty"_s);
+    if (line->has(u"--key-file"_s) && line->value(u"--key-file"_s).isEmpty())
+        return usageError(u"--key-file is empty"_s);
     line->dataDir = QDir::cleanPath(QDir::current().absoluteFilePath(folder));
     return line;
 }

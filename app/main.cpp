@@ -45,6 +45,10 @@ Command findCommand(const QString &name)
         {u"events"_s, commands::events},
         {u"alerts"_s, commands::alerts},
         {u"settings"_s, commands::settings},
+        {u"backup"_s, commands::backup},
+        {u"restore"_s, commands::restore},
+        {u"check"_s, commands::check},
+        {u"export-key"_s, commands::exportKey},
         {u"version"_s, commands::version},
         {u"help"_s, commands::help},
     };

@@ -18,6 +18,7 @@ endforeach()
 
 add_end_to_end_test(cases_on_postgres cases 300 on_postgres.py run_cases.py --only storage)
 set_tests_properties(cases_on_postgres PROPERTIES SKIP_RETURN_CODE 77)
+add_end_to_end_test(stored_data rig 900 stored_data.py --flips 100)
 add_end_to_end_test(case_runner cases 300 test_run_cases.py)
 
 add_end_to_end_test(untrusted_imports rig 600 untrusted_imports.py)

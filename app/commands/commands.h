@@ -30,6 +30,10 @@ ExitCode redeploy(const CommandLine &line);
 ExitCode events(const CommandLine &line);
 ExitCode alerts(const CommandLine &line);
 ExitCode settings(const CommandLine &line);
+ExitCode backup(const CommandLine &line);
+ExitCode restore(const CommandLine &line);
+ExitCode check(const CommandLine &line);
+ExitCode exportKey(const CommandLine &line);
 ExitCode version(const CommandLine &line);
 ExitCode help(const CommandLine &line);
 

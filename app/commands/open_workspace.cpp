@@ -2,15 +2,25 @@
 #include "app/commands/open_workspace.h"
 
 #include "app/control_protocol.h"
+#include "app/desktop_keyring.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 
 namespace millrace::commands {
 
-Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOptions::Access access)
+EngineOptions workspaceOptions(const CommandLine &line)
 {
     EngineOptions options;
     options.dataDir = line.dataDir;
+    options.database = line.value(u"--database"_s);
+    options.keyFile = line.value(u"--key-file"_s);
+    options.keyring = std::make_shared<DesktopKeyring>();
+    return options;
+}
+
+Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOptions::Access access)
+{
+    EngineOptions options = workspaceOptions(line);
     options.access = access;
     options.forwardEvent = [dataDir = line.dataDir](const ServerEvent &event) -> Result<void> {
         const auto asked = sendControlRequest(

@@ -11,6 +11,8 @@
 
 namespace millrace::commands {
 
+/// Returns the options that locate the workspace, its database and its key.
+EngineOptions workspaceOptions(const CommandLine &line);
 /// Opens the workspace in `line.dataDir`. Read-only access works beside a running engine; otherwise
 /// that gives Busy. Other errors are those of Engine::open().
 Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line,

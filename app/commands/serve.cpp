@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/open_workspace.h"
 #include "app/control_server.h"
 #include "app/engine_process.h"
 #include "app/workspace_actions.h"
@@ -83,9 +84,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
 
 ExitCode serve(const CommandLine &line)
 {
-    EngineOptions options;
-    options.dataDir = line.dataDir;
-    options.database = line.value(u"--database"_s);
+    EngineOptions options = workspaceOptions(line);
     if (line.has(u"--database"_s) && options.database.isEmpty()) {
         printError(u"--database is empty"_s);
         return ExitCode::Usage;

@@ -18,22 +18,30 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
         return message.error();
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     printJsonLine(messageToJson(*message));
+    if (const QString damage = message->damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
     return {};
 }
 
 // Prints messages in ascending order, one page at a time to bound memory use.
 Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId since)
 {
-    for (;;) {
+    for (qint64 damaged = 0;;) {
         const auto ids = engine.messages().messageIds(channel, since, 1000).result();
         if (!ids)
             return ids.error();
         for (const MessageId id : *ids) {
             const auto printed = printMessage(engine, channel, id);
             // A message that was removed concurrently is not an error.
-            if (!printed && printed.error().code != ErrorCode::NotFound)
+            if (printed || printed.error().code == ErrorCode::NotFound)
+                continue;
+            if (printed.error().code != ErrorCode::Corrupt)
                 return printed;
+            printError(printed.error().message);
+            ++damaged;
         }
+        if (ids->empty() && damaged > 0)
+            return Error{ErrorCode::Corrupt, u"damaged messages: %1"_s.arg(damaged)};
         if (ids->empty())
             return {};
         since = ids->back() + 1;

@@ -10,4 +10,5 @@ millrace_add_module(millrace_api AUTOMOC
         engine_services.h
         message_service.h
         monitor_service.h
+        storage_service.h
 )

@@ -6,6 +6,8 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/monitor_service.h"
+#include "engine/api/storage_service.h"
+#include "engine/base/secret_key.h"
 
 namespace millrace {
 
@@ -29,7 +31,10 @@ struct EngineServices
     MessageService &messages;
     ConfigurationService &configuration;
     MonitorService &monitor;
+    StorageService &storage;
     QString dataDir; ///< The directory of the workspace.
+    /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
+    SecretKey recoveryKey;
 };
 
 } // namespace millrace

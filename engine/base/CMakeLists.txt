@@ -5,6 +5,7 @@ millrace_add_module(millrace_base
         Threads::Threads
     PRIVATE_DEPENDS
         spdlog::spdlog
+        PkgConfig::libcrypto
     SOURCES
         actor.cpp
         budget.cpp
@@ -15,6 +16,7 @@ millrace_add_module(millrace_base
         log.cpp
         ordered_tasks.cpp
         private_files.cpp
+        secret_key.cpp
         side_thread.cpp
         thread_name.cpp
         worker_pool.cpp

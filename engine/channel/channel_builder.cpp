@@ -40,20 +40,6 @@ void checkQueues(const ChannelConfig &config, const SourceSettings &source,
     }
 }
 
-// Encryption is unsupported, and storing plain text instead would silently expose data.
-void checkEncryption(const ChannelConfig &config, ProblemReport &report)
-{
-    for (const char *option : {"encryptData", "encryptAttachments", "encryptCustomMetaData"}) {
-        if (config.document.flag(QByteArray("properties/") + option, false)) {
-            report.error(
-                ProblemKind::Encryption, {{}, ProblemPart::Storage, QLatin1String(option)}, {},
-                u"The channel requires encryption (%1 is true), which is not supported yet. To "
-                "store messages unencrypted, set it to false in the channel file."_s.arg(
-                    QLatin1String(option)));
-        }
-    }
-}
-
 void checkNames(const ChannelConfig &config, ProblemReport &report)
 {
     std::set<QString> names;
@@ -79,6 +65,7 @@ public:
     {
         m_parts.config = config;
         m_parts.storage = StorageSettings::forMode(config.storageMode);
+        m_parts.storage.encryption = config.encryption;
         m_parts.storage.storeAttachments = m_parts.storage.storeAttachments
             && config.storeAttachments;
         m_parts.sourceSettings = SourceSettings::from(config.source.properties);
@@ -102,7 +89,6 @@ public:
     ChannelBuild build()
     {
         checkNames(m_parts.config, m_report);
-        checkEncryption(m_parts.config, m_report);
         checkQueues(m_parts.config, m_parts.sourceSettings, m_parts.storage, m_report);
         scripts();
         attachments();

@@ -366,6 +366,9 @@ void ChannelReader::readProperties(const PropertyTree &properties)
 {
     m_channel.clearGlobalChannelMap = properties.flag("clearGlobalChannelMap", true);
     m_channel.storeAttachments = properties.flag("storeAttachments", true);
+    m_channel.encryption = {properties.flag("encryptData", false),
+                            properties.flag("encryptAttachments", false),
+                            properties.flag("encryptCustomMetaData", false)};
     m_channel.removeContentOnCompletion = properties.flag("removeContentOnCompletion", false);
     m_channel.removeOnlyFilteredOnCompletion = properties.flag("removeOnlyFilteredOnCompletion",
                                                                false);

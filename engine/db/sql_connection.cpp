@@ -46,7 +46,6 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
     if (const Result<void> flushed = flush(); !flushed)
         return flushed.error();
     QSqlQuery query(m_database);
-    query.setForwardOnly(!m_dialect.buffersResults);
     bool ok = true;
     if (values.isEmpty()) {
         ok = query.exec(sql);
@@ -56,9 +55,43 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
             query.bindValue(int(i), values[i]);
         ok = ok && query.exec();
     }
+    // QSqlQuery::next() returns false both at the end and on a damaged page, so fetch all rows
+    // here.
+    if (ok && !m_dialect.buffersResults && query.isSelect()) {
+        query.last();
+        ok = !query.lastError().isValid();
+        query.seek(QSql::BeforeFirstRow);
+    }
     if (!ok)
         return failure(query.lastError());
     return query;
+}
+
+Result<void> SqlConnection::scan(const QString &sql, int rowsPerFetch, const RowVisitor &visit)
+{
+    const auto visitAll = [&](QSqlQuery &rows) -> Result<void> {
+        while (rows.next()) {
+            if (const Result<void> visited = visit(rows); !visited)
+                return visited;
+        }
+        return rows.lastError().isValid() ? Result<void>(failure(rows.lastError()))
+                                          : Result<void>();
+    };
+    if (!m_dialect.buffersResults) {
+        QSqlQuery rows(m_database);
+        rows.setForwardOnly(true);
+        return rows.exec(sql) ? visitAll(rows) : Result<void>(failure(rows.lastError()));
+    }
+    Result<void> state = execute("DECLARE table_scan NO SCROLL CURSOR FOR " + sql.toUtf8());
+    while (state) {
+        Result<QSqlQuery> rows = query(u"FETCH %1 FROM table_scan"_s.arg(rowsPerFetch));
+        if (!rows)
+            return rows.error();
+        if (rows->size() <= 0)
+            return execute("CLOSE table_scan");
+        state = visitAll(*rows);
+    }
+    return state;
 }
 
 SqlTransaction::~SqlTransaction()

@@ -77,11 +77,17 @@ public:
 
     const QString &name() const { return m_name; }
     const SqlDialect &dialect() const { return m_dialect; }
+    bool isSqlite() const { return &m_dialect == &SqlDialect::sqlite(); }
     /// Returns true if the connection is broken and must be replaced.
     virtual bool isLost() const = 0;
 
-    /// Runs a query. On SQLite the result holds a read transaction open, so release it promptly.
+    /// Runs a query and fetches all its rows, so that an error cannot look like the end of them.
     Result<QSqlQuery> query(const QString &sql, const QVariantList &values = {});
+    /// Receives the current row of a scan(). An error ends the scan and is returned from it.
+    using RowVisitor = std::function<Result<void>(const QSqlQuery &row)>;
+    /// Visits a result that may not fit in memory, holding at most `rowsPerFetch` rows. Requires a
+    /// transaction, and the same thread as query().
+    Result<void> scan(const QString &sql, int rowsPerFetch, const RowVisitor &visit);
     virtual Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) = 0;
     /// Executes one or more statements and discards their results.
     virtual Result<void> execute(const QByteArray &sql) = 0;

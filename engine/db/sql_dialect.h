@@ -24,8 +24,7 @@ struct SqlDialect
     QByteArray stringType, numberType, booleanType, timestampType;
     int maxColumnNameBytes = 0; ///< In UTF-8; 0 means no limit.
     bool dropsTablesQuickly = false; ///< Dropping a large table does not block other writers.
-    /// Queries fetch all rows at once, so that a broken connection cannot look like the end of the
-    /// result.
+    /// The driver fetches all rows of a query at once, so a large result needs a cursor.
     bool buffersResults = false;
     int conflictRetries = 0; ///< Retries after a deadlock or a lost connection.
     int writers = 1; ///< The number of connections that write in parallel.

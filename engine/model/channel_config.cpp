@@ -48,7 +48,8 @@ bool isColumnIdentifier(const QString &name)
 bool isReservedColumnName(const QString &name)
 {
     const QString upper = name.toUpper();
-    return upper == "MESSAGE_ID"_L1 || upper == "METADATA_ID"_L1;
+    return upper == "MESSAGE_ID"_L1 || upper == "METADATA_ID"_L1
+        || upper == "MILLRACE_ENCRYPTED"_L1;
 }
 
 bool TransformerConfig::hasEnabledStep() const

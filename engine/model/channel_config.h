@@ -187,6 +187,7 @@ struct ChannelConfig
     bool removeContentOnCompletion = false;
     bool removeOnlyFilteredOnCompletion = false;
     bool removeAttachmentsOnCompletion = false;
+    EncryptionSettings encryption = {};
     std::vector<MetaDataColumn> metaDataColumns;
     AttachmentHandlerConfig attachmentHandler;
     std::vector<ChannelId> dependencyIds; ///< Channels that this one depends on.

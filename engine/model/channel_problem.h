@@ -23,7 +23,6 @@ enum class ProblemSeverity { Error, Warning };
 enum class ProblemKind {
     Name, ///< A duplicate name.
     Storage, ///< The storage mode does not support an enabled queue.
-    Encryption,
     ConnectorType, ///< An unknown connector type.
     DataType, ///< An unknown data type or invalid data type settings.
     Property, ///< An invalid connector setting.

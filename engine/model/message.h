@@ -190,6 +190,16 @@ struct Message
     std::optional<MessageId> importId; ///< The ID in the file that it was imported from.
     std::vector<ConnectorMessage> connectorMessages; ///< Sorted by metadata ID.
     std::vector<AttachmentInfo> attachments;
+
+    /// Returns the first ConnectorMessage::damage, or an empty string if the message is intact.
+    QString damage() const
+    {
+        for (const ConnectorMessage &connector : connectorMessages) {
+            if (!connector.damage.isEmpty())
+                return connector.damage;
+        }
+        return {};
+    }
 };
 
 /// The map keys that the engine itself sets.

@@ -23,6 +23,17 @@ QString storageModeName(StorageMode mode);
 /// The inverse of storageModeName(). Returns nothing for an unknown name.
 std::optional<StorageMode> storageModeFromName(QStringView name);
 
+/// The parts of a channel's messages that are encrypted at rest. See docs/security.md.
+struct EncryptionSettings
+{
+    bool content = false; ///< Includes maps and errors.
+    bool attachments = false;
+    bool customMetaData = false;
+
+    bool isAnyEnabled() const { return content || attachments || customMetaData; }
+    bool operator==(const EncryptionSettings &) const = default;
+};
+
 /// The data that a storage mode keeps and the commits that are synced to disk. A plain value,
 /// shared by the store, validation and the UI. See docs/storage.md.
 struct StorageSettings
@@ -46,6 +57,7 @@ struct StorageSettings
     bool storeSourceMap = true; ///< The source map as received.
     bool storeCustomMetaData = true;
     bool storeAttachments = true; ///< A channel can disable this in any mode.
+    EncryptionSettings encryption = {}; ///< Independent of the mode.
 
     static StorageSettings forMode(StorageMode mode);
 

@@ -34,6 +34,7 @@ millrace_add_module(millrace_services
         local_deployment_service.cpp
         local_message_service.cpp
         local_monitor_service.cpp
+        local_storage_service.cpp
         message_audit.cpp
         message_files.cpp
         message_jobs.cpp

@@ -25,6 +25,7 @@
 #include "engine/services/local_deployment_service.h"
 #include "engine/services/local_message_service.h"
 #include "engine/services/local_monitor_service.h"
+#include "engine/services/local_storage_service.h"
 #include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_router.h"
@@ -36,6 +37,7 @@
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
 #include "engine/services/workspace_repository.h"
+#include "engine/store/backup.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 
@@ -55,6 +57,32 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
     for (const QString &name : {u".pgpass"_s, u".pg_service.conf"_s, u".postgresql"_s})
         access.protect(QDir::home().filePath(name));
     return access;
+}
+
+} // namespace
+
+namespace {
+
+Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions &options,
+                                                            const QString &database)
+{
+    const auto open = [&](DatabaseAccess access) {
+        return SqlMessageStore::open(
+            {database, access, {options.dataDir, options.keyFile, options.keyring.get()}});
+    };
+    if (options.access == EngineOptions::Access::Run)
+        return open(DatabaseAccess::ReadWrite);
+    auto store = open(DatabaseAccess::ReadOnly);
+    if (store || store.error().code != ErrorCode::Invalid
+        || !SqlMessageStore::needsUpgrade(database))
+        return store;
+    const auto lock = FolderLock::take(options.dataDir);
+    if (!lock)
+        return Error{lock.error().code,
+                     u"%1: %2"_s.arg(store.error().message, lock.error().message)};
+    if (const auto upgraded = open(DatabaseAccess::ReadWrite); !upgraded)
+        return upgraded.error();
+    return open(DatabaseAccess::ReadOnly);
 }
 
 } // namespace
@@ -152,14 +180,15 @@ struct Engine::Components
                              globalScripts, connections,        *store,           events,
                              transitions,   options.haltTimeout};
     AlertManager alerts{store->configuration(), router, events};
+    const SecretKey archiveKey = store->key().derive("archive");
     PruneScheduler pruner{
-        repository, {*store, store->configuration(), store->eventStore()}, events};
+        repository, {*store, store->configuration(), store->eventStore(), archiveKey}, events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
-    MessageFiles messageFiles{repository, deployments, *store};
+    MessageFiles messageFiles{repository, deployments, *store, archiveKey};
     MessageAudit audit{events};
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
@@ -174,8 +203,10 @@ struct Engine::Components
                                                    workspaceFiles};
     LocalMonitorService monitorService{
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
-    const EngineServices services{channelService,       deploymentService, messageService,
-                                  configurationService, monitorService,    options.dataDir};
+    LocalStorageService storageService{runner, *store, options.dataDir};
+    const EngineServices services{
+        channelService, deploymentService, messageService,  configurationService,
+        monitorService, storageService,    options.dataDir, store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] { return configurationService.version() + pruner.version(); },
                             deployer, events};
@@ -195,8 +226,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
     if (!database)
         return database.error();
-    auto store = SqlMessageStore::open(
-        {*database, runs ? DatabaseAccess::ReadWrite : DatabaseAccess::ReadOnly});
+    auto store = openWorkspaceStore(options, *database);
     if (!store)
         return store.error();
     if (runs) {
@@ -230,6 +260,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->recordEventsWhileReadOnly(*database);
     }
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
+}
+
+Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)
+{
+    return restoreBackup(backup, options.dataDir, options.database, [] { return Result<void>(); });
 }
 
 Engine::Engine(std::unique_ptr<Components> components) : d(std::move(components)) {}

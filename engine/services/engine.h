@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
+#include "engine/base/keyring.h"
 #include "engine/base/result.h"
 
 #include <chrono>
@@ -22,6 +23,10 @@ struct EngineOptions
     /// A postgresql:// URL for a new workspace. If empty, an existing workspace uses its own
     /// database and a new one uses SQLite.
     QString database = {};
+    /// The file with the workspace key; created for a new workspace if it does not exist. If empty,
+    /// the key is in the workspace folder or in `keyring`.
+    QString keyFile = {};
+    std::shared_ptr<Keyring> keyring = {}; ///< Optional.
     int maxFrameBytes = 128 << 20; ///< The size limit of a TCP frame or HTTP response.
     /// ChannelService::findFreePort() suggests no port below this one.
     int lowestSuggestedPort = 0;
@@ -42,8 +47,12 @@ class Engine
 {
 public:
     /// Opens or creates a workspace, without deploying anything. Fails with Busy if another engine
-    /// is running it, Newer if a later version wrote it, Corrupt, or Io.
+    /// is running it, Newer if a later version wrote it, Invalid if its key is wrong or missing,
+    /// Corrupt, or Io. An older workspace is upgraded first, even for ReadOnly.
     static Result<std::unique_ptr<Engine>> open(const EngineOptions &options);
+    /// Creates the workspace that `options` describes from a backup, and blocks until it is done.
+    /// Fails with Invalid unless its folder and database are empty, and with Corrupt, Newer or Io.
+    static Result<BackupReport> restore(const QString &backup, const EngineOptions &options);
     /// Cancels jobs, undeploys all channels and closes the store. To avoid blocking here, wait for
     /// DeploymentService::undeployAll() first.
     ~Engine();
@@ -54,6 +63,8 @@ public:
     MessageService &messages() const { return services().messages; }
     ConfigurationService &configuration() const { return services().configuration; }
     MonitorService &monitor() const { return services().monitor; }
+    StorageService &storage() const { return services().storage; }
+    const SecretKey &recoveryKey() const { return services().recoveryKey; }
     QString dataDir() const { return services().dataDir; }
 
     /// Emits the signals for all changes made so far, instead of waiting for the next batch. Call

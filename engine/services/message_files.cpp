@@ -84,6 +84,8 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
     Result<Message> message = reader.load(channel.id, messageId);
     if (!message)
         return message.error();
+    if (const QString damage = message->damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
     maskForExport(*message, request);
     const auto &rows = message->connectorMessages;
     const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) {
@@ -108,6 +110,8 @@ Result<bool> exportDocument(MessageReader &reader, const ExportRequest &request,
     Result<MessageDocument> document = loadDocument(reader, channelId, id);
     if (!document)
         return document.error();
+    if (const QString damage = document->message.damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
     maskForExport(document->message, request);
     const QByteArray line = messageToDocument(*document) + '\n';
     if (const Result<void> written = file.write(line); !written)
@@ -126,9 +130,15 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
     MessageDocument document;
     for (const AttachmentInfo &info : message->attachments) {
         Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
-        if (!attachment)
+        if (attachment) {
+            document.attachments.push_back(std::move(*attachment));
+            continue;
+        }
+        if (attachment.error().code != ErrorCode::Corrupt || message->connectorMessages.empty())
             return attachment.error();
-        document.attachments.push_back(std::move(*attachment));
+        ConnectorMessage &source = message->connectorMessages.front();
+        source.damage = attachment.error().message;
+        source.processingError.prepend(source.damage + u'\n');
     }
     document.message = std::move(*message);
     return document;
@@ -157,6 +167,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
 
     qint64 written = 0;
     qint64 looked = 0;
+    qint64 damaged = 0;
     for (const MessageId id : *ids) {
         if (!control.checkpoint(looked++, qint64(ids->size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
@@ -165,6 +176,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
             : exportDocument(*reader, request, channel->id, id, file);
         if (exported)
             written += *exported ? 1 : 0;
+        else if (exported.error().code == ErrorCode::Corrupt)
+            ++damaged;
         // Skip messages deleted in the meantime.
         else if (exported.error().code != ErrorCode::NotFound)
             return exported.error();
@@ -172,6 +185,13 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     if (const auto committed = request.content ? Result<void>() : file.commit(); !committed)
         return committed.error();
     control.setCount(written);
+    if (damaged > 0) {
+        return Error{
+            ErrorCode::Corrupt,
+            u"%1 messages were exported, and %2 were left out because they are damaged. Check the workspace to list them."_s
+                .arg(written)
+                .arg(damaged)};
+    }
     return written;
 }
 
@@ -207,7 +227,8 @@ Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QStrin
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(path, file.errorString())};
-    const StorageSettings storage = StorageSettings::forMode(channel.storageMode);
+    StorageSettings storage = StorageSettings::forMode(channel.storageMode);
+    storage.encryption = channel.encryption;
     const auto failed = [&](qint64 line, const QString &reason) {
         outcome.addFailure(0, u"%1, line %2: %3"_s.arg(path).arg(line).arg(reason));
     };
@@ -227,7 +248,9 @@ Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QStrin
         const QByteArray line = file.readLine().trimmed();
         if (line.isEmpty())
             continue;
-        Result<MessageDocument> document = messageFromDocument(line);
+        const Result<QByteArray> plain = m_archiveKey.decryptText(line);
+        Result<MessageDocument> document = plain ? messageFromDocument(*plain)
+                                                 : Result<MessageDocument>(plain.error());
         if (!document) {
             failed(number, document.error().message);
             continue;

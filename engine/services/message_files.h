@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_document.h"
 #include "engine/services/message_jobs.h"
@@ -21,11 +22,12 @@ class MessageFiles
 public:
     /// The arguments must outlive this object.
     MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                 MessageStore &store)
-        : m_channels(channels), m_deployments(deployments), m_store(store)
+                 MessageStore &store, const SecretKey &archiveKey)
+        : m_channels(channels), m_deployments(deployments), m_store(store), m_archiveKey(archiveKey)
     {}
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
+    /// If some messages are damaged, writes the others and then fails with Corrupt.
     Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
     /// Stores the messages of export files under new IDs, recording each line that is malformed.
     /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
@@ -39,9 +41,11 @@ private:
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;
+    const SecretKey &m_archiveKey; ///< Decrypts the Data Pruner's archives.
 };
 
 /// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
+/// A damaged attachment is left out and marks the message as damaged.
 Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
                                      MessageId messageId);
 

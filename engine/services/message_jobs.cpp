@@ -99,6 +99,9 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     Result<Message> stored = reader.load(channelId, messageId);
     if (!stored)
         return stored.error();
+    // Damage at a destination does not matter, and reprocessing is the way to repair it.
+    if (!stored->connectorMessages.empty() && !stored->connectorMessages.front().damage.isEmpty())
+        return Error{ErrorCode::Corrupt, stored->connectorMessages.front().damage};
     if (stored->connectorMessages.empty() || !stored->connectorMessages.front().isSource()
         || !stored->connectorMessages.front().raw)
         return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};

@@ -2,6 +2,7 @@
 #include "engine/services/prune_scheduler.h"
 
 #include "engine/base/cron_schedule.h"
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -15,7 +16,6 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QTimeZone>
 
 namespace millrace {
@@ -61,32 +61,34 @@ Result<void> check(const PrunerSettings &settings)
     return {};
 }
 
-// Writes the archive atomically.
-Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId,
+// Writes the archive atomically and durably. A damaged message is archived with its intact parts.
+Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, const SecretKey &key,
                           const std::vector<MessageId> &ids, const QString &path,
                           const std::stop_token &stop)
 {
-    const auto failed = [&path](const QString &reason) {
-        return Error{ErrorCode::Io, u"The archive %1 can't be written: %2"_s.arg(path, reason)};
-    };
-    if (!QDir().mkpath(QFileInfo(path).path()))
-        return failed(u"its folder can't be created"_s);
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly))
-        return failed(file.errorString());
-    for (const MessageId id : ids) {
+    AtomicFile file(path, FileAccess::OwnerOnly);
+    Result<void> state = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly);
+    if (state)
+        state = file.open();
+    for (auto id = ids.begin(); state && id != ids.end(); ++id) {
         if (stop.stop_requested())
             return Error{ErrorCode::Stopped, u"Halted while archiving"_s};
-        const Result<MessageDocument> document = loadDocument(reader, channelId, id);
+        const Result<MessageDocument> document = loadDocument(reader, channel.id, *id);
         if (!document && document.error().code == ErrorCode::NotFound)
             continue; // Deleted in the meantime.
         if (!document)
             return document.error();
-        const QByteArray line = messageToDocument(*document) + '\n';
-        if (file.write(line) != line.size())
-            return failed(file.errorString());
+        Result<QByteArray> line = messageToDocument(*document);
+        if (channel.encryption.isAnyEnabled())
+            line = key.encryptText(*line);
+        state = line ? file.write(line->append('\n')) : Result<void>(line.error());
     }
-    return file.commit() ? Result<void>() : Result<void>(failed(file.errorString()));
+    if (state)
+        state = file.commit();
+    if (!state)
+        return Error{ErrorCode::Io,
+                     u"The archive %1 can't be written: %2"_s.arg(path, state.error().message)};
+    return {};
 }
 
 } // namespace
@@ -227,7 +229,8 @@ PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel,
         if (!archiveFolder.isEmpty()) {
             archive = [&](MessageReader &reader,
                           const std::vector<MessageId> &ids) -> Result<void> {
-                const Result<void> written = writeArchive(reader, channel.id, ids, path, stop);
+                const Result<void> written = writeArchive(reader, channel, m_stores.archiveKey, ids,
+                                                          path, stop);
                 if (written)
                     report.archives << path;
                 return written;

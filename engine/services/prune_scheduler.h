@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/base/secret_key.h"
 #include "engine/model/pruner_settings.h"
 
 #include <atomic>
@@ -30,6 +31,7 @@ public:
         MessageStore &messages;
         ConfigurationStore &configuration;
         EventStore &events;
+        SecretKey archiveKey; ///< For the archives of channels that use encryption.
     };
     /// The objects referred to must outlive this one.
     PruneScheduler(const ChannelRepository &channels, const Stores &stores, EventBus &bus);

@@ -2,11 +2,8 @@
 #include "engine/services/workspace_keys.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/secret_key.h"
 #include "engine/store/configuration_store.h"
-
-#include <QRandomGenerator>
-
-#include <array>
 
 namespace millrace {
 
@@ -15,13 +12,6 @@ namespace {
 constexpr qsizetype keyBytes = 32; // AES-256
 const QString category = u"core"_s;
 const QString keyName = u"encryption.key"_s;
-
-QByteArray newKey()
-{
-    std::array<quint32, size_t(keyBytes) / sizeof(quint32)> words;
-    QRandomGenerator::system()->fillRange(words.data(), qsizetype(words.size()));
-    return QByteArray(reinterpret_cast<const char *>(words.data()), keyBytes);
-}
 
 } // namespace
 
@@ -39,7 +29,7 @@ Result<QByteArray> WorkspaceKeys::encryptionKey()
                      u"The workspace's encryption key is damaged: the setting %1 of %2"_s.arg(
                          keyName, category)};
     if (!*saved) {
-        key = newKey();
+        key = QByteArray::fromHex(SecretKey::generate().toText());
         if (const Result<void> written = m_settings.saveSetting(
                 category, keyName, QString::fromLatin1(key.toBase64()));
             !written)

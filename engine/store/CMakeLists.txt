@@ -5,14 +5,18 @@ millrace_add_module(millrace_store
         millrace_model
         millrace_db
     PRIVATE_DEPENDS
+        PkgConfig::zlib
         PkgConfig::zstd
     SOURCES
+        backup.cpp
         batch_applier.cpp
         batch_handler.cpp
         channel_rows.cpp
         content_codec.cpp
         data_pruner.cpp
         disk_reserve.cpp
+        database_check.cpp
+        key_location.cpp
         load_queries.cpp
         message_matcher.cpp
         message_removal.cpp
@@ -26,6 +30,7 @@ millrace_add_module(millrace_store
         sql_message_store.cpp
         statistics.cpp
         stored_rows.cpp
+        upgrade.cpp
         workspace_database.cpp
         write_batch.cpp
 )

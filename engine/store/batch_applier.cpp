@@ -59,6 +59,22 @@ void bindValue(SqlStatement &statement, int parameter, const Value &value)
 
 } // namespace
 
+Result<void> encodeContent(WriteBatch::StoreContent &operation, const ContentCodec &codec,
+                           const ChannelId &channelId, EncryptionSettings encryption)
+{
+    if (operation.isEncoded)
+        return {};
+    const auto row = RowIdentity::content(channelId, operation.messageId, operation.metaDataId,
+                                          operation.type, operation.dataType);
+    Result<QByteArray> stored = codec.encode(
+        operation.content, row, encryption.content ? Protection::Encryption : Protection::Checksum);
+    if (!stored)
+        return stored.error();
+    operation.content = std::move(*stored);
+    operation.isEncoded = true;
+    return {};
+}
+
 BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const ChannelTables> tables)
     : m_connection(connection), m_tables(std::move(tables)), m_serverId(m_tables->serverId),
       m_local(m_tables->local), m_columns(m_tables->columns)
@@ -66,6 +82,7 @@ BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const Chan
 
 Result<void> BatchApplier::apply(WriteBatch &batch)
 {
+    m_encryption = batch.settings().encryption;
     for (WriteBatch::Operation &operation : batch.operations()) {
         const Result<void> ran = std::visit([this](auto &which) { return run(which); }, operation);
         if (!ran)
@@ -180,8 +197,12 @@ Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operati
     return (*sql)->post();
 }
 
-Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
+Result<void> BatchApplier::run(WriteBatch::StoreContent &operation)
 {
+    if (const Result<void> encoded = encodeContent(operation, m_tables->codec, m_tables->channelId,
+                                                   m_encryption);
+        !encoded)
+        return encoded;
     const Result<SqlStatement *> sql = statement(Sql::StoreContent);
     if (!sql)
         return sql.error();
@@ -191,8 +212,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
     (*sql)->bind(2, qint64(operation.metaDataId));
     (*sql)->bind(3, qint64(operation.type));
     (*sql)->bindText(4, dataType);
-    (*sql)->bind(5, qint64(operation.isCompressed));
-    (*sql)->bindBytes(6, operation.content);
+    (*sql)->bindBytes(5, operation.content);
     return (*sql)->post();
 }
 
@@ -221,7 +241,19 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
     (*sql)->bind(2, qint64(operation.metaDataId));
     int parameter = 3;
     for (const MetaDataColumn &column : m_columns)
-        bindValue(**sql, parameter++, operation.columns.value(column.name));
+        bindValue(**sql, parameter++,
+                  m_encryption.customMetaData ? Value() : operation.columns.value(column.name));
+    if (!m_encryption.customMetaData) {
+        (*sql)->bindNull(parameter);
+        return (*sql)->post();
+    }
+    const auto row = RowIdentity::metaData(m_tables->channelId, operation.messageId,
+                                           operation.metaDataId);
+    const Result<QByteArray> stored = m_tables->codec.encode(mapToStored(operation.columns), row,
+                                                             Protection::Encryption);
+    if (!stored)
+        return stored.error();
+    (*sql)->bindBytes(parameter, *stored);
     return (*sql)->post();
 }
 
@@ -332,16 +364,25 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
         return removed;
 
     const QByteArray &content = operation.attachment.content;
-    qsizetype start = 0;
-    for (int segment = 1; segment == 1 || start < content.size(); ++segment, start += segmentSize) {
+    const qsizetype segmentCount = std::max<qsizetype>(
+        1, (content.size() + segmentSize - 1) / segmentSize);
+    for (int segment = 1; segment <= segmentCount; ++segment) {
+        const qsizetype start = (segment - 1) * segmentSize;
         const qsizetype size = std::min(segmentSize, content.size() - start);
-        const QByteArray part = QByteArray::fromRawData(content.constData() + start, size);
+        const auto row = RowIdentity::attachment(m_tables->channelId, operation.messageId,
+                                                 operation.attachment.id, operation.attachment.type,
+                                                 segment, segmentCount);
+        const Result<QByteArray> part = m_tables->codec.encode(
+            QByteArray::fromRawData(content.constData() + start, size), row,
+            m_encryption.attachments ? Protection::Encryption : Protection::Checksum);
+        if (!part)
+            return part.error();
         (*insert)->bind(1, operation.messageId);
         (*insert)->bindText(2, id);
         (*insert)->bindText(3, type);
         (*insert)->bind(4, qint64(segment));
         (*insert)->bind(5, qint64(size));
-        (*insert)->bindBytes(6, part);
+        (*insert)->bindBytes(6, *part);
         const Result<void> inserted = (*insert)->post(
             missingRow(operation.messageId, sourceMetaDataId));
         if (!inserted)
@@ -442,11 +483,9 @@ QByteArray BatchApplier::templateText(Sql which) const
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
     case Sql::StoreContent:
         return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, "
-               "is_compressed, content)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (message_id, metadata_id, "
-               "content_type) DO UPDATE"
-               " SET data_type = excluded.data_type, is_compressed = excluded.is_compressed, "
-               "content = excluded.content";
+               "content) VALUES (?1, ?2, ?3, ?4, ?5)"
+               " ON CONFLICT (message_id, metadata_id, content_type) DO UPDATE"
+               " SET data_type = excluded.data_type, content = excluded.content";
     case Sql::DeleteContent:
         return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id = ?2 AND content_type = ?3";
     case Sql::UpdateStatus: return "UPDATE d_mm@ SET status = ?3 WHERE message_id = ?1 AND id = ?2";
@@ -514,6 +553,9 @@ QByteArray BatchApplier::metaDataText() const
         updates += (updates.isEmpty() ? "" : ", ") + name + " = coalesce(excluded." + name + ", "
             + table + "." + name + ")";
     }
+    names += ", millrace_encrypted";
+    parameters += ", ?" + QByteArray::number(parameter);
+    updates += ", millrace_encrypted = excluded.millrace_encrypted";
     return "INSERT INTO " + table + " (message_id, metadata_id" + names + ") VALUES (?1, ?2"
         + parameters + ") ON CONFLICT (message_id, metadata_id) DO UPDATE SET " + updates;
 }

@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/db/sql_connection.h"
 #include "engine/model/statistics.h"
+#include "engine/store/content_codec.h"
 #include "engine/store/schema.h"
 #include "engine/store/write_batch.h"
 
@@ -18,7 +19,14 @@ struct ChannelTables
     LocalChannelId local = 0;
     std::vector<MetaDataColumn> columns;
     QByteArray serverId;
+    ChannelId channelId;
+    ContentCodec codec;
 };
+
+/// Replaces the operation's content with its stored form, unless that has been done already. Fails
+/// like ContentCodec::encode().
+Result<void> encodeContent(WriteBatch::StoreContent &operation, const ContentCodec &codec,
+                           const ChannelId &channelId, EncryptionSettings encryption);
 
 /// Translates WriteBatch operations into SQL on one channel's tables. Each statement is prepared on
 /// first use and then reused. The caller manages the transaction.
@@ -74,7 +82,7 @@ private:
     Result<void> run(const WriteBatch::InsertMessage &operation);
     Result<void> run(WriteBatch::ReopenMessage &operation);
     Result<void> run(const WriteBatch::InsertConnectorMessage &operation);
-    Result<void> run(const WriteBatch::StoreContent &operation);
+    Result<void> run(WriteBatch::StoreContent &operation);
     Result<void> run(const WriteBatch::DeleteContent &operation);
     Result<void> run(const WriteBatch::StoreMetaData &operation);
     Result<void> run(const WriteBatch::UpdateStatus &operation);
@@ -99,6 +107,7 @@ private:
     const QByteArray &m_serverId;
     const LocalChannelId m_local;
     const std::vector<MetaDataColumn> &m_columns;
+    EncryptionSettings m_encryption; ///< Of the batch being applied.
     /// Prepared on first use.
     std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)> m_statements;
 };

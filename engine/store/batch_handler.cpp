@@ -40,7 +40,8 @@ MessageId nextIdAfter(const WriteBatch &batch, MessageId next)
 
 } // namespace
 
-BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required)
+BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required,
+                       const ContentCodec &codec)
     : channel(std::move(target)), batch(std::move(changes))
 {
     durability = required;
@@ -54,12 +55,8 @@ BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, 
         auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
         if (!content)
             continue;
-        if (!content->isCompressed) {
-            if (std::optional<QByteArray> compressed = compressContent(content->content)) {
-                content->content = std::move(*compressed);
-                content->isCompressed = true;
-            }
-        }
+        // After a failure, the applier tries again and reports the error.
+        (void)encodeContent(*content, codec, channel->id, batch.settings().encryption);
         bytes += content->content.size();
     }
 }

@@ -27,8 +27,9 @@ struct OpenChannel
 /// A WriteBatch as submitted to the WriterPool.
 struct BatchWrite final : SqlWrite
 {
-    /// Compresses the content, so that the submitting threads share that work.
-    BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required);
+    /// Encodes the content, so that the submitting threads share that work.
+    BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required,
+               const ContentCodec &codec);
     QString description() const override;
 
     std::shared_ptr<OpenChannel> channel;

@@ -21,7 +21,65 @@ Value metaDataValue(const QVariant &stored, MetaDataColumnType type)
     return stored.toString();
 }
 
+bool hasColumnType(const Value &value, MetaDataColumnType type)
+{
+    switch (type) {
+    case MetaDataColumnType::Number: return value.get<double>() != nullptr;
+    case MetaDataColumnType::Boolean: return value.get<bool>() != nullptr;
+    case MetaDataColumnType::Timestamp: return value.get<DateValue>() != nullptr;
+    case MetaDataColumnType::String: break;
+    }
+    return value.get<QString>() != nullptr;
+}
+
+// `row` has the message ID, the connector, the encrypted values and then `columns`.
+Result<ValueMap> metaDataOf(const ChannelRows &channel, const QSqlQuery &row,
+                            const std::vector<MetaDataColumn> &columns)
+{
+    Result<ValueMap> decrypted = ValueMap();
+    if (!row.isNull(2)) {
+        const Result<QByteArray> stored = channel.codec.decode(
+            row.value(2).toByteArray(),
+            RowIdentity::metaData(channel.id, row.value(0).toLongLong(), row.value(1).toInt()));
+        decrypted = stored ? mapFromStored(*stored) : Result<ValueMap>(stored.error());
+    }
+    if (!decrypted)
+        return Error{decrypted.error().code, u"custom metadata: "_s + decrypted.error().message};
+    ValueMap values;
+    int index = 3;
+    for (const MetaDataColumn &column : columns) {
+        const Value value = decrypted->value(column.name);
+        values.insert(column.name,
+                      hasColumnType(value, column.type)
+                          ? value
+                          : metaDataValue(row.value(index), column.type));
+        ++index;
+    }
+    return values;
+}
+
 } // namespace
+
+Result<void> ChannelRows::forEachId(const QString &table, const QString &column,
+                                    const std::function<Result<void>(MessageId)> &visit) const
+{
+    const QString sql = u"SELECT DISTINCT %1 FROM %2%3 WHERE %1 > ? ORDER BY %1 LIMIT 1000"_s.arg(
+        column, table, QString::number(local));
+    for (MessageId after = 0;;) {
+        const Result<std::vector<MessageId>> ids = idList(sql, {after});
+        if (!ids)
+            return ids.error();
+        if (ids->empty())
+            return {};
+        for (const MessageId messageId : *ids) {
+            if (std::exchange(after, messageId) >= messageId)
+                return Error{ErrorCode::Corrupt,
+                             u"the IDs of %1%2 are out of order"_s.arg(table).arg(local)};
+            if (const Result<void> visited = visit(messageId); !visited)
+                return visited;
+        }
+    }
+}
 
 Result<std::vector<MessageId>> ChannelRows::idList(const QString &sql,
                                                    const QVariantList &values) const
@@ -51,17 +109,15 @@ Result<MetaDataRows> ChannelRows::metaData(const QString &ids) const
     QString names;
     for (const MetaDataColumn &column : *columns)
         names += u", "_s + QString::fromUtf8(Schema::quoted(column.name));
-    Result<QSqlQuery> rows = connection.query(u"SELECT message_id, metadata_id"_s + names
-                                              + u" FROM d_mcm"_s + QString::number(local)
-                                              + u" WHERE message_id IN ("_s + ids + u")"_s);
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT message_id, metadata_id, millrace_encrypted"_s + names + u" FROM d_mcm"_s
+        + QString::number(local) + u" WHERE message_id IN ("_s + ids + u")"_s);
     if (!rows)
         return rows.error();
     MetaDataRows result;
     while (rows->next()) {
-        ValueMap &values = result[{rows->value(0).toLongLong(), rows->value(1).toInt()}];
-        int index = 2;
-        for (const MetaDataColumn &column : *columns)
-            values.insert(column.name, metaDataValue(rows->value(index++), column.type));
+        result.emplace(std::pair(rows->value(0).toLongLong(), rows->value(1).toInt()),
+                       metaDataOf(*this, *rows, *columns));
     }
     return result;
 }

@@ -4,14 +4,16 @@
 #include "engine/base/ids.h"
 #include "engine/db/sql_connection.h"
 #include "engine/model/value.h"
+#include "engine/store/content_codec.h"
 
+#include <functional>
 #include <map>
 #include <vector>
 
 namespace millrace {
 
-/// Custom metadata values by message and connector.
-using MetaDataRows = std::map<std::pair<MessageId, MetaDataId>, ValueMap>;
+/// Custom metadata values by message and connector, or the reason why they cannot be decoded.
+using MetaDataRows = std::map<std::pair<MessageId, MetaDataId>, Result<ValueMap>>;
 
 /// Read access to one channel's tables, with the queries that searching, loading and queues share.
 /// They can fail with Io, Busy or Corrupt.
@@ -22,6 +24,10 @@ struct ChannelRows
 {
     /// Runs a query and returns its first column.
     Result<std::vector<MessageId>> idList(const QString &sql, const QVariantList &values) const;
+    /// Calls `visit` with each distinct message ID in a column of a table such as "d_mc", in
+    /// ascending order, until it fails. No query is active during the call.
+    Result<void> forEachId(const QString &table, const QString &column,
+                           const std::function<Result<void>(MessageId)> &visit) const;
     /// Runs an aggregate query and returns its single value, or 0 for NULL.
     Result<qint64> number(const QString &sql) const;
     /// Returns the channel's name, or an empty string if its definition is not stored.
@@ -30,6 +36,7 @@ struct ChannelRows
     Result<MetaDataRows> metaData(const QString &ids) const;
 
     SqlConnection &connection;
+    const ContentCodec &codec;
     ChannelId id;
     LocalChannelId local = 0; ///< The number in the table names.
     QString serverId;

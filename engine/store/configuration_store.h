@@ -32,7 +32,7 @@ class ConfigurationStore
 public:
     virtual ~ConfigurationStore() = default;
 
-    /// Returns all channels, sorted by name.
+    /// Returns all channels, sorted by name. A damaged one is logged and left out.
     virtual Result<std::vector<StoredChannel>> channels() = 0;
     /// Inserts the channel, or replaces the one with the same ID.
     virtual Result<void> saveChannel(const StoredChannel &channel) = 0;

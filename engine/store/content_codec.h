@@ -1,22 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-/// \file
-/// Compresses stored message content with zstd. Thread-safe.
-
-#include "engine/base/result.h"
+#include "engine/base/ids.h"
+#include "engine/base/secret_key.h"
+#include "engine/model/content_type.h"
 
 #include <QByteArray>
 
+#include <initializer_list>
+
 namespace millrace {
 
-/// Returns the compressed content, or std::nullopt if it should be stored unchanged because it is
-/// small (about 512 bytes or less) or would not shrink.
-std::optional<QByteArray> compressContent(const QByteArray &content);
-/// Reverses compressContent(). Fails with Corrupt if `stored` is not valid zstd data.
+/// Identifies the row that a stored value belongs to. It is part of the value's checksum, so a
+/// value that ends up in another row counts as damaged. The encoding is part of the database
+/// format.
+class RowIdentity
+{
+public:
+    static RowIdentity content(const ChannelId &channel, MessageId message, MetaDataId connector,
+                               ContentType type, const QString &dataType);
+    static RowIdentity metaData(const ChannelId &channel, MessageId message, MetaDataId connector);
+    /// `segment` counts from 1. Including `segmentCount` detects a missing last segment.
+    static RowIdentity attachment(const ChannelId &channel, MessageId message, const QString &id,
+                                  const QString &type, qint64 segment, qint64 segmentCount);
+    static RowIdentity channelDefinition(const ChannelId &channel);
+    static RowIdentity setting(const QString &category, const QString &name);
+
+    const QByteArray &bytes() const { return m_bytes; }
+
+private:
+    RowIdentity(char kind, std::initializer_list<QString> texts,
+                std::initializer_list<qint64> numbers);
+
+    QByteArray m_bytes;
+};
+
+/// How ContentCodec protects a value. An encrypted value has a checksum too.
+enum class Protection { Checksum, Encryption };
+
+/// Converts values to and from their stored form, which is compressed if that helps, optionally
+/// encrypted, and checksummed. docs/storage.md has the layout. Immutable and thread-safe.
+class ContentCodec
+{
+public:
+    /// The number of leading bytes that originalSize() needs.
+    static constexpr int headerBytes = 5;
+    /// The size of the checksum that follows the value.
+    static constexpr int checksumBytes = 4;
+
+    explicit ContentCodec(SecretKey key) : m_key(std::move(key)) {}
+
+    const SecretKey &key() const { return m_key; }
+
+    /// Returns the stored form. Fails with Invalid for 2 GB or more, or with Io if OpenSSL fails.
+    Result<QByteArray> encode(const QByteArray &value, const RowIdentity &row,
+                              Protection protection) const;
+    /// Verifies and reverses encode(). Fails with Corrupt.
+    Result<QByteArray> decode(const QByteArray &stored, const RowIdentity &row) const;
+    /// Returns the unverified size of the value in bytes, or -1 if `header` is too short.
+    static qint64 originalSize(const QByteArray &header);
+
+private:
+    SecretKey m_key;
+};
+
+/// Decompresses a zstd frame. Fails with Corrupt, without allocating, if it claims an impossible
+/// size, and also if it is malformed. Thread-safe.
 Result<QByteArray> decompressContent(const QByteArray &stored);
-/// Reads the original size in bytes from the first 18 or more bytes of compressed content. Returns
-/// -1 if the header is invalid or has no size.
-qint64 decompressedSize(const QByteArray &head);
 
 } // namespace millrace

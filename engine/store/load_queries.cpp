@@ -51,19 +51,17 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
 
 Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    // The zstd header contains the original size, so the rest need not be fetched.
     Result<QSqlQuery> sizes = channel.connection.query(
-        u"SELECT message_id, is_compressed, length(content), substr(content, 1, 18) FROM d_mc%1"
+        u"SELECT message_id, substr(content, 1, %4) FROM d_mc%1"
         " WHERE message_id IN (%2) AND metadata_id = 0 AND content_type = %3"_s.arg(
-            QString::number(channel.local), ids, QString::number(int(ContentType::Raw))));
+            QString::number(channel.local), ids, QString::number(int(ContentType::Raw)),
+            QString::number(ContentCodec::headerBytes)));
     if (!sizes)
         return sizes.error();
     while (sizes->next()) {
         const auto row = rows.find(sizes->value(0).toLongLong());
         if (row != rows.end())
-            row->second.rawSize = sizes->value(1).toBool()
-                ? decompressedSize(sizes->value(3).toByteArray())
-                : sizes->value(2).toLongLong();
+            row->second.rawSize = ContentCodec::originalSize(sizes->value(1).toByteArray());
     }
     return {};
 }
@@ -79,19 +77,19 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
     if (ids.isEmpty())
         return {};
     Result<QSqlQuery> errors = channel.connection.query(
-        u"SELECT message_id, is_compressed, content FROM d_mc%1 WHERE message_id IN "
+        u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
         "(%2) AND content_type IN (12, 13, 14)"
         " ORDER BY message_id, metadata_id, content_type"_s.arg(QString::number(channel.local),
-                                                                ids.join(u',')));
+                                                                ids.join(u','), contentColumns));
     if (!errors)
         return errors.error();
     while (errors->next()) {
-        QString &note = rows.at(errors->value(0).toLongLong()).note;
-        const Result<QByteArray> content = contentOf(*errors, 1, 2);
-        if (!content)
-            return content.error();
-        if (note.isEmpty())
-            note = errorSummary(QString::fromUtf8(*content));
+        const auto row = rows.find(errors->value(0).toLongLong());
+        if (row == rows.end() || !row->second.note.isEmpty())
+            continue;
+        const Result<QByteArray> content = contentOf(channel, *errors);
+        row->second.note = content ? errorSummary(QString::fromUtf8(*content))
+                                   : damageText(content.error());
     }
     return {};
 }
@@ -101,9 +99,6 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, Message &message)
     const Result<QString> name = channel.channelName();
     if (!name)
         return name.error();
-    const Result<MetaDataRows> columns = channel.metaData(QString::number(message.messageId));
-    if (!columns)
-        return columns.error();
     Result<QSqlQuery> rows = channel.connection.query(
         u"SELECT %1 FROM d_mm%2 c WHERE c.message_id = ? ORDER BY c.id"_s
             .arg(connectorMessageColumns)
@@ -115,11 +110,18 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, Message &message)
         ConnectorMessage connector = connectorMessageOf(*rows);
         connector.channelId = message.channelId;
         connector.channelName = *name;
-        if (const auto found = columns->find({message.messageId, connector.metaDataId});
-            found != columns->end())
-            connector.metaData = found->second;
         message.connectorMessages.push_back(std::move(connector));
     }
+    return {};
+}
+
+Result<void> loadMetaData(const ChannelRows &channel, Message &message)
+{
+    const Result<MetaDataRows> columns = channel.metaData(QString::number(message.messageId));
+    if (!columns)
+        return columns.error();
+    for (ConnectorMessage &connector : message.connectorMessages)
+        readMetaData(*columns, connector);
     return {};
 }
 
@@ -127,26 +129,15 @@ Result<void> loadContents(const ChannelRows &channel, Message &message)
 {
     std::vector<ConnectorMessage> &connectors = message.connectorMessages;
     Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT metadata_id, content_type, data_type, is_compressed, content FROM "
-        "d_mc%1 WHERE message_id = ?"_s.arg(channel.local),
+        u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local),
         {message.messageId});
     if (!rows)
         return rows.error();
     while (rows->next()) {
-        const MetaDataId owner = rows->value(0).toInt();
-        const auto connector = std::find_if(
-            connectors.begin(), connectors.end(),
-            [owner](const ConnectorMessage &candidate) { return candidate.metaDataId == owner; });
-        const int type = rows->value(1).toInt();
-        const Result<QByteArray> content = contentOf(*rows, 3, 4);
-        const Result<void> placed = !content ? Result<void>(content.error())
-            : connector == connectors.end()
-            ? Result<void>()
-            : assignContent(*connector, ContentType(type), *content, rows->value(2).toString());
-        if (!placed)
-            return Error{
-                placed.error().code,
-                u"connector %1, content %2: %3"_s.arg(owner).arg(type).arg(placed.error().message)};
+        const auto owner = std::ranges::find(connectors, rows->value(1).toInt(),
+                                             &ConnectorMessage::metaDataId);
+        if (owner != connectors.end())
+            readContent(channel, *rows, *owner);
     }
     // Destinations share these with the source.
     if (connectors.empty() || !connectors.front().isSource())
@@ -157,6 +148,8 @@ Result<void> loadContents(const ChannelRows &channel, Message &message)
             continue;
         connector.raw = source.encoded;
         connector.sourceMap = source.sourceMap;
+        if (connector.damage.isEmpty() && (!source.encoded || source.sourceMap.isEmpty()))
+            connector.damage = source.damage;
     }
     return {};
 }
@@ -195,12 +188,24 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
         message.originalId = optionalNumber(row->value(2));
         message.importId = optionalNumber(row->value(3));
     }
-    for (const auto part : {&loadConnectorMessages, &loadContents, &loadAttachments}) {
-        if (const Result<void> loaded = part(channel, message); !loaded)
+    for (const auto part :
+         {&loadConnectorMessages, &loadContents, &loadMetaData, &loadAttachments}) {
+        const Result<void> loaded = part(channel, message);
+        if (loaded)
+            continue;
+        if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
             return Error{loaded.error().code,
                          u"channel %1, message %2: %3"_s.arg(channel.id)
                              .arg(messageId)
                              .arg(loaded.error().message)};
+        for (ConnectorMessage &connector : message.connectorMessages)
+            connector.damage = damageText(loaded.error());
+        break;
+    }
+    for (ConnectorMessage &connector : message.connectorMessages) {
+        QString &error = connector.processingError;
+        if (!connector.damage.isEmpty() && !error.contains(connector.damage))
+            error = error.isEmpty() ? connector.damage : connector.damage + u"\n\n"_s + error;
     }
     return message;
 }
@@ -234,10 +239,11 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     }
     if (const Result<void> added = addConnectors(channel, ids, rows); !added)
         return added.error();
-    if (const Result<void> added = addRawSizes(channel, ids, rows); !added)
-        return added.error();
-    if (const Result<void> added = addNotes(channel, rows); !added)
-        return added.error();
+    // A damaged page of content must not hide the list. load() reports it for each message.
+    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows)}) {
+        if (!added && added.error().code != ErrorCode::Corrupt)
+            return added.error();
+    }
     const Result<MetaDataRows> columns = channel.metaData(ids);
     if (!columns)
         return columns.error();
@@ -245,8 +251,8 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     std::vector<MessageSummary> result;
     for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
         if (const auto found = columns->find({row->first, sourceMetaDataId});
-            found != columns->end())
-            row->second.metaData = found->second;
+            found != columns->end() && found->second)
+            row->second.metaData = *found->second;
         result.push_back(std::move(row->second));
     }
     return result;
@@ -275,14 +281,25 @@ Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, c
         {messageId, id});
     if (!rows)
         return rows.error();
-    if (!rows->next())
+    if (!rows->last())
         return Error{ErrorCode::NotFound,
                      u"channel %1, message %2 has no attachment %3"_s.arg(channel.id)
                          .arg(messageId)
                          .arg(id)};
-    Attachment attachment{id, rows->value(0).toString(), rows->value(1).toByteArray()};
-    while (rows->next())
-        attachment.content += rows->value(1).toByteArray();
+    const int segmentCount = rows->at() + 1;
+    Attachment attachment{id, rows->value(0).toString(), {}};
+    for (int segment = 1; segment <= segmentCount; ++segment) {
+        rows->seek(segment - 1);
+        const Result<QByteArray> part = channel.codec.decode(
+            rows->value(1).toByteArray(),
+            RowIdentity::attachment(channel.id, messageId, id, attachment.type, segment,
+                                    segmentCount));
+        if (!part)
+            return Error{
+                part.error().code,
+                u"The stored attachment %1 is damaged: %2"_s.arg(id, part.error().message)};
+        attachment.content += *part;
+    }
     return attachment;
 }
 

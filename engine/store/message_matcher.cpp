@@ -7,6 +7,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <compare>
 
 namespace millrace {
 
@@ -55,6 +56,20 @@ Result<bool> isFound(const QRegularExpression &pattern, const QString &written, 
     return match.hasMatch();
 }
 
+std::partial_ordering compareColumnValues(const Value &stored, const Value &wanted)
+{
+    if (const QString *text = stored.get<QString>())
+        return text->compare(wanted.toText()) <=> 0;
+    const auto toNumber = [](const Value &value) {
+        if (const DateValue *date = value.get<DateValue>())
+            return double(date->time);
+        if (const bool *flag = value.get<bool>())
+            return double(*flag);
+        return value.get<double>() ? *value.get<double>() : value.toText().toDouble();
+    };
+    return toNumber(stored) <=> toNumber(wanted);
+}
+
 template<typename Number>
 QString numberList(const std::vector<Number> &numbers)
 {
@@ -77,8 +92,10 @@ QString likePattern(const QString &wildcards)
     return like;
 }
 
-bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition)
+bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition) const
 {
+    if (m_columnStorage == Columns::Encrypted)
+        return false;
     using enum ColumnCondition::Comparison;
     const QString *text = condition.value.get<QString>();
     switch (condition.comparison) {
@@ -91,9 +108,10 @@ bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition)
     }
 }
 
-Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query)
+Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns columns)
 {
     MessageMatcher matcher;
+    matcher.m_columnStorage = columns;
     matcher.m_connectors = query.connectors;
     for (const ContentCondition &condition : query.contents) {
         Text text{condition, {}, {}};
@@ -108,7 +126,7 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query)
         matcher.m_contents.push_back(std::move(text));
     }
     for (const ColumnCondition &condition : query.columns) {
-        if (isEvaluatedInSql(condition))
+        if (matcher.isEvaluatedInSql(condition))
             continue;
         const QString text = condition.value.toText();
         const Result<QRegularExpression> pattern = condition.comparison
@@ -169,8 +187,25 @@ Result<bool> MessageMatcher::Text::isIn(const QByteArray &content) const
 
 Result<bool> MessageMatcher::Column::isMet(const Value &value) const
 {
-    return value.isNull() ? Result<bool>(false)
-                          : isFound(pattern, condition.value.toText(), value.toText());
+    using Comparison = ColumnCondition::Comparison;
+    if (value.isNull())
+        return false;
+    const std::partial_ordering order = compareColumnValues(value, condition.value);
+    switch (condition.comparison) {
+    case Comparison::Less: return order < 0;
+    case Comparison::LessOrEqual: return order <= 0;
+    case Comparison::Greater: return order > 0;
+    case Comparison::GreaterOrEqual: return order >= 0;
+    case Comparison::Within: return order >= 0 && compareColumnValues(value, condition.end) < 0;
+    case Comparison::HasValue: return !condition.value.get<QString>() || !value.toText().isEmpty();
+    case Comparison::Equal:
+        if (!condition.value.get<QString>())
+            return order == 0;
+        break;
+    case Comparison::Wildcards:
+    case Comparison::Pattern: break;
+    }
+    return isFound(pattern, condition.value.toText(), value.toText());
 }
 
 Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)

@@ -16,10 +16,13 @@ namespace millrace {
 class MessageMatcher
 {
 public:
+    /// Whether any of the channel's custom metadata is encrypted, which hides it from SQL.
+    enum class Columns { Plain, Encrypted };
+
     /// Compiles the conditions. Fails with Invalid if a regular expression is malformed.
-    static Result<MessageMatcher> of(const MessageQuery &query);
+    static Result<MessageMatcher> of(const MessageQuery &query, Columns columns);
     /// Returns true if the SQL query must evaluate `condition`; the matcher then skips it.
-    static bool isEvaluatedInSql(const ColumnCondition &condition);
+    bool isEvaluatedInSql(const ColumnCondition &condition) const;
 
     /// Returns true if messages must be checked with a ContentScan.
     bool readsContents() const { return !m_contents.empty(); }
@@ -68,6 +71,7 @@ private:
         Result<bool> isMet(const Value &value) const;
     };
 
+    Columns m_columnStorage = Columns::Plain;
     std::vector<Text> m_contents;
     std::vector<Column> m_columns;
     std::vector<MetaDataId> m_connectors;

@@ -30,12 +30,27 @@ MessageStatus statusOf(const QVariant &letter)
                           : statusFromLetter(text[0]).value_or(MessageStatus::Error);
 }
 
-Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int contentColumn)
+QString damageText(const Error &cause)
 {
-    const QByteArray stored = row.value(contentColumn).toByteArray();
-    return row.value(compressedColumn).toBool() ? decompressContent(stored)
-                                                : Result<QByteArray>(stored);
+    return u"The stored message is damaged: "_s + cause.message;
 }
+
+Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row)
+{
+    const MetaDataId connector = row.value(1).toInt();
+    const int type = row.value(2).toInt();
+    const Result<QByteArray> content = channel.codec.decode(
+        row.value(4).toByteArray(),
+        RowIdentity::content(channel.id, row.value(0).toLongLong(), connector, ContentType(type),
+                             row.value(3).toString()));
+    if (!content)
+        return Error{content.error().code,
+                     u"connector %1, content type %2: %3"_s.arg(connector).arg(type).arg(
+                         content.error().message)};
+    return content;
+}
+
+namespace {
 
 Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
                            const QString &dataType)
@@ -87,6 +102,33 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
         break;
     }
     return {};
+}
+
+} // namespace
+
+qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner)
+{
+    auto type = ContentType(row.value(2).toInt());
+    if (type == ContentType::Encoded && row.value(1).toInt() != owner.metaDataId)
+        type = ContentType::Raw;
+    const Result<QByteArray> content = contentOf(channel, row);
+    const Result<void> assigned = content
+        ? assignContent(owner, type, *content, row.value(3).toString())
+        : Result<void>(content.error());
+    if (!assigned)
+        owner.damage = damageText(assigned.error());
+    return content ? content->size() : 0;
+}
+
+void readMetaData(const MetaDataRows &rows, ConnectorMessage &owner)
+{
+    const auto found = rows.find({owner.messageId, owner.metaDataId});
+    if (found == rows.end())
+        return;
+    if (found->second)
+        owner.metaData = *found->second;
+    else
+        owner.damage = damageText(found->second.error());
 }
 
 } // namespace millrace

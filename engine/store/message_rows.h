@@ -9,6 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
+#include "engine/store/channel_rows.h"
 
 #include <QSqlQuery>
 
@@ -25,11 +26,18 @@ ConnectorMessage connectorMessageOf(const QSqlQuery &row);
 /// Converts a stored status letter. An unknown letter gives ERROR.
 MessageStatus statusOf(const QVariant &letter);
 
-/// Returns the row's content, decompressed if necessary. Fails with Corrupt.
-Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int contentColumn);
-/// Sets the member of `owner` that corresponds to `type`. Fails with Corrupt if a stored map or
-/// response cannot be decoded.
-Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
-                           const QString &dataType);
+/// The select list for contentOf() and readContent(). The d_mc table must have the alias `x`.
+inline const QString contentColumns =
+    u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;
+/// Verifies and decodes a row of contentColumns. Fails with Corrupt.
+Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row);
+/// Decodes a row of contentColumns into `owner`, or marks `owner` as damaged. The source's Encoded
+/// content becomes a destination's Raw content. Returns the decoded size in bytes.
+qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner);
+/// Gives `owner` its entry of `rows`, if there is one, or marks it as damaged.
+void readMetaData(const MetaDataRows &rows, ConnectorMessage &owner);
+
+/// Returns the error text of a message that cannot be read because of `cause`.
+QString damageText(const Error &cause);
 
 } // namespace millrace

@@ -86,12 +86,15 @@ public:
     virtual ~MessageReader() = default;
 
     /// Returns one page of matching messages, newest first. Fails with Invalid if a regular
-    /// expression is malformed or too expensive.
+    /// expression is malformed or too expensive. A message is logged and left out if a part that
+    /// the query must read is damaged.
     virtual Result<MessagePage> find(const MessageQuery &query) = 0;
     /// Like find(), but returns only the IDs.
     virtual Result<std::vector<MessageId>> findIds(const MessageQuery &query) = 0;
     /// Returns a message with all stored content. Destinations get the source's Encoded content as
     /// their Raw content, and the source's source map. Fails with NotFound for an unknown message.
+    /// Damaged content is not a failure: it sets ConnectorMessage::damage, which is also added to
+    /// the processing error.
     virtual Result<Message> load(const ChannelId &channelId, MessageId messageId) = 0;
     /// Returns up to `limit` IDs in ascending order, starting at `since`.
     virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,

@@ -87,17 +87,17 @@ Result<std::vector<ConnectorMessage>> queueRows(const ChannelRows &channel,
     return rows;
 }
 
-// If the driver buffers whole results, the page must be cut by stored size before it is fetched.
+// Results are fetched whole, so the page must be cut by stored size before it is fetched.
 Result<void> dropBeyondBytes(const ChannelRows &channel, const ConnectorMessageQuery &query,
                              std::vector<ConnectorMessage> &rows)
 {
-    if (!channel.connection.dialect().buffersResults)
-        return {};
     const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
                                              rows.back().messageId);
     Result<QSqlQuery> sizes = channel.connection.query(
-        u"SELECT x.message_id, sum(length(x.content)) FROM %1 WHERE %2 GROUP BY "
-        "x.message_id ORDER BY x.message_id"_s.arg(wanted.from, wanted.where),
+        u"SELECT x.message_id, sum(length(x.content) - %3) FROM %1 WHERE %2 GROUP BY "
+        "x.message_id ORDER BY x.message_id"_s.arg(
+            wanted.from, wanted.where,
+            QString::number(ContentCodec::headerBytes + ContentCodec::checksumBytes)),
         wanted.values);
     if (!sizes)
         return sizes.error();
@@ -120,9 +120,8 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
     const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
                                              rows.back().messageId);
     Result<QSqlQuery> contents = channel.connection.query(
-        u"SELECT x.message_id, x.metadata_id, x.content_type, x.data_type, "
-        "x.is_compressed, x.content FROM %1 WHERE %2 ORDER BY %3"_s.arg(wanted.from, wanted.where,
-                                                                        orderOf(query.status)),
+        u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4"_s.arg(contentColumns, wanted.from, wanted.where,
+                                                        orderOf(query.status)),
         wanted.values);
     if (!contents)
         return contents.error();
@@ -132,24 +131,31 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
         const MessageId id = contents->value(0).toLongLong();
         if (row->messageId != id && bytes > query.maxBytes)
             break;
-        while (row->messageId != id) // Skip rows without content.
-            ++row;
-        const auto type = ContentType(contents->value(2).toInt());
-        const Result<QByteArray> content = contentOf(*contents, 4, 5);
-        if (!content)
-            return Error{content.error().code,
-                         u"message %1: %2"_s.arg(id).arg(content.error().message)};
-        bytes += content->size();
-        const bool isSourcesEncoded = !row->isSource() && type == ContentType::Encoded
-            && contents->value(1).toInt() == sourceMetaDataId;
-        const Result<void> placed = assignContent(*row, isSourcesEncoded ? ContentType::Raw : type,
-                                                  *content, contents->value(3).toString());
-        if (!placed)
-            return Error{placed.error().code,
-                         u"message %1: %2"_s.arg(id).arg(placed.error().message)};
+        row = std::ranges::find(row, rows.end(), id, &ConnectorMessage::messageId);
+        if (row == rows.end())
+            return Error{ErrorCode::Corrupt, u"the content rows are out of order"_s};
+        bytes += readContent(channel, *contents, *row);
     }
     if (bytes > query.maxBytes)
         rows.erase(row + 1, rows.end());
+    return {};
+}
+
+Result<void> fillQueueRows(const ChannelRows &channel, const ConnectorMessageQuery &query,
+                           std::vector<ConnectorMessage> &rows)
+{
+    if (const Result<void> dropped = dropBeyondBytes(channel, query, rows); !dropped)
+        return dropped;
+    if (const Result<void> added = addQueueContents(channel, query, rows); !added)
+        return added;
+    QStringList ids;
+    for (const ConnectorMessage &row : rows)
+        ids += QString::number(row.messageId);
+    const Result<MetaDataRows> columns = channel.metaData(ids.join(u','));
+    if (!columns)
+        return columns.error();
+    for (ConnectorMessage &row : rows)
+        readMetaData(*columns, row);
     return {};
 }
 
@@ -158,30 +164,27 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
 Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &channel,
                                                         const ConnectorMessageQuery &query)
 {
-    SqlTransaction snapshot(channel.connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun.error();
-    Result<std::vector<ConnectorMessage>> rows = queueRows(channel, query);
-    if (!rows || rows->empty())
-        return rows;
-    if (const Result<void> dropped = dropBeyondBytes(channel, query, *rows); !dropped)
-        return dropped.error();
-    if (const Result<void> added = addQueueContents(channel, query, *rows); !added)
-        return Error{added.error().code,
-                     u"channel %1: %2"_s.arg(query.channelId, added.error().message)};
-
-    QStringList ids;
-    for (const ConnectorMessage &row : *rows)
-        ids += QString::number(row.messageId);
-    Result<MetaDataRows> columns = channel.metaData(ids.join(u','));
-    if (!columns)
-        return columns.error();
-    for (ConnectorMessage &row : *rows) {
-        if (const auto found = columns->find({row.messageId, row.metaDataId});
-            found != columns->end())
-            row.metaData = std::move(found->second);
+    // A damaged database page fails a whole query. Halve the range until it ends before the damage
+    // or is one damaged message.
+    for (ConnectorMessageQuery page = query;;) {
+        SqlTransaction snapshot(channel.connection);
+        if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
+            return begun.error();
+        Result<std::vector<ConnectorMessage>> rows = queueRows(channel, page);
+        if (!rows || rows->empty())
+            return rows;
+        const Result<void> filled = fillQueueRows(channel, page, *rows);
+        if (filled)
+            return rows;
+        if (filled.error().code != ErrorCode::Corrupt)
+            return Error{filled.error().code,
+                         u"channel %1: %2"_s.arg(query.channelId, filled.error().message)};
+        if (rows->size() == 1) {
+            rows->front().damage = damageText(filled.error());
+            return rows;
+        }
+        page.limit = int(rows->size() / 2);
     }
-    return rows;
 }
 
 Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataId,

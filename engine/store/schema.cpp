@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
 #include <QVariant>
 
 #include <algorithm>
@@ -51,12 +52,12 @@ CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, s
 CREATE INDEX IF NOT EXISTS d_mm@_status ON d_mm@ (status, message_id) WHERE status IN ('E', 'F', 'P', 'Q');
 CREATE INDEX IF NOT EXISTS d_mm@_queue ON d_mm@ (id, status, server_id, message_id) WHERE status IN ('P', 'Q');
 CREATE TABLE IF NOT EXISTS d_mc@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, content_type INT NOT NULL,
-    data_type VARCHAR(255), is_compressed BOOLEAN NOT NULL DEFAULT FALSE, is_encrypted BOOLEAN NOT NULL DEFAULT FALSE,
-    content BYTES, PRIMARY KEY (message_id, metadata_id, content_type));
-CREATE TABLE IF NOT EXISTS d_mcm@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, PRIMARY KEY (message_id, metadata_id))
-    CLUSTERED;
+    data_type VARCHAR(255), content BYTES, PRIMARY KEY (message_id, metadata_id, content_type));
+CREATE TABLE IF NOT EXISTS d_mcm@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, millrace_encrypted BYTES,
+    PRIMARY KEY (message_id, metadata_id)) CLUSTERED;
+CREATE INDEX IF NOT EXISTS d_mcm@_encrypted ON d_mcm@ (message_id) WHERE millrace_encrypted IS NOT NULL;
 CREATE TABLE IF NOT EXISTS d_ma@ (id VARCHAR(255) NOT NULL, message_id BIGINT NOT NULL, type TEXT, segment_id INT NOT NULL,
-    attachment_size INT NOT NULL, content BYTES, encryption_header TEXT);
+    attachment_size INT NOT NULL, content BYTES);
 CREATE INDEX IF NOT EXISTS d_ma@_message ON d_ma@ (message_id, id, segment_id);
 CREATE TABLE IF NOT EXISTS d_ms@ (metadata_id INT, server_id VARCHAR(36) NOT NULL,
     received BIGINT NOT NULL DEFAULT 0, received_lifetime BIGINT NOT NULL DEFAULT 0,
@@ -69,7 +70,7 @@ INSERT INTO d_msq@ (id) SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM d_msq@);
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
-CREATE TABLE schema_version (version INT NOT NULL);
+CREATE TABLE schema_version (version INT NOT NULL, key_id TEXT);
 CREATE TABLE d_channels (local_channel_id KEY PRIMARY KEY, channel_id VARCHAR(36) NOT NULL UNIQUE);
 CREATE TABLE removed_channels (local_channel_id KEY PRIMARY KEY);
 CREATE TABLE channel (id VARCHAR(36) NOT NULL PRIMARY KEY, name TEXT NOT NULL, revision INT NOT NULL, channel BYTES NOT NULL);
@@ -79,7 +80,7 @@ CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(6
     sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id)) CLUSTERED;
 )sql";
 
-// Early workspaces lack this table, so it is created whenever it is missing.
+// Early workspaces of version 1 lack this table.
 constexpr const char *eventTable = R"sql(
 CREATE TABLE IF NOT EXISTS event (id KEY PRIMARY KEY, date_created BIGINT NOT NULL, name TEXT NOT NULL, event_level VARCHAR(16) NOT NULL,
     outcome VARCHAR(16) NOT NULL, attributes TEXT, user_id INT NOT NULL DEFAULT 0, ip_address VARCHAR(45), server_id VARCHAR(36) NOT NULL);
@@ -90,9 +91,13 @@ CREATE INDEX IF NOT EXISTS event_date ON event (date_created);
 constexpr const char *workspaceChanges2 = R"sql(
 CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
     sequence_id INT NOT NULL, total_size BIGINT NOT NULL, PRIMARY KEY (channel_id, input_id)) CLUSTERED;
-UPDATE schema_version SET version = 2;
+ALTER TABLE schema_version ADD COLUMN key_id TEXT;
 )sql";
 constexpr const char *channelChanges2 = R"sql(
+ALTER TABLE d_mc@ DROP COLUMN is_compressed;
+ALTER TABLE d_mc@ DROP COLUMN is_encrypted;
+ALTER TABLE d_ma@ DROP COLUMN encryption_header;
+ALTER TABLE d_mcm@ ADD COLUMN millrace_encrypted BYTES;
 )sql";
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -114,13 +119,23 @@ Result<std::optional<qint64>> firstNumber(SqlConnection &connection, const QStri
     return std::optional<qint64>(query->value(0).toLongLong());
 }
 
+QStringList tablesCreatedBy(const char *sql)
+{
+    static const QRegularExpression creation(u"CREATE TABLE (?:IF NOT EXISTS )?(\\S+)"_s);
+    const QString text = QString::fromLatin1(sql);
+    QStringList names;
+    for (auto matches = creation.globalMatch(text); matches.hasNext();)
+        names << matches.next().captured(1);
+    return names;
+}
+
 Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const SqlDialect &dialect)
 {
-    std::set<QString> seen{u"MESSAGE_ID"_s, u"METADATA_ID"_s};
+    std::set<QString> seen;
     for (const MetaDataColumn &column : columns) {
         if (column.name.trimmed().isEmpty() || column.name.contains(QChar(u'\0')))
             return Error{ErrorCode::Invalid, u"a custom metadata column has no name"_s};
-        if (!seen.insert(column.name.toUpper()).second)
+        if (isReservedColumnName(column.name) || !seen.insert(column.name.toUpper()).second)
             return Error{ErrorCode::Invalid,
                          u"custom metadata column %1: the name is taken"_s.arg(column.name)};
         if (dialect.maxColumnNameBytes > 0
@@ -139,8 +154,13 @@ QByteArray quoted(const QString &name)
     return '"' + name.toUtf8().replace('"', "\"\"") + '"';
 }
 
-Result<void> checkVersion(SqlConnection &connection)
+Result<int> storedVersion(SqlConnection &connection)
 {
+    const auto allTables = firstNumber(connection, connection.dialect().tableCount);
+    if (!allTables)
+        return allTables.error();
+    if (*allTables == 0)
+        return 0;
     const auto tables = firstNumber(connection,
                                     connection.dialect().tableCountLike.arg(u"schema\\_version"_s));
     if (!tables)
@@ -150,7 +170,7 @@ Result<void> checkVersion(SqlConnection &connection)
     const auto version = firstNumber(connection, u"SELECT max(version) FROM schema_version"_s);
     if (!version)
         return version.error();
-    if (!version->has_value())
+    if (version->value_or(0) < 1)
         return Error{ErrorCode::Corrupt, u"%1 has no version"_s.arg(connection.name())};
     if (**version > currentVersion)
         return Error{ErrorCode::Newer,
@@ -158,32 +178,68 @@ Result<void> checkVersion(SqlConnection &connection)
                      "%2; this version supports %3)"_s.arg(connection.name())
                          .arg(**version)
                          .arg(currentVersion)};
-    return {};
+    return int(**version);
 }
 
-Result<void> prepareWorkspace(SqlConnection &connection)
+Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
-    SqlTransaction transaction(connection); // two programs may start on a new folder at once
-    if (const Result<void> begun = transaction.begin(); !begun)
-        return begun;
-    const auto tables = firstNumber(connection, connection.dialect().tableCount);
-    if (!tables)
-        return tables.error();
-    if (*tables != 0) {
-        if (const Result<void> checked = checkVersion(connection); !checked)
-            return checked;
-        if (const Result<void> made = connection.execute(
-                withTypes(eventTable, connection.dialect()));
-            !made)
-            return made;
-        return transaction.commit();
+    const SqlDialect &dialect = connection.dialect();
+    if (const Result<void> created = connection.execute(withTypes(workspaceTables, dialect)
+                                                        + withTypes(eventTable, dialect));
+        !created)
+        return created;
+    const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
+                                           {currentVersion, keyId});
+    return inserted ? Result<void>() : inserted.error();
+}
+
+Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
+{
+    const auto channels = localChannelIds(connection);
+    if (!channels)
+        return channels.error();
+    const SqlDialect &dialect = connection.dialect();
+    QByteArray sql = withTypes(eventTable, dialect) + withTypes(workspaceChanges2, dialect);
+    for (const auto &[id, local] : *channels) {
+        // channelTables adds the new tables and indexes.
+        for (const char *statements : {channelChanges2, channelTables})
+            sql += withTypes(statements, dialect).replace('@', QByteArray::number(local));
     }
-    const QByteArray sql = withTypes(workspaceTables, connection.dialect())
-        + withTypes(eventTable, connection.dialect()) + "INSERT INTO schema_version VALUES ("
-        + QByteArray::number(currentVersion) + ");";
-    if (const Result<void> made = connection.execute(sql); !made)
-        return made;
-    return transaction.commit();
+    if (const Result<void> altered = connection.execute(sql); !altered)
+        return altered;
+    const auto updated = connection.query(u"UPDATE schema_version SET version = 2, key_id = ?"_s,
+                                          {keyId});
+    return updated ? Result<void>() : updated.error();
+}
+
+Result<QString> storedKeyId(SqlConnection &connection)
+{
+    Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
+    if (!row)
+        return row.error();
+    return row->next() ? row->value(0).toString() : QString();
+}
+
+QStringList workspaceTableNames()
+{
+    return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable);
+}
+
+QStringList channelTableNames(LocalChannelId local)
+{
+    return tablesCreatedBy(channelTables).replaceInStrings(u"@"_s, QString::number(local));
+}
+
+Result<std::map<ChannelId, LocalChannelId>> localChannelIds(SqlConnection &connection)
+{
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT channel_id, local_channel_id FROM d_channels"_s);
+    if (!rows)
+        return rows.error();
+    std::map<ChannelId, LocalChannelId> channels;
+    while (rows->next())
+        channels[rows->value(0).toString()] = rows->value(1).toLongLong();
+    return channels;
 }
 
 Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
@@ -341,7 +397,8 @@ Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection, L
     std::vector<MetaDataColumn> columns;
     while (query->next()) {
         const QString name = query->value(0).toString();
-        if (name != QLatin1String("message_id") && name != QLatin1String("metadata_id"))
+        if (name != QLatin1String("message_id") && name != QLatin1String("metadata_id")
+            && name != QLatin1String("millrace_encrypted"))
             columns.push_back(
                 {name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
     }

@@ -8,7 +8,7 @@
 /// - d_mN: messages
 /// - d_mmN: connector messages
 /// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
-/// - d_mcmN: custom metadata
+/// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals
 /// - d_msqN: the next message ID
@@ -20,22 +20,35 @@
 #include "engine/db/sql_connection.h"
 #include "engine/model/channel_config.h"
 
+#include <map>
 #include <optional>
 #include <vector>
+
+#include <QStringList>
 
 namespace millrace {
 
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 1;
+inline constexpr int currentVersion = 2;
 
-/// Creates the workspace tables in an empty database, or checks an existing one like
-/// checkVersion().
-Result<void> prepareWorkspace(SqlConnection &connection);
-/// Fails with Corrupt if this is not a Millrace database, and with Newer if its schema is too new.
-/// Writes nothing.
-Result<void> checkVersion(SqlConnection &connection);
+/// Returns the schema version, or 0 for an empty database. Fails with Corrupt if this is not a
+/// Millrace database, and with Newer if its schema is too new. Writes nothing.
+Result<int> storedVersion(SqlConnection &connection);
+/// Creates the workspace tables in an empty database. `keyId` identifies the workspace key.
+Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId);
+/// Changes the tables of version 1 into those of version 2. upgradeDatabase() converts the rows.
+Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId);
+/// Returns the SecretKey::id() of the workspace key.
+Result<QString> storedKeyId(SqlConnection &connection);
+
+/// Returns the names of the tables that do not belong to a channel.
+QStringList workspaceTableNames();
+/// Returns the names of one channel's tables.
+QStringList channelTableNames(LocalChannelId local);
+/// Returns the local number of every channel that has tables.
+Result<std::map<ChannelId, LocalChannelId>> localChannelIds(SqlConnection &connection);
 
 /// Returns the channel's local number, or std::nullopt if it has no tables.
 Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,

@@ -2,6 +2,7 @@
 #include "engine/store/search_queries.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_matcher.h"
 #include "engine/store/message_removal.h"
@@ -142,13 +143,19 @@ QString comparisonClause(const ColumnCondition &condition, const QString &column
     return anyCase ? u"lower(%1) = ?"_s.arg(column) : column + u" = ?"_s;
 }
 
-// Keeps the IDs that match. Stops at the first error and adds the message ID to it.
-Result<void> filterIds(std::vector<MessageId> &ids,
+// Keeps the IDs that match. A damaged message never matches, so that it is not deleted or
+// reprocessed by mistake. Any other error ends the search.
+Result<void> filterIds(const ChannelRows &channel, std::vector<MessageId> &ids,
                        const std::function<Result<bool>(MessageId)> &matches)
 {
     std::vector<MessageId> kept;
     for (const MessageId id : ids) {
         const Result<bool> doesMatch = matches(id);
+        if (!doesMatch && doesMatch.error().code == ErrorCode::Corrupt) {
+            Log::warning("store", u"A search skipped a damaged message"_s,
+                         {{"channel", channel.id}, {"message", QString::number(id)}});
+            continue;
+        }
         if (!doesMatch)
             return Error{doesMatch.error().code,
                          u"Message %1: %2"_s.arg(id).arg(doesMatch.error().message)};
@@ -179,7 +186,7 @@ Result<bool> boundByDates(const ChannelRows &channel, MessageQuery &query, Messa
 }
 
 Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery &query,
-                                  QVariantList &values)
+                                  const MessageMatcher &matcher, QVariantList &values)
 {
     QStringList clauses;
     if (query.columns.empty())
@@ -189,7 +196,7 @@ Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery
     if (!columns)
         return columns.error();
     for (const ColumnCondition &condition : query.columns) {
-        if (!MessageMatcher::isEvaluatedInSql(condition))
+        if (!matcher.isEvaluatedInSql(condition))
             continue;
         const QString name = condition.column.toUpper();
         const bool exists = std::any_of(
@@ -212,7 +219,7 @@ Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery
 
 // Returns the IDs that pass the conditions that SQL can evaluate, newest first.
 Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const MessageQuery &query,
-                                          int limit)
+                                          const MessageMatcher &matcher, int limit)
 {
     using enum MessageStatus;
     const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
@@ -245,7 +252,7 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
         sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
     }
     QStringList ofMessage = messageClauses(channel.local, query, values);
-    const Result<QStringList> ofColumns = columnClauses(channel, query, values);
+    const Result<QStringList> ofColumns = columnClauses(channel, query, matcher, values);
     if (!ofColumns)
         return ofColumns.error();
     ofMessage += *ofColumns;
@@ -265,18 +272,17 @@ Result<bool> contentsMatch(const ChannelRows &channel, MessageId messageId,
                            const MessageMatcher &matcher)
 {
     Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s.arg(
-            channel.local)
+        u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local)
             + matcher.contentClause(),
         {messageId});
     if (!rows)
         return rows.error();
     MessageMatcher::ContentScan scan(matcher);
     while (!scan.isDecided() && rows->next()) {
-        const Result<QByteArray> content = contentOf(*rows, 1, 2);
+        const Result<QByteArray> content = contentOf(channel, *rows);
         if (!content)
             return content.error();
-        if (const Result<void> taken = scan.take(ContentType(rows->value(0).toInt()), *content);
+        if (const Result<void> taken = scan.take(ContentType(rows->value(2).toInt()), *content);
             !taken)
             return taken.error();
     }
@@ -293,32 +299,44 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
         const Result<MetaDataRows> columns = channel.metaData(list.join(u','));
         if (!columns)
             return columns.error();
-        const auto columnsMatch = [&](MessageId id) {
+        const auto columnsMatch = [&](MessageId id) -> Result<bool> {
             std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
             for (auto row = columns->lower_bound({id, 0});
-                 row != columns->end() && row->first.first == id; ++row)
-                rows.emplace_back(row->first.second, &row->second);
+                 row != columns->end() && row->first.first == id; ++row) {
+                if (!row->second)
+                    return row->second.error();
+                rows.emplace_back(row->first.second, &*row->second);
+            }
             return matcher.columnsMatch(rows);
         };
-        if (const Result<void> kept = filterIds(ids, columnsMatch); !kept)
+        if (const Result<void> kept = filterIds(channel, ids, columnsMatch); !kept)
             return kept;
     }
     return matcher.readsContents()
-        ? filterIds(ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
+        ? filterIds(channel, ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
         : Result<void>();
 }
 
 Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery query,
                                         size_t limit)
 {
-    const Result<MessageMatcher> matcher = MessageMatcher::of(query);
+    const Result<qint64> lastEncrypted = query.columns.empty()
+        ? Result<qint64>(0)
+        : channel.number(
+              u"SELECT max(message_id) FROM d_mcm%1 WHERE millrace_encrypted IS NOT NULL"_s.arg(
+                  channel.local));
+    if (!lastEncrypted)
+        return lastEncrypted.error();
+    using Columns = MessageMatcher::Columns;
+    const Result<MessageMatcher> matcher = MessageMatcher::of(
+        query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
     if (!matcher)
         return matcher.error();
     const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice)
                                                                              : limit;
     std::vector<MessageId> found;
     for (bool atEnd = false; !atEnd && found.size() < limit;) {
-        Result<std::vector<MessageId>> ids = candidates(channel, query, int(slice));
+        Result<std::vector<MessageId>> ids = candidates(channel, query, *matcher, int(slice));
         if (!ids)
             return ids.error();
         atEnd = ids->size() < slice;

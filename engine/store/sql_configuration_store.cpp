@@ -2,46 +2,85 @@
 #include "engine/store/sql_configuration_store.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
 
 namespace millrace {
 
-Result<std::optional<QString>> selectSetting(SqlConnection &connection, const QString &category,
-                                             const QString &name)
+namespace {
+
+Result<QString> decodeSetting(const ContentCodec &codec, const QString &category,
+                              const QString &name, const QVariant &stored)
+{
+    const Result<QByteArray> value = codec.decode(QByteArray::fromBase64(stored.toByteArray()),
+                                                  RowIdentity::setting(category, name));
+    if (!value)
+        return Error{value.error().code,
+                     u"The stored setting %1/%2 is damaged: %3"_s.arg(category, name,
+                                                                      value.error().message)};
+    return QString::fromUtf8(*value);
+}
+
+} // namespace
+
+Result<void> clearEngineRun(SqlConnection &connection)
+{
+    return connection.execute(
+        "DELETE FROM configuration WHERE category = 'core' AND name = 'engine.run'");
+}
+
+Result<std::optional<QString>> selectSetting(SqlConnection &connection, const ContentCodec &codec,
+                                             const QString &category, const QString &name)
 {
     Result<QSqlQuery> row = connection.query(
         u"SELECT value FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
     if (!row)
         return row.error();
-    return row->next() ? std::optional(row->value(0).toString()) : std::nullopt;
+    if (!row->next())
+        return std::optional<QString>();
+    const Result<QString> value = decodeSetting(codec, category, name, row->value(0));
+    if (!value)
+        return value.error();
+    return std::optional(*value);
 }
 
-Result<void> upsertSetting(SqlConnection &connection, const QString &category, const QString &name,
-                           const QString &value)
+Result<void> upsertSetting(SqlConnection &connection, const ContentCodec &codec,
+                           const QString &category, const QString &name, const QString &value)
 {
+    const Result<QByteArray> stored = codec.encode(
+        value.toUtf8(), RowIdentity::setting(category, name), Protection::Encryption);
+    if (!stored)
+        return stored.error();
     const Result<QSqlQuery> saved = connection.query(
         u"INSERT INTO configuration (category, name, value) VALUES (?, ?, ?)"
         " ON CONFLICT (category, name) DO UPDATE SET value = excluded.value"_s,
-        {category, name, value});
+        {category, name, QString::fromLatin1(stored->toBase64())});
     return saved ? Result<void>() : saved.error();
 }
 
 Result<std::vector<StoredChannel>> SqlConfigurationStore::channels()
 {
     std::vector<StoredChannel> channels;
-    const Result<void> read = m_writers.read(
-        [&channels](SqlConnection &connection) -> Result<void> {
-            Result<QSqlQuery> query = connection.query(
-                u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s);
-            if (!query)
-                return query.error();
-            while (query->next()) {
-                channels.push_back({query->value(0).toString(), query->value(1).toString(),
-                                    query->value(2).toInt(), query->value(3).toByteArray()});
-            }
-            return {};
-        });
+    const Result<void> read = m_writers.read([this, &channels](
+                                                 SqlConnection &connection) -> Result<void> {
+        Result<QSqlQuery> query = connection.query(
+            u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s);
+        if (!query)
+            return query.error();
+        while (query->next()) {
+            const ChannelId id = query->value(0).toString();
+            const QString name = query->value(1).toString();
+            const Result<QByteArray> xml = m_codec.decode(query->value(3).toByteArray(),
+                                                          RowIdentity::channelDefinition(id));
+            if (xml)
+                channels.push_back({id, name, query->value(2).toInt(), *xml});
+            else
+                Log::error("store", u"A stored channel is damaged; it is preserved but not used"_s,
+                           {{"channel", name}, {"reason", xml.error().message}});
+        }
+        return {};
+    });
     if (!read)
         return read.error();
     return channels;
@@ -49,11 +88,15 @@ Result<std::vector<StoredChannel>> SqlConfigurationStore::channels()
 
 Result<void> SqlConfigurationStore::saveChannel(const StoredChannel &channel)
 {
+    const Result<QByteArray> xml = m_codec.encode(
+        channel.xml, RowIdentity::channelDefinition(channel.id), Protection::Encryption);
+    if (!xml)
+        return xml.error();
     return write(
         u"INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT "
         "(id) DO UPDATE"
         " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"_s,
-        {channel.id, channel.name, channel.revision, channel.xml});
+        {channel.id, channel.name, channel.revision, *xml});
 }
 
 Result<void> SqlConfigurationStore::removeStoredChannel(const ChannelId &id)
@@ -66,8 +109,8 @@ Result<std::optional<QString>> SqlConfigurationStore::setting(const QString &cat
 {
     std::optional<QString> value;
     const Result<void> read = m_writers.read(
-        [&category, &name, &value](SqlConnection &connection) -> Result<void> {
-            const auto selected = selectSetting(connection, category, name);
+        [this, &category, &name, &value](SqlConnection &connection) -> Result<void> {
+            const auto selected = selectSetting(connection, m_codec, category, name);
             if (!selected)
                 return selected.error();
             value = *selected;
@@ -81,16 +124,21 @@ Result<std::optional<QString>> SqlConfigurationStore::setting(const QString &cat
 Result<std::map<QString, QString>> SqlConfigurationStore::settings(const QString &category)
 {
     std::map<QString, QString> values;
-    const Result<void> read = m_writers.read(
-        [&category, &values](SqlConnection &connection) -> Result<void> {
-            Result<QSqlQuery> query = connection.query(
-                u"SELECT name, value FROM configuration WHERE category = ?"_s, {category});
-            if (!query)
-                return query.error();
-            while (query->next())
-                values[query->value(0).toString()] = query->value(1).toString();
-            return {};
-        });
+    const Result<void> read = m_writers.read([this, &category,
+                                              &values](SqlConnection &connection) -> Result<void> {
+        Result<QSqlQuery> query = connection.query(
+            u"SELECT name, value FROM configuration WHERE category = ?"_s, {category});
+        if (!query)
+            return query.error();
+        while (query->next()) {
+            const QString name = query->value(0).toString();
+            const Result<QString> value = decodeSetting(m_codec, category, name, query->value(1));
+            if (!value)
+                return value.error();
+            values[name] = *value;
+        }
+        return {};
+    });
     if (!read)
         return read.error();
     return values;
@@ -105,7 +153,7 @@ Result<void> SqlConfigurationStore::saveSetting(const QString &category, const Q
                                                 const QString &value)
 {
     return m_writers.write([&](SqlConnection &connection) {
-        return upsertSetting(connection, category, name, value);
+        return upsertSetting(connection, m_codec, category, name, value);
     });
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/store/configuration_store.h"
+#include "engine/store/content_codec.h"
 
 #include <QVariant>
 
@@ -11,19 +12,26 @@ class SqlConnection;
 class WriterPool;
 
 /// Reads a setting directly from `connection`. Returns std::nullopt if it is not set.
-Result<std::optional<QString>> selectSetting(SqlConnection &connection, const QString &category,
-                                             const QString &name);
+Result<std::optional<QString>> selectSetting(SqlConnection &connection, const ContentCodec &codec,
+                                             const QString &category, const QString &name);
 /// Inserts or replaces a setting directly on `connection`.
-Result<void> upsertSetting(SqlConnection &connection, const QString &category, const QString &name,
-                           const QString &value);
+Result<void> upsertSetting(SqlConnection &connection, const ContentCodec &codec,
+                           const QString &category, const QString &name, const QString &value);
+/// Removes the setting that marks the database as being in use by an engine.
+Result<void> clearEngineRun(SqlConnection &connection);
 
-/// Keeps channel definitions and settings in the `channel` and `configuration` tables. Thread-safe.
-/// Each call blocks, briefly pauses message writes, and can fail with Io, Busy or Corrupt.
+/// Keeps channel definitions and settings in the `channel` and `configuration` tables. All values
+/// are encrypted, because any of them, even a script, can contain a password.
+///
+/// Thread-safe. Each call blocks, briefly pauses message writes, and can fail with Io, Busy or
+/// Corrupt.
 class SqlConfigurationStore final : public ConfigurationStore
 {
 public:
     /// `writers` must outlive the store.
-    explicit SqlConfigurationStore(WriterPool &writers) : m_writers(writers) {}
+    SqlConfigurationStore(WriterPool &writers, ContentCodec codec)
+        : m_writers(writers), m_codec(std::move(codec))
+    {}
 
     Result<std::vector<StoredChannel>> channels() override;
     Result<void> saveChannel(const StoredChannel &channel) override;
@@ -38,6 +46,7 @@ private:
     Result<void> write(const QString &sql, const QVariantList &values);
 
     WriterPool &m_writers;
+    const ContentCodec m_codec;
 };
 
 } // namespace millrace

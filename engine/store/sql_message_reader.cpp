@@ -170,7 +170,7 @@ Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId)
         return local.error();
     if (!local->has_value())
         return Error{ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
-    return ChannelRows{*m_connection, channelId, **local, m_serverId};
+    return ChannelRows{*m_connection, m_codec, channelId, **local, m_serverId};
 }
 
 Result<void> SqlMessageReader::connect()
@@ -182,7 +182,7 @@ Result<void> SqlMessageReader::connect()
                                                                         DatabaseAccess::ReadOnly);
     if (!opened)
         return opened.error();
-    const auto serverId = selectSetting(**opened, u"core"_s, u"server.id"_s);
+    const auto serverId = selectSetting(**opened, m_codec, u"core"_s, u"server.id"_s);
     if (!serverId)
         return serverId.error();
     m_serverId = serverId->value_or(QString());

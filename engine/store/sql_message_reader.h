@@ -15,7 +15,9 @@ class SqlMessageReader final : public MessageReader
 {
 public:
     /// `database` is a path or URI, as for SqlConnection::open().
-    explicit SqlMessageReader(QString database) : m_database(std::move(database)) {}
+    SqlMessageReader(QString database, ContentCodec codec)
+        : m_database(std::move(database)), m_codec(std::move(codec))
+    {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
                                                 MessageId upTo) override;
@@ -49,6 +51,7 @@ private:
     Result<void> connect();
 
     const QString m_database;
+    const ContentCodec m_codec;
     std::unique_ptr<SqlConnection> m_connection;
     QString m_serverId;
 };

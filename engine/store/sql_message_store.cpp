@@ -11,7 +11,9 @@
 #include "engine/store/schema.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
+#include "engine/store/upgrade.h"
 
+#include <QDateTime>
 #include <QFileInfo>
 #include <QUuid>
 #include <QVariant>
@@ -29,34 +31,102 @@ Error notOpen(const ChannelId &channelId)
     return {ErrorCode::NotFound, u"channel %1 is not open in the store"_s.arg(channelId)};
 }
 
+Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreOptions &options)
+{
+    KeyLocation location = options.key;
+    if (location.folder.isEmpty() && connection.isSqlite())
+        location.folder = QFileInfo(options.database).path();
+    const Result<int> version = Schema::storedVersion(connection);
+    if (!version)
+        return version.error();
+    if (*version == Schema::currentVersion) {
+        const Result<QString> keyId = Schema::storedKeyId(connection);
+        return keyId ? location.find(*keyId) : Result<SecretKey>(keyId.error());
+    }
+    if (options.access == DatabaseAccess::ReadOnly) {
+        return *version == 0
+            ? Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())}
+            : Error{ErrorCode::Invalid,
+                    u"%1 must be upgraded before it can be read"_s.arg(connection.name())};
+    }
+    const Result<SecretKey> key = location.findOrCreate();
+    if (!key)
+        return key;
+    const Result<void> upgraded = upgradeDatabase(connection, *version, ContentCodec(*key));
+    return upgraded ? key : Result<SecretKey>(upgraded.error());
+}
+
+struct InspectedDatabase
+{
+    ContentCodec codec;
+    bool hasLostLog = false; // No engine closed it, yet it has no write-ahead log.
+};
+
+// Uses a connection of its own, because a keyring must be called on the opening thread.
+Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
+{
+    const bool hadLog = QFileInfo::exists(QFileInfo(options.database).canonicalFilePath()
+                                          + u"-wal"_s);
+    const auto opened = SqlConnection::open(options.database, options.access);
+    if (!opened)
+        return opened.error();
+    SqlConnection &connection = **opened;
+    if (options.access == DatabaseAccess::ReadWrite) {
+        if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive);
+            !locked)
+            return locked.error();
+    }
+    const Result<SecretKey> key = prepareSchemaAndKey(connection, options);
+    if (!key)
+        return key.error();
+    const ContentCodec codec(*key);
+    const auto run = selectSetting(connection, codec, u"core"_s, u"engine.run"_s);
+    return InspectedDatabase{codec, connection.isSqlite() && !hadLog && run && run->has_value()};
+}
+
+void reportLostLog(SqlMessageStore &store)
+{
+    const QString text =
+        u"The database was not closed and its write-ahead log is missing. If it was copied from a running engine, it may lack recent messages; use \"millrace backup\" instead"_s;
+    Log::warning("store", text, {{"database", store.database()}});
+    ServerEvent event;
+    event.time = QDateTime::currentMSecsSinceEpoch();
+    event.name = u"Write-ahead log missing"_s;
+    event.level = EventLevel::Warning;
+    event.attributes.insert(u"reason"_s, text);
+    (void)store.eventStore().appendEvents({event}); // A read-only store can only log it.
+}
+
 // Claims the database for this engine, which allocates message IDs in memory, and returns the
-// server ID. Each connection holds a lock. The run ID is recorded too, so that an engine that lost
-// all its connections cannot resume after another one has started.
-Result<QString> claimDatabase(SqlConnection &connection, const QString &runId)
+// server ID. Each connection holds a lock. The run ID is recorded too, so that an engine that
+// lost all its connections cannot resume after another one has started.
+Result<QString> claimDatabase(SqlConnection &connection, const ContentCodec &codec,
+                              const QString &runId)
 {
     Result<void> state = connection.lock(SqlConnection::EngineLock::Exclusive);
-    if (state)
-        state = Schema::prepareWorkspace(connection);
     if (!state)
         return state.error();
-    const auto stored = selectSetting(connection, u"core"_s, u"server.id"_s);
+    const auto stored = selectSetting(connection, codec, u"core"_s, u"server.id"_s);
     if (!stored)
         return stored.error();
     const QString serverId = stored->value_or(QUuid::createUuid().toString(QUuid::WithoutBraces));
     if (!stored->has_value())
-        state = upsertSetting(connection, u"core"_s, u"server.id"_s, serverId);
+        state = upsertSetting(connection, codec, u"core"_s, u"server.id"_s, serverId);
     if (state)
-        state = upsertSetting(connection, u"core"_s, u"engine.run"_s, runId);
+        state = upsertSetting(connection, codec, u"core"_s, u"engine.run"_s, runId);
+    if (state && connection.isSqlite()) // Lets inspectDatabase() recognize a copy of the main file.
+        state = connection.execute("PRAGMA wal_checkpoint(PASSIVE)");
     if (state)
         state = connection.lock(SqlConnection::EngineLock::Shared);
     return state ? Result<QString>(serverId) : state.error();
 }
 
-Result<void> confirmClaim(SqlConnection &connection, const QString &runId)
+Result<void> confirmClaim(SqlConnection &connection, const ContentCodec &codec,
+                          const QString &runId)
 {
     if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
         return locked;
-    const auto owner = selectSetting(connection, u"core"_s, u"engine.run"_s);
+    const auto owner = selectSetting(connection, codec, u"core"_s, u"engine.run"_s);
     if (!owner)
         return owner.error();
     if (*owner != runId) {
@@ -158,39 +228,55 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
 {
+    const Result<InspectedDatabase> inspected = inspectDatabase(options);
+    if (!inspected)
+        return inspected.error();
+    const ContentCodec &codec = inspected->codec;
+
     WriterOptions pool;
     pool.database = options.database;
     pool.access = options.access;
     pool.threadName = u"Store Writer"_s;
     pool.createHandler = [] { return std::make_unique<BatchHandler>(); };
     QByteArray serverId; // Set before WriterPool::start() returns.
-    if (options.access == DatabaseAccess::ReadOnly) {
-        pool.initialize = pool.attach = Schema::checkVersion;
-    } else {
+    if (options.access == DatabaseAccess::ReadWrite) {
         const QString runId = QUuid::createUuid().toString(QUuid::WithoutBraces);
-        pool.initialize = [runId, &serverId](SqlConnection &connection) -> Result<void> {
-            const Result<QString> claimed = claimDatabase(connection, runId);
+        pool.initialize = [codec, runId, &serverId](SqlConnection &connection) -> Result<void> {
+            const Result<QString> claimed = claimDatabase(connection, codec, runId);
             if (!claimed)
                 return claimed.error();
             serverId = claimed->toUtf8();
             return {};
         };
-        pool.attach = [runId](SqlConnection &connection) {
-            return confirmClaim(connection, runId);
+        pool.attach = [codec, runId](SqlConnection &connection) {
+            return confirmClaim(connection, codec, runId);
         };
         pool.idleWork = freeRemovedTables;
     }
     auto writers = WriterPool::start(std::move(pool));
     if (!writers)
         return writers.error();
-    return std::unique_ptr<SqlMessageStore>(
-        new SqlMessageStore(options, std::move(*writers), serverId));
+    std::unique_ptr<SqlMessageStore> store(
+        new SqlMessageStore(options, std::move(*writers), serverId, codec));
+    if (inspected->hasLostLog)
+        reportLostLog(*store);
+    return store;
+}
+
+bool SqlMessageStore::needsUpgrade(const QString &database)
+{
+    const auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
+    if (!connection)
+        return false;
+    const Result<int> version = Schema::storedVersion(**connection);
+    return version && *version > 0 && *version < Schema::currentVersion;
 }
 
 SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
-                                 QByteArray serverId)
-    : m_options(std::move(options)), m_serverId(std::move(serverId)), m_writers(std::move(writers)),
-      m_configuration(*m_writers), m_events(*m_writers, m_serverId)
+                                 QByteArray serverId, ContentCodec codec)
+    : m_options(std::move(options)), m_serverId(std::move(serverId)), m_codec(std::move(codec)),
+      m_writers(std::move(writers)), m_configuration(*m_writers, m_codec),
+      m_events(*m_writers, m_serverId)
 {}
 
 QString SqlMessageStore::databaseVersion()
@@ -198,7 +284,12 @@ QString SqlMessageStore::databaseVersion()
     return SqliteConnection::version();
 }
 
-SqlMessageStore::~SqlMessageStore() = default;
+SqlMessageStore::~SqlMessageStore()
+{
+    // A failure only causes a needless warning from reportLostLog() at the next start.
+    if (!SqlConnection::isAddress(m_options.database))
+        (void)m_writers->write(clearEngineRun);
+}
 
 Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
                                           const std::vector<MetaDataColumn> &columns)
@@ -235,7 +326,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
             if (const Result<void> committed = transaction.commit(); !committed)
                 return committed;
             channel->tables = std::make_shared<const ChannelTables>(
-                ChannelTables{*local, *stored, m_serverId});
+                ChannelTables{*local, *stored, m_serverId, channelId, m_codec});
             const std::unique_lock lock(m_mutex);
             m_channels[channelId] = channel;
             m_closedStatistics.erase(channelId);
@@ -299,7 +390,7 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 
         if (const std::shared_ptr<OpenChannel> channel = openedChannel(channelId))
             channel->tables = std::make_shared<const ChannelTables>(
-                ChannelTables{*local, *columns, m_serverId});
+                ChannelTables{*local, *columns, m_serverId, channelId, m_codec});
         changeStatistics(channelId, [](ChannelStatistics &statistics) {
             for (auto &[connector, row] : statistics.connectors)
                 takeFromQueue(statistics, connector, row.current.queued);
@@ -383,7 +474,7 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
     if (!channel)
         return GroupWriter::failed(notOpen(batch.channelId()));
     return m_writers->submit(
-        std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability));
+        std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability, m_codec));
 }
 
 Result<void> SqlMessageStore::wait(const CommitTicket &ticket)
@@ -465,7 +556,7 @@ void SqlMessageStore::changeStatistics(const ChannelId &channelId,
 
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
-    return std::make_unique<SqlMessageReader>(m_options.database);
+    return std::make_unique<SqlMessageReader>(m_options.database, m_codec);
 }
 
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/store/key_location.h"
 #include "engine/store/message_store.h"
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/sql_event_store.h"
@@ -19,6 +20,7 @@ struct SqlStoreOptions
     /// of an existing database that is empty or belongs to Millrace.
     QString database;
     DatabaseAccess access = DatabaseAccess::ReadWrite;
+    KeyLocation key = {}; ///< For SQLite, its folder defaults to that of the database.
 };
 
 /// Implements MessageStore on SQLite or PostgreSQL, and owns the workspace's write connections.
@@ -29,15 +31,22 @@ struct SqlStoreOptions
 class SqlMessageStore final : public MessageStore
 {
 public:
-    /// Opens the database and, for ReadWrite, creates its tables. Requires a QCoreApplication.
-    /// Fails with NotFound (ReadOnly and no such file), Io, Busy (locked, or used by another
-    /// engine), Corrupt (not a Millrace database) or Newer.
+    /// Opens the database and, for ReadWrite, creates or upgrades its tables. Requires a
+    /// QCoreApplication. Fails with NotFound (ReadOnly and no such file), Io, Busy (locked, or used
+    /// by another engine), Corrupt (not a Millrace database), Invalid (wrong or missing key, or
+    /// ReadOnly and in need of an upgrade) or Newer.
     static Result<std::unique_ptr<SqlMessageStore>> open(const SqlStoreOptions &options);
     ~SqlMessageStore() override;
 
+    /// Returns whether an older version wrote `database`. Returns false if it cannot be read.
+    static bool needsUpgrade(const QString &database);
     /// Returns the version of the SQLite library.
     static QString databaseVersion();
 
+    /// Returns the path or URI of the database.
+    const QString &database() const { return m_options.database; }
+    /// Returns the workspace key.
+    const SecretKey &key() const { return m_codec.key(); }
     /// Returns the channel definitions and settings in the same database.
     ConfigurationStore &configuration() { return m_configuration; }
     /// Returns the event log in the same database.
@@ -61,7 +70,7 @@ public:
 
 private:
     SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
-                    QByteArray serverId);
+                    QByteArray serverId, ContentCodec codec);
     std::shared_ptr<OpenChannel> openedChannel(const ChannelId &channelId) const;
     // Changes the in-memory counters of a channel, open or not. Call it only from a task.
     void changeStatistics(const ChannelId &channelId,
@@ -69,6 +78,7 @@ private:
 
     const SqlStoreOptions m_options;
     const QByteArray m_serverId;
+    const ContentCodec m_codec;
     mutable std::shared_mutex m_mutex; // Guards the two maps.
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;

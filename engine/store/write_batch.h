@@ -74,7 +74,8 @@ public:
     /// Stores or clears the errors of the given kinds. Other kinds are untouched, because the
     /// receiving thread and the source queue may write a source's errors concurrently.
     void storeErrors(const ConnectorMessage &owner, ErrorKinds kinds = allErrorKinds);
-    /// Stores the custom metadata. Null values do not overwrite stored ones.
+    /// Stores the custom metadata. Null values do not overwrite stored ones, unless those are
+    /// encrypted: then `owner` must have all its values.
     void storeMetaData(const ConnectorMessage &owner);
     /// Stores the status and moves the count from `previous` to it. The batch fails with NotFound
     /// if the connector message is missing.
@@ -158,7 +159,7 @@ public:
         ContentType type;
         QByteArray content;
         QString dataType;
-        bool isCompressed;
+        bool isEncoded; ///< The store has replaced `content` with its stored form.
     };
     struct DeleteContent
     {

@@ -101,7 +101,6 @@ private Q_SLOTS:
     void contentIsRemovedOnCompletion();
     void nothingIsSentOrAnsweredWhenTheDiskIsFull();
     void aGapIsNeverMarkedProcessed();
-    void encryptionIsRefusedNotIgnored();
     void aDeliveryErrorIsStored();
     void sendingToItselfIsRefusedNotBlocked();
     void sendersAreServedInArrivalOrder();
@@ -529,16 +528,6 @@ void TestMessagePath::nothingIsSentOrAnsweredWhenTheDiskIsFull()
     disk->full = false; // Processing resumes without a restart.
     QVERIFY(h.dispatch("y"));
     QCOMPARE(calls.load(), 1);
-}
-
-void TestMessagePath::encryptionIsRefusedNotIgnored()
-{
-    PipelineHarness h;
-    h.config.document.set("properties/encryptAttachments", "true");
-    const auto deployed = h.deploy();
-    QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.contains(QLatin1String("encryptAttachments")),
-             qPrintable(deployed.error().message));
 }
 
 // If a briefly full disk loses the chains' writes, the message must not be marked as processed.

@@ -103,6 +103,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
     {QRegularExpression("^CLI/"), "app/command_line.cpp"},
+    {QRegularExpression("^qt6keychain/"), "app/desktop_keyring.cpp"},
     {QRegularExpression("^curl/"), "engine/net/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},

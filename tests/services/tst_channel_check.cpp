@@ -114,10 +114,10 @@ Edit destinationSetting(size_t row, const char *path, const QByteArray &value)
 QByteArray written(const ChannelProblem &problem)
 {
     static const QByteArrayList kinds{
-        "Name",        "Storage",   "Encryption",  "ConnectorType", "DataType", "Property",
-        "Attachments", "Batch",     "Step",        "Script",        "File",     "Folder",
-        "Dependency",  "PortClash", "Destination", "TargetChannel", "Response", "Variable",
-        "Word",        "Function",  "Unreachable", "Setting",       "Pruning"};
+        "Name",      "Storage",     "ConnectorType", "DataType", "Property", "Attachments",
+        "Batch",     "Step",        "Script",        "File",     "Folder",   "Dependency",
+        "PortClash", "Destination", "TargetChannel", "Response", "Variable", "Word",
+        "Function",  "Unreachable", "Setting",       "Pruning"};
     static const QByteArrayList parts{
         "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
         "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
@@ -246,8 +246,6 @@ void TestChannelCheck::finds_data()
             destination(c, 0).set("properties/destinationConnectorProperties/queueEnabled", "true");
         },
         {"Error Storage 1 Storage :0"}, "Destination 1 \"to file\": the destination queue is on");
-    row("encryption", setting("properties/encryptData", "true"),
-        {"Error Encryption - Storage encryptData:0"}, "requires encryption");
     row("an unknown connector", destinationSetting(1, "transportName", "Fax Sender"),
         {"Error ConnectorType 2 Properties :0"}, "no connector named \"Fax Sender\"");
     row("an unknown data type", setting("sourceConnector/transformer/outboundDataType", "FHIR"),

@@ -131,7 +131,9 @@ private:
     {
         m_engine.reset();
         const auto database = workspaceDatabase(m_folder->filePath(u"data"_s), {});
-        auto store = database ? SqlMessageStore::open({*database}) : database.error();
+        auto store = database
+            ? SqlMessageStore::open({.database = *database, .key = {m_folder->filePath(u"data"_s)}})
+            : database.error();
         if (!store)
             qFatal("%s", qPrintable(store.error().message));
         return std::move(*store);

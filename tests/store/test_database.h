@@ -49,6 +49,11 @@ public:
 
     /// Returns the file path or URL of the database.
     const QString &current() const { return m_current; }
+    /// Returns the options that open the database with a key in folder().
+    SqlStoreOptions options(DatabaseAccess access = DatabaseAccess::ReadWrite) const
+    {
+        return {m_current, access, {m_folder->path()}};
+    }
     /// Returns the value for EngineOptions::database.
     QString address() const { return isPostgres() ? m_current : QString(); }
     bool isPostgres() const { return m_kind == Kind::Postgres; }

@@ -55,7 +55,7 @@ void TestAttachments::init()
     m_reader.reset();
     m_store.reset();
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {}));
@@ -67,13 +67,16 @@ std::vector<std::pair<int, qint64>> TestAttachments::segments(MessageId messageI
 {
     std::vector<std::pair<int, qint64>> found;
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
-    auto rows = (*connection)
-                    ->query(
-                        u"SELECT segment_id, attachment_size FROM d_ma1 WHERE message_id = ? AND"
-                        " attachment_size = length(content) ORDER BY segment_id"_s,
-                        {messageId});
-    while (rows->next())
-        found.emplace_back(rows->value(0).toInt(), rows->value(1).toLongLong());
+    auto rows =
+        (*connection)
+            ->query(u"SELECT segment_id, attachment_size, content FROM d_ma1 WHERE message_id = ?"
+                    " ORDER BY segment_id"_s,
+                    {messageId});
+    while (rows->next()) {
+        const qint64 size = rows->value(1).toLongLong();
+        if (size == ContentCodec::originalSize(rows->value(2).toByteArray()))
+            found.emplace_back(rows->value(0).toInt(), size);
+    }
     return found;
 }
 
@@ -229,4 +232,5 @@ MILLRACE_TEST(TestAttachments)
 
 } // namespace tst_attachments
 
+#include "engine/store/content_codec.h"
 #include "tst_attachments.moc"

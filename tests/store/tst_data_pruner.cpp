@@ -77,7 +77,7 @@ StorageSettings development()
 void TestDataPruner::init()
 {
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));

@@ -87,15 +87,6 @@ private Q_SLOTS:
         QCOMPARE(events->back().id, qint64(4));
     }
 
-    void anOldWorkspaceGetsItsTable()
-    {
-        m_store.reset();
-        QVERIFY((*SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite))
-                    ->execute("DROP TABLE event"));
-        open(DatabaseAccess::ReadWrite);
-        QVERIFY(m_store->eventStore().appendEvents({at(1)}));
-    }
-
     void readOnlyReadsAndWritesNothing()
     {
         QVERIFY(m_store->eventStore().appendEvents({at(1000)}));
@@ -130,7 +121,7 @@ private:
     void open(DatabaseAccess access)
     {
         m_store.reset(); // one engine at a time
-        auto opened = SqlMessageStore::open({m_databases.current(), access});
+        auto opened = SqlMessageStore::open(m_databases.options(access));
         if (!opened)
             qFatal("%s", qPrintable(opened.error().message));
         m_store = std::move(*opened);

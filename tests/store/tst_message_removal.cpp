@@ -102,7 +102,7 @@ void TestMessageRemoval::cleanup()
 void TestMessageRemoval::open()
 {
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
 }

@@ -34,6 +34,14 @@ ColumnCondition column(const char *name, Comparison comparison, Value value,
     return {QString::fromUtf8(name), comparison, std::move(value), {}, Qt::CaseInsensitive, wanted};
 }
 
+std::vector<MetaDataColumn> sampleColumns()
+{
+    return {{u"MRN"_s, MetaDataColumnType::String, {}},
+            {u"WEIGHT"_s, MetaDataColumnType::Number, {}},
+            {u"URGENT"_s, MetaDataColumnType::Boolean, {}},
+            {u"ADMITTED"_s, MetaDataColumnType::Timestamp, {}}};
+}
+
 Value words(const char *utf8)
 {
     return QString::fromUtf8(utf8);
@@ -51,13 +59,15 @@ private Q_SLOTS:
     void finds();
     void findsByColumns();
     void findsByContents();
+    void findsEncryptedMessages();
+    void findsTheSameInARestoredBackup();
     void slicesReportEndOfDateRange();
     void badPatternIsAnError();
     void aPatternThatNeedsTooMuchIsAnError();
     void recognizesSearchQueries();
 
 private:
-    void fill();
+    void fill(EncryptionSettings encryption = {});
     Ids find(const MessageQuery &query);
     Ids find(std::vector<ColumnCondition> columns);
     Ids find(std::vector<ContentCondition> contents, std::vector<MetaDataId> connectors = {});
@@ -70,14 +80,10 @@ void TestMessageSearch::init()
 {
     m_store.reset();
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
-    QVERIFY_OK(m_store->openChannel(channelA,
-                                    {{u"MRN"_s, MetaDataColumnType::String, {}},
-                                     {u"WEIGHT"_s, MetaDataColumnType::Number, {}},
-                                     {u"URGENT"_s, MetaDataColumnType::Boolean, {}},
-                                     {u"ADMITTED"_s, MetaDataColumnType::Timestamp, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, sampleColumns()));
     fill();
 }
 
@@ -88,7 +94,7 @@ void TestMessageSearch::init()
 //   4  T, Q               MRN Ärger 50%                                        an attachment, 1
 //   attempt 5  R, not processed   no columns 6  T, S               MRN ABC        weight -1
 //   original 2
-void TestMessageSearch::fill()
+void TestMessageSearch::fill(EncryptionSettings encryption)
 {
     using enum MessageStatus;
     struct Sample
@@ -123,7 +129,7 @@ void TestMessageSearch::fill()
     };
     MessageId id = 0;
     for (const Sample &sample : samples) {
-        WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
+        WriteBatch batch(channelA, {.encryption = encryption});
         ConnectorMessage source = connectorMessage(++id, 0), destination = connectorMessage(id, 1);
         batch.insertMessage(id, 100 * id,
                             id == 3       ? std::optional<MessageId>(1)
@@ -341,6 +347,41 @@ void TestMessageSearch::findsByContents()
     QCOMPARE(find({pattern("lab [12]", {Sent}, Wanted::Absent), text("lab")}), (Ids{6, 4}));
 }
 
+void TestMessageSearch::findsEncryptedMessages()
+{
+    QVERIFY_OK(m_store->removeAllMessages(channelA));
+    fill({true, true, true});
+    QCOMPARE(m_databases.number(u"SELECT count(\"MRN\") FROM d_mcm2"_s), 0);
+    findsByColumns();
+    findsByContents();
+}
+
+void TestMessageSearch::findsTheSameInARestoredBackup()
+{
+    const auto proceed = [] { return Result<void>(); };
+    const auto cancel = [] { return Result<void>(Error{ErrorCode::Stopped, {}}); };
+    const QTemporaryDir backup;
+    const QString workspace = m_databases.folder().path();
+    QVERIFY(!writeBackup(workspace, m_databases.current(), backup.path(), cancel));
+    QVERIFY_OK(writeBackup(workspace, m_databases.current(), backup.path(), proceed));
+    m_store.reset();
+    NEW_DATABASE(m_databases);
+    QVERIFY_OK(
+        restoreBackup(backup.path(), m_databases.folder().path(), m_databases.address(), proceed));
+    auto opened = SqlMessageStore::open(m_databases.options());
+    QVERIFY_OK(opened);
+    m_store = std::move(opened).value();
+    QVERIFY_OK(m_store->openChannel(channelA, sampleColumns()));
+    const auto report = checkDatabase(m_store->database(), m_store->key(), proceed);
+    QVERIFY_OK(report);
+    QCOMPARE(report->problems, QStringList());
+    QCOMPARE(report->messages, 6);
+    QCOMPARE(m_store->statistics(channelA).channel.lifetime.received, 6);
+    findsByColumns();
+    findsByContents();
+    finds(); // Last, because it adds a message.
+}
+
 void TestMessageSearch::slicesReportEndOfDateRange()
 {
     MessageQuery query = everythingOf(channelA);
@@ -425,4 +466,6 @@ MILLRACE_TEST(TestMessageSearch)
 
 } // namespace tst_message_search
 
+#include "engine/store/backup.h"
+#include "engine/store/database_check.h"
 #include "tst_message_search.moc"

@@ -117,7 +117,7 @@ void TestMessageStore::cleanup()
 void TestMessageStore::reopen()
 {
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::String, {}}}));
@@ -722,7 +722,7 @@ void TestMessageStore::countersOfDisabledModeReachTheDatabase()
 
     // Without a close they follow within about a second.
     QVERIFY_OK(commit(received(2, "raw", channelA, StorageMode::Disabled)));
-    auto beside = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadOnly});
+    auto beside = SqlMessageStore::open(m_databases.options(DatabaseAccess::ReadOnly));
     QVERIFY_OK(beside);
     QTRY_COMPARE_WITH_TIMEOUT((*beside)->statistics(channelA).channel.current.received, 2,
                               pollTimeoutMs);
@@ -917,7 +917,7 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     // The number stays reserved until the tables are dropped. An interrupted removal resumes on
     // reopening.
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelB, {}));

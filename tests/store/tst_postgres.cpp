@@ -51,12 +51,13 @@ private:
     Result<std::unique_ptr<SqlMessageStore>> open(
         DatabaseAccess access = DatabaseAccess::ReadWrite) const
     {
-        return SqlMessageStore::open({m_address, access});
+        return SqlMessageStore::open({m_address, access, {m_keyFolder.path()}});
     }
     qint64 number(const QString &sql) const { return m_server->run(m_address, sql)->toLongLong(); }
 
     std::unique_ptr<PostgresServer> m_server;
     QString m_address;
+    QTemporaryDir m_keyFolder;
     std::unique_ptr<SqlMessageStore> m_store;
 };
 

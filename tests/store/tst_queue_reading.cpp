@@ -71,7 +71,7 @@ ConnectorMessageQuery queueOf(MetaDataId connector, MessageStatus status = Messa
 void TestQueueReading::init()
 {
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(m_databases.options());
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));

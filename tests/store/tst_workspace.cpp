@@ -339,7 +339,8 @@ void TestWorkspace::folderRemembersItsDatabase()
     QVERIFY(other.error().message.contains(address));
 
     QVERIFY(QFile::remove(m_folder->filePath(u"database"_s)));
-    QVERIFY_OK(saveWorkspaceDatabase(folder, path())); // SQLite needs no note
+    QVERIFY_OK(saveWorkspaceDatabase(folder, path()));
+    QCOMPARE(workspaceDatabase(folder, {}).error().code, ErrorCode::Corrupt); // It is missing.
     makeDatabaseWithOneMessage();
     QCOMPARE(*workspaceDatabase(folder, {}), path());
     QCOMPARE(workspaceDatabase(folder, address).error().code,

@@ -121,9 +121,13 @@ void tst_CrashRecovery::editAndKill()
             m_acknowledged = number;
         }
     });
-    const auto isCopied = [this] {
+    const SecretKey recoveryKey =
+        Engine::open({m_folder, EngineOptions::Access::ReadOnly}).value()->recoveryKey();
+    const auto isCopied = [this, &recoveryKey] {
         QFile file(recoveryFile());
-        return file.open(QIODevice::ReadOnly) && file.readAll().contains(sentence.toUtf8());
+        const QByteArray stored = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        const Result<QByteArray> copy = recoveryKey.decryptText(stored);
+        return copy && copy->contains(sentence.toUtf8()) && !stored.contains(sentence.toUtf8());
     };
     const bool isReady = QTest::qWaitFor(isCopied, pollTimeoutMs)
         && m_acknowledged.waitForAtLeast(20);

@@ -300,6 +300,9 @@ bool PowerLossVfs::saveAfterPowerLoss(const QString &folder, const QString &targ
         if (!file.open(QIODevice::WriteOnly) || file.write(state.synced) != state.synced.size())
             return false;
     }
+    // The key file is synced before the database refers to it.
+    const QLatin1String key("millrace.key");
+    QFile::copy(QDir(folder).filePath(key), QDir(target).filePath(key));
     return !atThisMoment.empty();
 }
 

@@ -52,7 +52,8 @@ private Q_SLOTS:
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
     }
     void cleanup() { m_documents.reset(); }
 
@@ -166,7 +167,8 @@ private Q_SLOTS:
         }
         // Simulate a restart after a crash.
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         const auto recoveries = m_documents->recoveries();
         QCOMPARE(recoveries.size(), size_t(1));
         QCOMPARE(recoveries.front().channelId, m_id);
@@ -188,7 +190,8 @@ private Q_SLOTS:
             m_documents->writeRecoveryCopies();
         }
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         const auto document = open();
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
         QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
@@ -211,14 +214,16 @@ private Q_SLOTS:
             m_documents->writeRecoveryCopies();
         }
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
         m_documents->writeRecoveryCopies(); // which waits for the decision
         m_documents->discardRecovery(m_id);
         m_documents->writeRecoveryCopies();
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
         QCOMPARE(m_documents->recoveries().front().name, u"Other"_s);
     }
@@ -319,7 +324,8 @@ private Q_SLOTS:
         document->save();
         QVERIFY(saved.wait(10000));
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         QVERIFY(m_documents->recoveries().empty());
     }
 

@@ -148,7 +148,8 @@ private Q_SLOTS:
             m_workspace->engine().channels(), m_workspace->engine().deployment(),
             m_workspace->engine().messages(), *m_channels);
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         m_problems = std::make_unique<ProblemList>(
             m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
         openPage();

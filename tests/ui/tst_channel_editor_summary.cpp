@@ -97,7 +97,8 @@ private Q_SLOTS:
             engine().channels().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY(imported.ok());
         m_channels->reload();
-        m_documents = std::make_unique<ChannelDocuments>(engine().channels(), engine().dataDir());
+        m_documents = std::make_unique<ChannelDocuments>(engine().channels(), engine().dataDir(),
+                                                         engine().recoveryKey());
         m_document = m_documents->open(imported->channels.front());
         m_view = std::make_unique<SummaryView>(*m_document, engine().messages(),
                                                engine().configuration(), *m_channels);
@@ -279,6 +280,17 @@ private Q_SLOTS:
         QCOMPARE(meter.cost().bytes[size_t(StorageRow::Raw)], double(message().content.size()));
         m_view->storage()->measure();
         shoot(u"measured"_s);
+    }
+
+    void encryptionIsSwitchedOnAndUndone()
+    {
+        child<QCheckBox>("encryptData")->click();
+        child<QCheckBox>("encryptCustomMetaData")->click();
+        QVERIFY((channel().encryption == EncryptionSettings{true, false, true}));
+        child<QCheckBox>("encryptAttachments")->click();
+        QVERIFY(channel().encryption.attachments);
+        m_document->undoStack()->undo();
+        QVERIFY(!child<QCheckBox>("encryptAttachments")->isChecked());
     }
 
     void contentIsRemovedOnCompletion()

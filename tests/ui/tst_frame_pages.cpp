@@ -138,7 +138,8 @@ void tst_FramePages::init()
                                          m_workspace->engine().deployment(),
                                          m_workspace->engine().messages(), *channels, window);
     auto *documents = new ChannelDocuments(m_workspace->engine().channels(),
-                                           m_workspace->engine().dataDir(), window);
+                                           m_workspace->engine().dataDir(),
+                                           m_workspace->engine().recoveryKey(), window);
     auto *maker = new ChannelMaker(
         m_workspace->engine().channels(), m_workspace->engine().deployment(),
         m_workspace->engine().messages(), m_workspace->engine().configuration(), *channels, window);

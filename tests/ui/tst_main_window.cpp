@@ -1071,7 +1071,8 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 {
     const ChannelId id = deployed(u"Stays"_s);
     {
-        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir());
+        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
+                                 m_workspace->engine().recoveryKey());
         const auto document = crashed.open(id);
         QVERIFY(document
                     ->edit(u"Describe"_s,
@@ -1085,7 +1086,8 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     clickLink(find<MessageBar>("recovery"), u"Recover"_s);
     const auto copies = [this] {
-        return ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir())
+        return ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
+                                m_workspace->engine().recoveryKey())
             .recoveries()
             .size();
     };
@@ -1136,7 +1138,8 @@ void tst_MainWindow::unsavedEditsAreOffered()
     QFETCH(QString, answer);
     const ChannelId id = deployed(u"Kept"_s);
     {
-        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir());
+        ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
+                                 m_workspace->engine().recoveryKey());
         const auto document = crashed.open(id);
         QVERIFY(document
                     ->edit(u"Describe"_s,
@@ -1161,7 +1164,8 @@ void tst_MainWindow::unsavedEditsAreOffered()
         QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
         clickLink(m_window->pages()->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
     }
-    QVERIFY(ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir())
+    QVERIFY(ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
+                             m_workspace->engine().recoveryKey())
                 .recoveries()
                 .empty());
 }

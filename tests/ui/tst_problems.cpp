@@ -127,7 +127,8 @@ void tst_Problems::init()
 {
     m_workspace = std::make_unique<Workspace>();
     m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                     m_workspace->engine().dataDir());
+                                                     m_workspace->engine().dataDir(),
+                                                     m_workspace->engine().recoveryKey());
     m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
                                                m_workspace->engine().configuration());
     m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),

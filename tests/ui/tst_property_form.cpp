@@ -104,7 +104,8 @@ private Q_SLOTS:
         m_channels = std::make_unique<ChannelList>(m_workspace->engine().channels(),
                                                    m_workspace->engine().configuration());
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         m_document = m_documents->open(imported->channels.front());
         m_id = m_document->channel().destinations.front().metaDataId;
         m_area = std::make_unique<QScrollArea>();

@@ -99,7 +99,8 @@ private Q_SLOTS:
     void namesOfTheChannel()
     {
         ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
+                                   m_workspace->engine().dataDir(),
+                                   m_workspace->engine().recoveryKey());
         const auto document = openExample(documents);
         QVERIFY(document);
         QVERIFY(document
@@ -128,7 +129,8 @@ private Q_SLOTS:
     void channelScripts()
     {
         ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
+                                   m_workspace->engine().dataDir(),
+                                   m_workspace->engine().recoveryKey());
         const auto document = openExample(documents);
         QVERIFY(document);
         ChannelScriptsView view(*document, m_workspace->engine().configuration());
@@ -172,7 +174,8 @@ private Q_SLOTS:
     void typedAndTakenBackIsUnmodified()
     {
         ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
+                                   m_workspace->engine().dataDir(),
+                                   m_workspace->engine().recoveryKey());
         const auto document = openExample(documents);
         QVERIFY(document);
         ChannelScriptsView view(*document, m_workspace->engine().configuration());
@@ -192,7 +195,8 @@ private Q_SLOTS:
     void undoIsTheChannels()
     {
         ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
+                                   m_workspace->engine().dataDir(),
+                                   m_workspace->engine().recoveryKey());
         const auto document = openExample(documents);
         QVERIFY(document);
         ChannelScriptsView view(*document, m_workspace->engine().configuration());
@@ -219,7 +223,8 @@ private Q_SLOTS:
     void wrongScriptIsMarkedInTheList()
     {
         ChannelDocuments documents(m_workspace->engine().channels(),
-                                   m_workspace->engine().dataDir());
+                                   m_workspace->engine().dataDir(),
+                                   m_workspace->engine().recoveryKey());
         const auto document = openExample(documents);
         QVERIFY(document);
         ChannelScriptsView view(*document, m_workspace->engine().configuration());

@@ -54,6 +54,7 @@ private Q_SLOTS:
     void newChannelsGetTheseColumns();
     void reportsInvalidScheduleAtField();
     void editsWhileSettingsAreSavedStay();
+    void backsUpRestoresAndChecks();
     void editsWhileTheMapIsSavedStay();
     void thePrunerRunsNow();
     void everythingHasAName();
@@ -225,7 +226,8 @@ void tst_SettingsPages::showsExternalChanges()
 
 void tst_SettingsPages::settingsAreSaved()
 {
-    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                      m_workspace->engine().storage());
     show(page);
     QVERIFY(waitForIdle());
     QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
@@ -250,7 +252,7 @@ void tst_SettingsPages::settingsAreSaved()
 void tst_SettingsPages::newChannelsGetTheseColumns()
 {
     Engine &engine = m_workspace->engine();
-    SettingsPage page(engine.messages(), engine.configuration());
+    SettingsPage page(engine.messages(), engine.configuration(), engine.storage());
     show(page);
     auto *columns = page.findChild<MetaDataColumnsTable *>();
     QCOMPARE(columns->columns().size(), size_t(2));
@@ -298,7 +300,8 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
 
 void tst_SettingsPages::settingsAreUndone()
 {
-    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                      m_workspace->engine().storage());
     show(page);
     QVERIFY(waitForIdle());
     QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
@@ -319,7 +322,8 @@ void tst_SettingsPages::settingsAreUndone()
 
 void tst_SettingsPages::reportsInvalidScheduleAtField()
 {
-    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                      m_workspace->engine().storage());
     show(page);
     auto *schedule = find<QLineEdit>(page, "prunerSchedule");
     QVERIFY(waitForIdle());
@@ -342,7 +346,8 @@ void tst_SettingsPages::reportsInvalidScheduleAtField()
 
 void tst_SettingsPages::editsWhileSettingsAreSavedStay()
 {
-    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                      m_workspace->engine().storage());
     show(page);
     QVERIFY(waitForIdle());
     QVERIFY(!find<QLineEdit>(page, "prunerSchedule")->text().isEmpty());
@@ -382,6 +387,31 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 47);
 }
 
+void tst_SettingsPages::backsUpRestoresAndChecks()
+{
+    const QTemporaryDir folder;
+    const QString backup = folder.filePath(u"backup"_s);
+    const QString restored = folder.filePath(u"restored"_s);
+    const QString key = folder.filePath(u"key"_s);
+    StoragePanel panel(m_workspace->engine().storage());
+    const auto reports = [bar = panel.findChild<MessageBar *>()](const QString &text) {
+        return waitForIdle() && bar->text().contains(text);
+    };
+    panel.findChild<QPushButton *>(u"checkWorkspace"_s)->click();
+    QVERIFY(reports(u"No damage"_s));
+    panel.backUp(backup);
+    QVERIFY(reports(u"includes the key"_s));
+    panel.restore(backup, m_workspace->engine().dataDir());
+    QVERIFY(reports(u"is not empty"_s));
+    panel.restore(backup, restored);
+    QVERIFY(reports(u"Restored"_s));
+    panel.exportKey(key);
+    QVERIFY(reports(u"Exported"_s));
+    QVERIFY(Engine::open(
+                {.dataDir = restored, .access = EngineOptions::Access::ReadOnly, .keyFile = key})
+                .ok());
+}
+
 // After an undo and a different edit, the stack index is the same but the map differs.
 void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 {
@@ -409,7 +439,8 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 
 void tst_SettingsPages::thePrunerRunsNow()
 {
-    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage page(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                      m_workspace->engine().storage());
     show(page);
     auto *button = find<QPushButton>(page, "pruneNow");
     QTest::mouseClick(button, Qt::LeftButton);
@@ -422,7 +453,8 @@ void tst_SettingsPages::thePrunerRunsNow()
 void tst_SettingsPages::everythingHasAName()
 {
     ConfigurationPage map(m_workspace->engine().configuration());
-    SettingsPage settings(m_workspace->engine().messages(), m_workspace->engine().configuration());
+    SettingsPage settings(m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                          m_workspace->engine().storage());
     QStringList nameless;
     for (const Page *page : {static_cast<Page *>(&map), static_cast<Page *>(&settings)}) {
         for (const QWidget *widget : page->findChildren<QWidget *>()) {
@@ -448,3 +480,4 @@ MILLRACE_GUI_TEST(tst_SettingsPages)
 } // namespace tst_settings_pages
 
 #include "tst_settings_pages.moc"
+#include "ui/settings/storage_panel.h"

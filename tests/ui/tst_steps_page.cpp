@@ -214,7 +214,8 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(m_channels->find(m_id));
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir());
+                                                         m_workspace->engine().dataDir(),
+                                                         m_workspace->engine().recoveryKey());
         m_problems = std::make_unique<ProblemList>(
             m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
         m_document = m_documents->open(m_id);

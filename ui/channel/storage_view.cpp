@@ -188,6 +188,8 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     layout->addWidget(m_bar);
     layout->addSpacing(scaled(4, this));
     layout->addLayout(makeCompletionRow());
+    layout->addSpacing(scaled(4, this));
+    layout->addLayout(makeEncryptionRow());
     layout->addStretch();
 
     connect(m_slider, &QSlider::valueChanged, this, [this](int stop) {
@@ -265,6 +267,39 @@ QLayout *StorageView::makeCompletionRow()
     rows->addLayout(upper);
     rows->addLayout(lower);
     return rows;
+}
+
+QLayout *StorageView::makeEncryptionRow()
+{
+    auto *title = new QLabel(tr("Encrypt"), this);
+    title->setFont(semibold(font()));
+    auto *row = new QHBoxLayout;
+    row->setSpacing(scaled(16, this));
+    row->addWidget(title);
+    const auto addOption = [this, row](const QByteArray &name, const QString &text) {
+        const QByteArray path = "properties/" + name;
+        auto *box = new QCheckBox(text, this);
+        box->setObjectName(QString::fromLatin1(name));
+        box->setAccessibleName(tr("Encrypt: %1").arg(text));
+        box->setToolTip(tr("Applies to messages stored after the next deployment."));
+        connect(box, &QCheckBox::clicked, this, [this, path](bool on) {
+            [[maybe_unused]] const auto done = m_document.edit(
+                tr("Change what is encrypted"),
+                [path, on](PropertyTree &document) { document.set(path, on ? "true" : "false"); });
+            Q_ASSERT(done.ok());
+        });
+        const auto follow = [this, box, path] {
+            box->setChecked(m_document.tree().flag(path, false));
+        };
+        connect(&m_document, &ChannelDocument::changed, box, follow);
+        follow();
+        row->addWidget(box);
+    };
+    addOption("encryptData", tr("Message content"));
+    addOption("encryptAttachments", tr("Attachments"));
+    addOption("encryptCustomMetaData", tr("Custom metadata"));
+    row->addStretch();
+    return row;
 }
 
 void StorageView::setMode(StorageMode mode)

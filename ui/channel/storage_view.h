@@ -19,8 +19,8 @@ class StorageMeter;
 class StorageTableModel;
 
 /// The Message Storage section of the Summary tab: the mode slider, a table of what each mode
-/// keeps, the removal options and the cost. Changes are undoable. If the mode conflicts with a
-/// queue, a message bar offers fixes. UI thread only.
+/// keeps, the removal and encryption options and the cost. Changes are undoable. If the mode
+/// conflicts with a queue, a message bar offers fixes. UI thread only.
 class StorageView : public QWidget
 {
     Q_OBJECT
@@ -48,6 +48,7 @@ protected:
 private:
     void makeTable();
     QLayout *makeCompletionRow();
+    QLayout *makeEncryptionRow();
     void setMode(StorageMode mode);
     void syncWithDocument();
     void showConflicts();

@@ -7,7 +7,6 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <chrono>
 
@@ -16,8 +15,8 @@ namespace millrace::ui {
 using namespace std::chrono_literals;
 
 ChannelDocuments::ChannelDocuments(ChannelService &channelService, const QString &dataDir,
-                                   QObject *parent)
-    : QObject(parent), m_channelService(channelService), m_dataDir(dataDir)
+                                   SecretKey key, QObject *parent)
+    : QObject(parent), m_channelService(channelService), m_dataDir(dataDir), m_key(std::move(key))
 {
     m_recoveryTimer.setSingleShot(true);
     m_recoveryTimer.setInterval(10s);
@@ -94,6 +93,17 @@ QString ChannelDocuments::recoveryFile(const ChannelId &id) const
     return QDir(m_dataDir).filePath(u"recovery/%1.xml"_s.arg(name));
 }
 
+Result<ChannelConfig> ChannelDocuments::readCopy(const QString &fileName) const
+{
+    QFile file(fileName);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, file.errorString()};
+    const Result<QByteArray> xml = m_key.decryptText(file.readAll());
+    if (!xml)
+        return xml.error();
+    return authoring::readChannelFile(*xml);
+}
+
 void ChannelDocuments::writeRecoveryCopies()
 {
     m_recoveryTimer.stop();
@@ -104,11 +114,16 @@ void ChannelDocuments::writeRecoveryCopies()
         const QString fileName = recoveryFile(document->id());
         if (!m_ownCopies.contains(document->id()) && QFile::exists(fileName))
             continue; // Keep an earlier run's copy until the user decides.
-        QSaveFile file(fileName);
-        if (!QDir().mkpath(QFileInfo(fileName).path()) || !file.open(QIODevice::WriteOnly)
-            || file.write(writeProperties(document->tree())) < 0 || !file.commit()) {
-            Q_EMIT recoveryFailed(tr("Unsaved edits can't be backed up in %1: %2.")
-                                      .arg(QDir::toNativeSeparators(fileName), file.errorString()));
+        const Result<QByteArray> copy = m_key.encryptText(writeProperties(document->tree()));
+        Result<void> written = copy
+            ? createFolders(QFileInfo(fileName).path(), FileAccess::OwnerOnly)
+            : Result<void>(copy.error());
+        if (written)
+            written = writeFileAtomically(fileName, *copy, FileAccess::OwnerOnly);
+        if (!written) {
+            Q_EMIT recoveryFailed(
+                tr("Unsaved edits can't be backed up in %1: %2.")
+                    .arg(QDir::toNativeSeparators(fileName), written.error().message));
             continue;
         }
         changed = false;
@@ -121,10 +136,7 @@ std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
     std::vector<Recovery> found;
     const QDir folder(QDir(m_dataDir).filePath(u"recovery"_s));
     for (const QFileInfo &info : folder.entryInfoList({u"*.xml"_s}, QDir::Files)) {
-        QFile file(info.filePath());
-        if (!file.open(QIODevice::ReadOnly))
-            continue;
-        const auto channel = authoring::readChannelFile(file.readAll());
+        const auto channel = readCopy(info.filePath());
         if (!channel)
             continue;
         if (!m_ownCopies.contains(channel->id))
@@ -135,10 +147,7 @@ std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
 
 Result<std::shared_ptr<ChannelDocument>> ChannelDocuments::recover(const ChannelId &id)
 {
-    QFile file(recoveryFile(id));
-    if (!file.open(QIODevice::ReadOnly))
-        return Error{ErrorCode::Io, file.errorString()};
-    auto copy = authoring::readChannelFile(file.readAll());
+    auto copy = readCopy(recoveryFile(id));
     if (!copy)
         return copy.error();
     auto document = open(id);
@@ -172,4 +181,5 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 
 } // namespace millrace::ui
 
+#include "engine/base/durable_file.h"
 #include "moc_channel_documents.cpp"

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/base/secret_key.h"
 #include "ui/document/channel_document.h"
 
 #include <QDateTime>
@@ -22,7 +23,8 @@ class ChannelDocuments : public QObject
     Q_OBJECT
 
 public:
-    ChannelDocuments(ChannelService &channelService, const QString &dataDir,
+    /// `key` encrypts the recovery copies, which contain passwords.
+    ChannelDocuments(ChannelService &channelService, const QString &dataDir, SecretKey key,
                      QObject *parent = nullptr);
 
     /// Returns the channel's document, or null if the channel does not exist.
@@ -61,9 +63,11 @@ private:
     void watch(const std::shared_ptr<ChannelDocument> &document);
     void follow(const std::vector<ChannelSnapshot> &channels);
     QString recoveryFile(const ChannelId &id) const;
+    Result<ChannelConfig> readCopy(const QString &fileName) const;
 
     ChannelService &m_channelService;
     const QString m_dataDir;
+    const SecretKey m_key;
     std::map<ChannelId, std::weak_ptr<ChannelDocument>> m_documents;
     std::map<ChannelId, bool> m_changed; ///< Whether changed since the last copy.
     std::set<ChannelId> m_ownCopies; ///< The copies written by this run.

@@ -12,4 +12,5 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         configuration_model.cpp
         configuration_page.cpp
         settings_page.cpp
+        storage_panel.cpp
 )

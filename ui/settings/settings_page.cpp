@@ -68,7 +68,8 @@ QLabel *fieldLabel(const QString &text, QWidget *field)
 } // namespace
 
 SettingsPage::SettingsPage(MessageService &messageService,
-                           ConfigurationService &configurationService, QWidget *parent)
+                           ConfigurationService &configurationService,
+                           StorageService &storageService, QWidget *parent)
     : Page(parent), m_messageService(messageService), m_configurationService(configurationService),
       m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
 {
@@ -83,7 +84,7 @@ SettingsPage::SettingsPage(MessageService &messageService,
     makeNewChannelSection(sections);
     makeScriptSection(sections);
     makePrunerSection(sections);
-    makeBackupSection(sections);
+    makeBackupSection(sections, storageService);
     sections->addStretch();
     form->setMaximumWidth(scaled(760, this));
 
@@ -286,9 +287,13 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     connect(m_stopPruning, &LinkButton::clicked, this, [this] { m_messageService.haltPruner(); });
 }
 
-void SettingsPage::makeBackupSection(QVBoxLayout *layout)
+void SettingsPage::makeBackupSection(QVBoxLayout *layout, StorageService &storageService)
 {
     addSection(layout, tr("Backup"),
+               tr("A backup contains everything, including messages. Channels keep running while "
+                  "it is written."));
+    layout->addWidget(new StoragePanel(storageService, this));
+    addSection(layout, tr("Export"),
                tr("Exports everything except messages to one file, which can be imported into "
                   "another workspace or OIE."));
     auto *row = new QHBoxLayout;
@@ -494,3 +499,4 @@ void SettingsPage::chooseBackup()
 } // namespace millrace::ui
 
 #include "moc_settings_page.cpp"
+#include "ui/settings/storage_panel.h"

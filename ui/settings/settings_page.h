@@ -3,6 +3,7 @@
 
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
+#include "engine/api/storage_service.h"
 #include "ui/core/page.h"
 
 #include <QUndoStack>
@@ -31,9 +32,9 @@ class SettingsPage : public Page
     Q_OBJECT
 
 public:
-    /// `messageService` and `configurationService` must outlive this object.
+    /// The services must outlive this object.
     SettingsPage(MessageService &messageService, ConfigurationService &configurationService,
-                 QWidget *parent = nullptr);
+                 StorageService &storageService, QWidget *parent = nullptr);
     ~SettingsPage() override;
 
     NavigationTarget location() const override;
@@ -58,7 +59,7 @@ private:
     void makeNewChannelSection(QVBoxLayout *layout);
     void makeScriptSection(QVBoxLayout *layout);
     void makePrunerSection(QVBoxLayout *layout);
-    void makeBackupSection(QVBoxLayout *layout);
+    void makeBackupSection(QVBoxLayout *layout, StorageService &storageService);
     QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
                         const QString &help = {});
     QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int minValue,

@@ -70,7 +70,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
       m_commands(services.channels, services.deployment, services.messages, m_channels),
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
               m_channels),
-      m_documents(services.channels, services.dataDir),
+      m_documents(services.channels, services.dataDir, services.recoveryKey),
       m_problems(services.channels, services.configuration, m_documents),
       m_registry(new CommandRegistry(this))
 {

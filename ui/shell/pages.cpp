@@ -104,7 +104,8 @@ Page *makeConfiguration(const NavigationTarget &, const PageContext &context, QW
 
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new SettingsPage(context.services.messages, context.services.configuration, parent);
+    return new SettingsPage(context.services.messages, context.services.configuration,
+                            context.services.storage, parent);
 }
 
 Page *makeSteps(const NavigationTarget &location, const PageContext &context, QWidget *parent)

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Commands that back up, restore and check a workspace. They work whether or not an engine is
+// running.
+#include "app/commands/commands.h"
+#include "app/commands/console.h"
+#include "app/commands/open_workspace.h"
+#include "engine/base/literals.h"
+
+#include <QDir>
+#include <QJsonArray>
+
+namespace millrace::commands {
+
+namespace {
+
+QString pathOperand(const CommandLine &line)
+{
+    return QDir::cleanPath(QDir::current().absoluteFilePath(line.files.front()));
+}
+
+ExitCode printBackupReport(const Result<BackupReport> &report)
+{
+    if (!report)
+        return failed(report.error());
+    printJsonLine({{u"messages"_s, report->messages}, {u"includesKey"_s, report->includesKey}});
+    return ExitCode::Done;
+}
+
+} // namespace
+
+ExitCode backup(const CommandLine &line)
+{
+    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    if (!engine)
+        return failed(engine.error());
+    return printBackupReport((*engine)->storage().backUp(pathOperand(line)).result());
+}
+
+ExitCode restore(const CommandLine &line)
+{
+    const Result<BackupReport> report = Engine::restore(pathOperand(line), workspaceOptions(line));
+    if (!report)
+        return failed(report.error());
+    if (const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly); !engine) {
+        printError(u"the backup was restored, but the workspace can't be opened"_s);
+        return failed(engine.error());
+    }
+    return printBackupReport(report);
+}
+
+ExitCode check(const CommandLine &line)
+{
+    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    if (!engine)
+        return failed(engine.error());
+    const Result<CheckReport> report = (*engine)->storage().check().result();
+    if (!report)
+        return failed(report.error());
+    printJsonLine({{u"messages"_s, report->messages},
+                   {u"problemCount"_s, report->problemCount},
+                   {u"problems"_s, QJsonArray::fromStringList(report->problems)}});
+    return report->problemCount == 0 ? ExitCode::Done : ExitCode::Failed;
+}
+
+ExitCode exportKey(const CommandLine &line)
+{
+    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    if (!engine)
+        return failed(engine.error());
+    const Result<void> written = (*engine)->storage().exportKey(pathOperand(line)).result();
+    return written ? ExitCode::Done : failed(written.error());
+}
+
+} // namespace millrace::commands

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/storage_reports.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Backs up, restores and checks a workspace, including its messages. See docs/backup.md.
+///
+/// Methods are thread-safe and do not block; see EngineServices. Channels keep running. Paths are
+/// on the engine's machine, and each call is recorded in the event log. Canceling the future of a
+/// backup, restore or check ends it.
+class StorageService
+{
+public:
+    virtual ~StorageService() = default;
+
+    /// Writes a backup. Fails with Invalid unless `folder` is new or empty, or with Corrupt.
+    virtual QFuture<Result<BackupReport>> backUp(const QString &folder) = 0;
+    /// Creates another workspace in `folder` from `backup`. Fails like backUp().
+    virtual QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) = 0;
+    /// Verifies all stored data. Damage is listed in the report and is not a failure.
+    virtual QFuture<Result<CheckReport>> check() = 0;
+    /// Writes the workspace key to a private file. Fails with Invalid if the file exists, since it
+    /// could be the only copy of another key.
+    virtual QFuture<Result<void>> exportKey(const QString &path) = 0;
+};
+
+} // namespace millrace

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_storage_service.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "engine/services/request_runner.h"
+#include "engine/store/backup.h"
+#include "engine/store/database_check.h"
+#include "engine/store/sql_message_store.h"
+
+#include <QFileInfo>
+
+namespace millrace {
+
+namespace {
+
+CancellationCheck untilCanceled(const JobControl &control)
+{
+    return [&control]() -> Result<void> {
+        if (!control.checkpoint(0, 0))
+            return Error{ErrorCode::Stopped, JobControl::reason()};
+        return {};
+    };
+}
+
+} // namespace
+
+QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
+{
+    const auto work = [this, folder](const JobControl &control) {
+        return writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control));
+    };
+    return m_runner.job(u"Backup"_s, {u"Back up workspace"_s, {{u"path"_s, folder}}}, work);
+}
+
+QFuture<Result<BackupReport>> LocalStorageService::restore(const QString &backup,
+                                                           const QString &folder)
+{
+    const auto work = [backup, folder](const JobControl &control) {
+        return restoreBackup(backup, folder, {}, untilCanceled(control));
+    };
+    return m_runner.job(u"Restore"_s, {u"Restore backup"_s, {{u"path"_s, folder}}}, work);
+}
+
+QFuture<Result<CheckReport>> LocalStorageService::check()
+{
+    return m_runner.job(u"Check"_s, {u"Check workspace"_s}, [this](const JobControl &control) {
+        return checkDatabase(m_store.database(), m_store.key(), untilCanceled(control));
+    });
+}
+
+QFuture<Result<void>> LocalStorageService::exportKey(const QString &path)
+{
+    const auto work = [this, path]() -> Result<void> {
+        if (QFileInfo::exists(path))
+            return Error{ErrorCode::Invalid, u"%1 exists; choose a new file name"_s.arg(path)};
+        return writeFileAtomically(path, m_store.key().toText(), FileAccess::OwnerOnly);
+    };
+    return m_runner.runAudited({u"Export key"_s, {{u"path"_s, path}}}, work);
+}
+
+} // namespace millrace

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/storage_service.h"
+
+namespace millrace {
+
+class RequestRunner;
+class SqlMessageStore;
+
+/// Implements StorageService for the engine in this process.
+///
+/// Thread-safe. Errors are returned in the results, as the interface documents.
+class LocalStorageService final : public StorageService
+{
+public:
+    /// `runner` and `store` must outlive this object.
+    LocalStorageService(RequestRunner &runner, const SqlMessageStore &store, QString dataDir)
+        : m_runner(runner), m_store(store), m_dataDir(std::move(dataDir))
+    {}
+
+    QFuture<Result<BackupReport>> backUp(const QString &folder) override;
+    QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override;
+    QFuture<Result<CheckReport>> check() override;
+    QFuture<Result<void>> exportKey(const QString &path) override;
+
+private:
+    RequestRunner &m_runner;
+    const SqlMessageStore &m_store;
+    const QString m_dataDir;
+};
+
+} // namespace millrace

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/database_check.h"
+
+#include "engine/base/literals.h"
+#include "engine/store/load_queries.h"
+#include "engine/store/schema.h"
+#include "engine/store/sql_configuration_store.h"
+
+namespace millrace {
+
+namespace {
+
+class DatabaseChecker
+{
+public:
+    DatabaseChecker(SqlConnection &connection, const SecretKey &key,
+                    const CancellationCheck &proceed)
+        : m_connection(connection), m_codec(key), m_proceed(proceed)
+    {}
+
+    Result<CheckReport> run()
+    {
+        Result<void> state = record(u"Database"_s, checkStructure());
+        if (state)
+            state = record(u"Channels"_s, checkDefinitions());
+        if (state)
+            state = record(u"Settings"_s, checkSettings());
+        if (state)
+            state = record(u"Messages"_s, checkChannels());
+        return state ? Result<CheckReport>(m_report) : state.error();
+    }
+
+private:
+    // Adds damage to the report, ignores what has just been deleted, and returns other errors.
+    template<typename T>
+    Result<void> record(const QString &place, const Result<T> &outcome)
+    {
+        if (outcome || outcome.error().code == ErrorCode::NotFound)
+            return m_proceed();
+        if (outcome.error().code != ErrorCode::Corrupt)
+            return outcome.error();
+        m_report.addProblem(u"%1: %2"_s.arg(place, outcome.error().message));
+        return m_proceed();
+    }
+
+    Result<void> checkStructure()
+    {
+        if (!m_connection.isSqlite())
+            return {};
+        Result<QSqlQuery> rows = m_connection.query(u"PRAGMA integrity_check"_s);
+        if (!rows)
+            return rows.error();
+        while (rows->next()) {
+            if (const QString text = rows->value(0).toString(); text != u"ok")
+                m_report.addProblem(u"Database: "_s + text.simplified());
+        }
+        return {};
+    }
+
+    Result<void> checkDefinitions()
+    {
+        Result<QSqlQuery> rows = m_connection.query(u"SELECT id, name, channel FROM channel"_s);
+        if (!rows)
+            return rows.error();
+        Result<void> state;
+        while (state && rows->next()) {
+            const auto row = RowIdentity::channelDefinition(rows->value(0).toString());
+            state = record(u"Channel \"%1\""_s.arg(rows->value(1).toString()),
+                           m_codec.decode(rows->value(2).toByteArray(), row));
+        }
+        return state;
+    }
+
+    Result<void> checkSettings()
+    {
+        Result<QSqlQuery> rows = m_connection.query(u"SELECT category, name FROM configuration"_s);
+        if (!rows)
+            return rows.error();
+        Result<void> state;
+        while (state && rows->next())
+            state = record(u"Settings"_s,
+                           selectSetting(m_connection, m_codec, rows->value(0).toString(),
+                                         rows->value(1).toString()));
+        return state;
+    }
+
+    Result<void> checkChannels()
+    {
+        const auto channels = Schema::localChannelIds(m_connection);
+        if (!channels)
+            return channels.error();
+        for (const auto &[id, local] : *channels) {
+            const ChannelRows channel{m_connection, m_codec, id, local, {}};
+            const Result<QString> name = channel.channelName();
+            const QString place = u"Channel \"%1\""_s.arg(name && !name->isEmpty() ? *name : id);
+            const auto visit = [&](MessageId messageId) {
+                ++m_report.messages;
+                return record(place + u", message %1"_s.arg(messageId),
+                              checkMessage(channel, messageId));
+            };
+            if (const Result<void> checked = record(place,
+                                                    channel.forEachId(u"d_m"_s, u"id"_s, visit));
+                !checked)
+                return checked;
+        }
+        return {};
+    }
+
+    static Result<void> checkMessage(const ChannelRows &channel, MessageId id)
+    {
+        const Result<Message> message = LoadQueries::load(channel, id);
+        if (!message)
+            return message.error();
+        if (const QString damage = message->damage(); !damage.isEmpty())
+            return Error{ErrorCode::Corrupt, damage};
+        for (const AttachmentInfo &info : message->attachments) {
+            if (const auto attachment = LoadQueries::attachment(channel, id, info.id); !attachment)
+                return attachment.error();
+        }
+        return {};
+    }
+
+    SqlConnection &m_connection;
+    const ContentCodec m_codec;
+    const CancellationCheck &m_proceed;
+    CheckReport m_report;
+};
+
+} // namespace
+
+Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key,
+                                  const CancellationCheck &proceed)
+{
+    const auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
+    if (!connection)
+        return connection.error();
+    return DatabaseChecker(**connection, key, proceed).run();
+}
+
+} // namespace millrace

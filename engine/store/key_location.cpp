@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/key_location.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
+#include <QDir>
+#include <QFile>
+
+namespace millrace {
+
+namespace {
+
+QString keyFilePath(const KeyLocation &location)
+{
+    return location.file.isEmpty() ? QDir(location.folder).filePath(KeyLocation::defaultFileName)
+                                   : location.file;
+}
+
+Result<SecretKey> readKeyFile(const QString &path)
+{
+    constexpr qint64 maxBytes = 1024;
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
+    const Result<SecretKey> key = SecretKey::fromText(file.read(maxBytes));
+    if (!key)
+        return Error{key.error().code, u"%1: %2"_s.arg(path, key.error().message)};
+    return key;
+}
+
+// Reads the key back, because losing it would lose the workspace.
+Result<void> storeInKeyring(const KeyLocation &location, const SecretKey &key)
+{
+    if (const Result<void> stored = location.keyring->store(key); !stored)
+        return stored;
+    if (const Result<SecretKey> found = location.keyring->find(key.id()); !found)
+        return found.error();
+    return writeFileAtomically(QDir(location.folder).filePath(KeyLocation::keyringMarkerName),
+                               "The key of this workspace is in the desktop's keyring.\n",
+                               FileAccess::OwnerOnly);
+}
+
+} // namespace
+
+Result<SecretKey> KeyLocation::find(const QString &id) const
+{
+    const QString path = keyFilePath(*this);
+    const bool usesKeyring = keyring && file.isEmpty() && !QFile::exists(path)
+        && QDir(folder).exists(keyringMarkerName);
+    const Result<SecretKey> key = usesKeyring ? keyring->find(id) : readKeyFile(path);
+    if (!key) {
+        return Error{
+            ErrorCode::Invalid,
+            u"The key of the workspace %1 is missing (%2). Pass it with --key-file; \"millrace export-key\" writes that file where the workspace still opens."_s
+                .arg(folder, key.error().message)};
+    }
+    if (key->id() != id) {
+        return Error{
+            ErrorCode::Invalid,
+            u"%1 holds the wrong key for the workspace %2: its fingerprint is %3 instead of %4. Pass the right one with --key-file."_s
+                .arg(usesKeyring ? u"The keyring"_s : path, folder, key->id(), id)};
+    }
+    return key;
+}
+
+Result<SecretKey> KeyLocation::findOrCreate() const
+{
+    if (folder.isEmpty() && file.isEmpty())
+        return Error{ErrorCode::Invalid, u"No location was given for the workspace key"_s};
+    const QString path = keyFilePath(*this);
+    if (QFile::exists(path))
+        return readKeyFile(path);
+    const SecretKey key = SecretKey::generate();
+    if (file.isEmpty() && keyring && keyring->acceptsNewKeys()) {
+        const Result<void> stored = storeInKeyring(*this, key);
+        if (stored)
+            return key;
+        Log::warning("store", u"The keyring is not available, so the key is kept in a file"_s,
+                     {{"file", path}, {"reason", stored.error().message}});
+    }
+    if (const Result<void> written = writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly);
+        !written)
+        return written.error();
+    return key;
+}
+
+} // namespace millrace

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/keyring.h"
+
+namespace millrace {
+
+/// Says where the key of a workspace is kept, and reads or creates it. See docs/security.md.
+struct KeyLocation
+{
+    /// The default key file in `folder`.
+    static constexpr QLatin1String defaultFileName{"millrace.key"};
+    /// A file in `folder` whose presence means that the key is in the keyring.
+    static constexpr QLatin1String keyringMarkerName{"millrace.keyring"};
+
+    QString folder = {}; ///< The workspace.
+    QString file = {}; ///< If set, the only place to look.
+    Keyring *keyring = nullptr; ///< Optional.
+
+    /// Returns the key with the given SecretKey::id(). Fails with Invalid, and advice for the user,
+    /// if it is missing or another one is found. Writes nothing.
+    Result<SecretKey> find(const QString &id) const;
+    /// Returns the key for a database that has none yet: that of an existing key file, or a new one
+    /// that has been stored durably. Fails with Invalid or Io.
+    Result<SecretKey> findOrCreate() const;
+};
+
+} // namespace millrace

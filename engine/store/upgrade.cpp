@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/upgrade.h"
+
+#include "engine/base/literals.h"
+#include "engine/store/channel_rows.h"
+#include "engine/store/schema.h"
+#include "engine/store/sql_configuration_store.h"
+
+namespace millrace {
+
+namespace {
+
+// Runs an UPDATE whose parameters are `encoded` and then `keys`.
+Result<void> replaceValue(SqlConnection &connection, const QString &sql,
+                          const Result<QByteArray> &encoded, const QVariantList &keys)
+{
+    if (!encoded)
+        return encoded.error();
+    const auto updated = connection.query(sql, QVariantList{QVariant(*encoded)} + keys);
+    return updated ? Result<void>() : updated.error();
+}
+
+Result<void> encodeOldContent(const ChannelRows &channel, MessageId id)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT metadata_id, content_type, data_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s
+            .arg(channel.local),
+        {id});
+    if (!rows)
+        return rows.error();
+    const QString sql =
+        u"UPDATE d_mc%1 SET content = ? WHERE message_id = ? AND metadata_id = ? AND content_type = ?"_s
+            .arg(channel.local);
+    Result<void> state;
+    while (state && rows->next()) {
+        const MetaDataId connector = rows->value(0).toInt();
+        const int type = rows->value(1).toInt();
+        Result<QByteArray> content = rows->value(4).toByteArray();
+        if (rows->value(3).toBool())
+            content = decompressContent(*content);
+        if (!content && content.error().code != ErrorCode::Corrupt)
+            return content.error();
+        if (!content) // It gets no checksum, so it will be reported as damaged.
+            continue;
+        // Version 1 stored connector passwords in the Sent content.
+        const Protection protection = ContentType(type) == ContentType::Sent
+            ? Protection::Encryption
+            : Protection::Checksum;
+        const auto row = RowIdentity::content(channel.id, id, connector, ContentType(type),
+                                              rows->value(2).toString());
+        state = replaceValue(channel.connection, sql,
+                             channel.codec.encode(*content, row, protection),
+                             {id, connector, type});
+    }
+    return state;
+}
+
+Result<void> encodeOldAttachments(const ChannelRows &channel, MessageId id)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT id, type, segment_id, max(segment_id) OVER (PARTITION BY id), content FROM d_ma%1 WHERE message_id = ?"_s
+            .arg(channel.local),
+        {id});
+    if (!rows)
+        return rows.error();
+    const QString sql =
+        u"UPDATE d_ma%1 SET content = ? WHERE message_id = ? AND id = ? AND segment_id = ?"_s.arg(
+            channel.local);
+    Result<void> state;
+    while (state && rows->next()) {
+        const QString attachmentId = rows->value(0).toString();
+        const int segment = rows->value(2).toInt();
+        const auto row = RowIdentity::attachment(channel.id, id, attachmentId,
+                                                 rows->value(1).toString(), segment,
+                                                 rows->value(3).toInt());
+        state = replaceValue(
+            channel.connection, sql,
+            channel.codec.encode(rows->value(4).toByteArray(), row, Protection::Checksum),
+            {id, attachmentId, segment});
+    }
+    return state;
+}
+
+Result<void> encodeOldMessages(const ChannelRows &channel)
+{
+    for (const auto &[table, encode] :
+         {std::pair(u"d_mc"_s, &encodeOldContent), std::pair(u"d_ma"_s, &encodeOldAttachments)}) {
+        const Result<void> encoded = channel.forEachId(table, u"message_id"_s,
+                                                       std::bind_front(encode, channel));
+        if (!encoded)
+            return encoded;
+    }
+    return {};
+}
+
+Result<void> encryptOldConfiguration(SqlConnection &connection, const ContentCodec &codec)
+{
+    Result<QSqlQuery> channels = connection.query(u"SELECT id, channel FROM channel"_s);
+    if (!channels)
+        return channels.error();
+    Result<QSqlQuery> settings = connection.query(
+        u"SELECT category, name, value FROM configuration"_s);
+    if (!settings)
+        return settings.error();
+    Result<void> state;
+    while (state && channels->next()) {
+        const ChannelId id = channels->value(0).toString();
+        state = replaceValue(connection, u"UPDATE channel SET channel = ? WHERE id = ?"_s,
+                             codec.encode(channels->value(1).toByteArray(),
+                                          RowIdentity::channelDefinition(id),
+                                          Protection::Encryption),
+                             {id});
+    }
+    while (state && settings->next())
+        state = upsertSetting(connection, codec, settings->value(0).toString(),
+                              settings->value(1).toString(), settings->value(2).toString());
+    return state ? clearEngineRun(connection) : state;
+}
+
+Result<void> convertToVersion2(SqlConnection &connection, const ContentCodec &codec)
+{
+    const auto channels = Schema::localChannelIds(connection);
+    if (!channels)
+        return channels.error();
+    Result<void> state = encryptOldConfiguration(connection, codec);
+    for (const auto &[id, local] : *channels) {
+        if (state)
+            state = encodeOldMessages({connection, codec, id, local, {}});
+    }
+    return state ? Schema::alterToVersion2(connection, codec.key().id()) : state;
+}
+
+// Version 1 left deleted passwords and messages in free pages. Removing them before the conversion
+// ensures that a crash cannot skip it.
+Result<void> purgeVersion1(SqlConnection &connection)
+{
+    for (Result<bool> more = true; *more;) {
+        more = Schema::freeRemovedSlice(connection, 1000);
+        if (!more)
+            return more.error();
+    }
+    if (!connection.isSqlite())
+        return {};
+    return connection.execute("PRAGMA secure_delete = ON; PRAGMA temp_store = FILE; VACUUM");
+}
+
+} // namespace
+
+Result<void> upgradeDatabase(SqlConnection &connection, int version, const ContentCodec &codec)
+{
+    Result<void> state = version == 1 ? purgeVersion1(connection) : Result<void>();
+    SqlTransaction transaction(connection);
+    if (state)
+        state = transaction.begin();
+    if (state && version == 0)
+        state = Schema::createWorkspaceTables(connection, codec.key().id());
+    if (state && version == 1)
+        state = convertToVersion2(connection, codec);
+    if (state)
+        state = transaction.commit();
+    if (state && version == 1) { // Discard the old, unencrypted rows.
+        state = connection.execute(connection.isSqlite() ? "PRAGMA wal_checkpoint(TRUNCATE)"
+                                                         : "VACUUM FULL channel, configuration");
+    }
+    if (state)
+        return {};
+    if (state.error().code == ErrorCode::Corrupt) {
+        state = Error{
+            ErrorCode::Corrupt,
+            state.error().message
+                + u". Use an intact copy, or save what you can with the previous version of Millrace."_s};
+    }
+    return Error{
+        state.error().code,
+        u"%1 can't be brought to schema version %2: %3"_s.arg(
+            connection.name(), QString::number(Schema::currentVersion), state.error().message)};
+}
+
+} // namespace millrace

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/db/sql_connection.h"
+#include "engine/store/content_codec.h"
+
+namespace millrace {
+
+/// Brings a database from `version`, which is 0 if it is empty, to Schema::currentVersion.
+///
+/// The change is one transaction, so a failure or a crash leaves the old version intact. The caller
+/// must have excluded other engines. Runs on the connection's thread, for a time proportional to
+/// the size of the database. Fails with Io, Busy or Corrupt.
+Result<void> upgradeDatabase(SqlConnection &connection, int version, const ContentCodec &codec);
+
+} // namespace millrace
