@@ -47,7 +47,7 @@ Application::Application()
     connect(&m_process, &EngineProcess::stopRequested, this, [this] {
         // Nobody may be there to answer a question, so unsaved edits are kept for the next start.
         if (m_window)
-            m_window->documents().writeRecoveryCopies();
+            m_window->writeRecoveryCopies();
         QCoreApplication::exit();
     });
     connect(&m_process, &EngineProcess::haltRequested, this, [this] {

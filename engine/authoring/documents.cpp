@@ -50,4 +50,18 @@ Result<std::vector<CodeTemplate>> readCodeTemplates(const QByteArray &xml)
     return templates;
 }
 
+QByteArray writeLibraries(std::vector<CodeTemplateLibrary> libraries)
+{
+    for (CodeTemplateLibrary &library : libraries) {
+        if (library.name.trimmed().isEmpty())
+            library.name = library.id;
+    }
+    return writeStored(StoredList<CodeTemplateLibrary>{std::move(libraries)});
+}
+
+std::vector<CodeTemplateLibrary> readLibraries(const QByteArray &xml)
+{
+    return readStoredLibraries(xml).items;
+}
+
 } // namespace millrace::authoring

@@ -24,4 +24,9 @@ Result<PropertyTree> readElement(const QByteArray &xml);
 /// including a library.
 Result<std::vector<CodeTemplate>> readCodeTemplates(const QByteArray &xml);
 
+/// Serializes libraries that are being edited. One without a name is named after its ID.
+QByteArray writeLibraries(std::vector<CodeTemplateLibrary> libraries);
+/// Parses the result of writeLibraries(), skipping what is unreadable.
+std::vector<CodeTemplateLibrary> readLibraries(const QByteArray &xml);
+
 } // namespace millrace::authoring

@@ -80,7 +80,7 @@ def global_deploy(script):
 
 def an_imported_channel_waits(w):
     w.imports(channel("theirs", w.mark("theirs"), "<dependentIds><string>mine</string></dependentIds>"))
-    watchdog = "ChannelUtil.startChannel('theirs'); ChannelUtil.deployChannel('theirs');"
+    watchdog = "ChannelUtil.deployChannel('theirs');"
     assert w.restart(channel("mine", watchdog + w.mark("mine"))) == {"mine"}
     assert w.restart(options=["--deploy-all"]) == {"mine", "theirs"}
 

@@ -14,6 +14,7 @@
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/review/diff_view.h"
+#include "ui/settings/configuration_page.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/importer.h"
 #include "ui/shell/main_window.h"
@@ -69,6 +70,7 @@ private Q_SLOTS:
     void reportsDroppedFiles();
     void importOffersDeploy();
     void firstDeployShowsAccesses();
+    void reviewCoversFoldersAndLibraries();
     void conflictingTemplateIsShownAsDiff();
     void diffAlignsLines();
     void exportsAllSelectedChannels();
@@ -100,6 +102,7 @@ private Q_SLOTS:
     void hiddenStepsPageClosesWithWindow();
     void unsavedEditsAreOffered_data();
     void unsavedEditsAreOffered();
+    void everyEditorSurvivesACrash();
 
 private:
     template<typename T>
@@ -383,6 +386,34 @@ void tst_MainWindow::firstDeployShowsAccesses()
     clickInDialog("reviewDeploy");
     QCOMPARE(channel(u"ADT example copy"_s)->state, ChannelState::Started);
     QVERIFY(!channel(u"ADT example copy"_s)->needsReview);
+}
+
+void tst_MainWindow::reviewCoversFoldersAndLibraries()
+{
+    Engine &engine = m_workspace->engine();
+    const ChannelId id = exampleChannelId();
+    PropertyTree document = authoring::readChannelFile(exampleChannel(freePort()))->document;
+    document.set("sourceConnector/transportName", "File Reader");
+    document.set("sourceConnector/properties/host", "${inbox}");
+    document.set("sourceConnector/properties/errorReadingAction", "DELETE");
+    QVERIFY(await(engine.channels().importUntrusted(writeProperties(document), {})).ok());
+    const CodeTemplate code{u"urls"_s,
+                            "a = 'jdbc:postgresql:lab';\nnew java.net.URL(b);",
+                            {CodeContext::Deploy},
+                            u"c1"_s};
+    QVERIFY(await(engine.configuration().saveCodeTemplateLibraries(
+                      {{u"l1"_s, u"Lab"_s, {}, 1, false, {id}, {}, {code}}}))
+                .ok());
+
+    const auto reviews = await(engine.deployment().reviewImports({id}));
+    QVERIFY(reviews.ok() && reviews->size() == 1);
+    std::map<ChannelAccess::Kind, QString> targets;
+    for (const ChannelAccess &use : reviews->front().accesses)
+        targets[use.kind] += use.target;
+    QVERIFY(targets[ChannelAccess::Kind::DeletesFiles].contains(u"${inbox}"_s));
+    QVERIFY(targets[ChannelAccess::Kind::UsesDatabase].contains(u"postgresql:lab"_s));
+    QVERIFY(targets[ChannelAccess::Kind::Connects].contains(u"URL(b)"_s));
+    QVERIFY(!targets.contains(ChannelAccess::Kind::RunsPrograms));
 }
 
 void tst_MainWindow::conflictingTemplateIsShownAsDiff()
@@ -1168,6 +1199,42 @@ void tst_MainWindow::unsavedEditsAreOffered()
                              m_workspace->engine().recoveryKey())
                 .recoveries()
                 .empty());
+}
+
+void tst_MainWindow::everyEditorSurvivesACrash()
+{
+    const auto openPage = [this](const QString &name) {
+        return m_window->pages()->open({name, {}, {}});
+    };
+    openPage(u"globalScripts"_s)->recover({{u"deploy"_s, u"var half;"_s}});
+    openPage(u"codeTemplates"_s);
+    find<QAction>("codeTemplates.newLibrary")->trigger();
+    find<QAction>("codeTemplates.newTemplate")->trigger();
+    auto *map = qobject_cast<ConfigurationPage *>(openPage(u"configurationMap"_s));
+    QVERIFY(map->importFile(m_workspace->file(u"map"_s, "host = lab.test")).isEmpty());
+    openPage(u"settings"_s);
+    QVERIFY(waitForIdle());
+    find<QCheckBox>("scriptPrograms")->setChecked(false);
+    m_window->writeRecoveryCopies();
+    m_window.reset();
+
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
+    m_window->show();
+    auto *bar = find<MessageBar>("recovery");
+    for (int i = 0; i < 4; ++i) {
+        QVERIFY(waitForIdle());
+        QVERIFY(bar->isVisible());
+        clickLink(bar, u"Recover"_s);
+    }
+    QVERIFY(!bar->isVisible());
+    m_window->registry()->run(u"file.saveAll"_s);
+    QVERIFY(waitForIdle());
+    const ConfigurationService &saved = m_workspace->engine().configuration();
+    QCOMPARE(saved.globalScripts().deploy, u"var half;"_s);
+    QCOMPARE(codeTemplatesOf(saved.codeTemplateLibraries()).size(), size_t(1));
+    QCOMPARE(saved.configurationMap(), (ConfigurationMap{{u"host"_s, u"lab.test"_s, {}}}));
+    QVERIFY(!saved.workspaceSettings().scriptsMayRunPrograms);
+    QVERIFY(QDir(m_workspace->engine().dataDir() + u"/recovery"_s).isEmpty());
 }
 
 MILLRACE_GUI_TEST(tst_MainWindow)

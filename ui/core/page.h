@@ -3,6 +3,7 @@
 
 #include "ui/core/navigation_target.h"
 
+#include <QJsonObject>
 #include <QWidget>
 
 class QUndoStack;
@@ -40,6 +41,11 @@ public:
     virtual void save() {}
     /// Called when the page closes without saving. PageArea discards ChannelDocument edits itself.
     virtual void discard() {}
+    /// Returns the edited content for crash recovery. Empty if the page has none of its own;
+    /// ChannelDocuments takes care of channels.
+    virtual QJsonObject recoveryState() const { return {}; }
+    /// Applies the result of recoveryState() as an unsaved edit.
+    virtual void recover(const QJsonObject &) {}
     /// Returns the stack for Undo and Redo, or null if there is none.
     virtual QUndoStack *undoStack() const { return nullptr; }
 

@@ -272,6 +272,19 @@ NavigationTarget CodeTemplatesPage::location() const
     return location;
 }
 
+QJsonObject CodeTemplatesPage::recoveryState() const
+{
+    return {{u"libraries"_s, QString::fromUtf8(authoring::writeLibraries(m_libraries.all()))}};
+}
+
+void CodeTemplatesPage::recover(const QJsonObject &state)
+{
+    const QByteArray xml = state.value(u"libraries"_s).toString().toUtf8();
+    m_libraries.edit(tr("Recover edits"), [xml](CodeLibraries::Libraries &libraries) {
+        libraries = authoring::readLibraries(xml);
+    });
+}
+
 void CodeTemplatesPage::goTo(const NavigationTarget &location)
 {
     if (location.subpath.isEmpty() || !m_model->indexOf(location.subpath.front()).isValid())

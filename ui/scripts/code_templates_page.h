@@ -40,6 +40,8 @@ public:
     QString iconName() const override { return u"braces"_s; }
     QString statusText() const override;
     bool isModified() const override { return m_libraries.isModified(); }
+    QJsonObject recoveryState() const override;
+    void recover(const QJsonObject &state) override;
     void save() override { m_libraries.save(); }
     QUndoStack *undoStack() const override { return m_libraries.undoStack(); }
 

@@ -84,6 +84,21 @@ QStringList GlobalScriptsPage::subpath() const
     return m_scripts->subpath();
 }
 
+QJsonObject GlobalScriptsPage::recoveryState() const
+{
+    QJsonObject state;
+    for (int i = 0; i < m_scripts->count(); ++i)
+        state.insert(globalParts()[size_t(i)].id, m_scripts->script(i));
+    return state;
+}
+
+void GlobalScriptsPage::recover(const QJsonObject &state)
+{
+    for (int i = 0; i < m_scripts->count(); ++i)
+        m_scripts->setScript(i, state.value(globalParts()[size_t(i)].id).toString());
+    edited();
+}
+
 void GlobalScriptsPage::goTo(const NavigationTarget &location)
 {
     m_scripts->goTo(location.subpath);

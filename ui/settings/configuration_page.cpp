@@ -18,6 +18,7 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QJsonArray>
 #include <QLabel>
 #include <QTableView>
 #include <QToolButton>
@@ -185,6 +186,24 @@ QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text
 NavigationTarget ConfigurationPage::location() const
 {
     return {u"configurationMap"_s, {}, {}};
+}
+
+QJsonObject ConfigurationPage::recoveryState() const
+{
+    QJsonArray entries;
+    for (const ConfigurationEntry &entry : m_model->map())
+        entries.append(QJsonArray{entry.key, entry.value, entry.comment});
+    return {{u"entries"_s, entries}};
+}
+
+void ConfigurationPage::recover(const QJsonObject &state)
+{
+    ConfigurationMap map;
+    for (const QJsonValue &entry : state.value(u"entries"_s).toArray()) {
+        const QJsonArray cells = entry.toArray();
+        map.push_back({cells.at(0).toString(), cells.at(1).toString(), cells.at(2).toString()});
+    }
+    change(map, tr("Recover edits"));
 }
 
 void ConfigurationPage::goTo(const NavigationTarget &)

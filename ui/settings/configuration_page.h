@@ -34,6 +34,8 @@ public:
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;
+    QJsonObject recoveryState() const override;
+    void recover(const QJsonObject &state) override;
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 

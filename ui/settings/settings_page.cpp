@@ -120,6 +120,39 @@ NavigationTarget SettingsPage::location() const
     return {u"settings"_s, {}, {}};
 }
 
+QJsonObject SettingsPage::recoveryState() const
+{
+    const PrunerSettings &pruner = m_state.pruner;
+    QJsonObject state{{u"prunes"_s, pruner.enabled},
+                      {u"schedule"_s, pruner.schedule},
+                      {u"blockSize"_s, pruner.blockSize},
+                      {u"archives"_s, pruner.archives},
+                      {u"archiveFolder"_s, pruner.archiveFolder}};
+    if (pruner.eventDays)
+        state.insert(u"eventDays"_s, *pruner.eventDays);
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        state.insert(setting.name, setting.text(m_state.workspace));
+    return state;
+}
+
+void SettingsPage::recover(const QJsonObject &state)
+{
+    State recovered = m_state;
+    recovered.pruner = {.enabled = state.value(u"prunes"_s).toBool(),
+                        .schedule = state.value(u"schedule"_s).toString(),
+                        .blockSize = state.value(u"blockSize"_s).toInt(),
+                        .archives = state.value(u"archives"_s).toBool(),
+                        .archiveFolder = state.value(u"archiveFolder"_s).toString()};
+    if (state.contains(u"eventDays"_s))
+        recovered.pruner.eventDays = state.value(u"eventDays"_s).toInt();
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        setting.set(recovered.workspace, state.value(setting.name).toString());
+    // Not an undo step, because the saved pruner settings may not have been loaded yet.
+    m_undo->clear();
+    showState(recovered);
+    m_undo->resetClean();
+}
+
 void SettingsPage::goTo(const NavigationTarget &)
 {
     m_deployAtStart->setFocus(Qt::OtherFocusReason);

@@ -42,6 +42,8 @@ public:
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;
+    QJsonObject recoveryState() const override;
+    void recover(const QJsonObject &state) override;
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 

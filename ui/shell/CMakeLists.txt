@@ -37,6 +37,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         page_area.cpp
         page_pane.cpp
         page_panes.cpp
+        page_recovery.cpp
         pages.cpp
         phrase_match.cpp
         send_dialog.cpp

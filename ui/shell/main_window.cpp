@@ -14,6 +14,7 @@
 #include "ui/shell/look_commands.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_panes.h"
+#include "ui/shell/page_recovery.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/tail_panel.h"
@@ -157,6 +158,7 @@ void MainWindow::makeCentralWidget()
                             m_maker, *m_registry, m_problems},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
+    m_pageRecovery = new PageRecovery(m_pages, m_services.dataDir, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
     m_bottom->setObjectName(u"bottom"_s);
     auto *layout = new QVBoxLayout(right);
@@ -447,9 +449,11 @@ void MainWindow::connectParts()
         if (m_commands.selection().size() == 1)
             m_workspace->selectChannel(m_commands.selection().front());
     });
-    connect(&m_documents, &ChannelDocuments::recoveryFailed, this, [this](const QString &reason) {
+    const auto copyFailed = [this](const QString &reason) {
         m_dialogs->showFailure(tr("Unsaved edits can't be backed up for crash recovery."), reason);
-    });
+    };
+    connect(&m_documents, &ChannelDocuments::recoveryFailed, this, copyFailed);
+    connect(m_pageRecovery, &PageRecovery::failed, this, copyFailed);
 }
 
 void MainWindow::showFirstPage()
@@ -495,35 +499,54 @@ void MainWindow::currentTextChanged()
     m_registry->find(u"file.saveAll"_s)->setEnabled(!m_pages->modifiedPages().isEmpty());
 }
 
+void MainWindow::writeRecoveryCopies()
+{
+    m_documents.writeRecoveryCopies();
+    m_pageRecovery->writeCopies();
+}
+
+// Asks about one channel or page at a time.
 void MainWindow::offerRecovery()
 {
-    const auto recoveries = m_documents.recoveries();
-    if (recoveries.empty() || !m_pages->hasPageType(channelPage)) {
+    if (const auto channels = m_documents.recoveries(); !channels.empty()) {
+        const ChannelId id = channels.front().channelId;
+        const auto recover = [this, id]() -> Result<void> {
+            const auto document = m_documents.recover(id);
+            if (!document)
+                return document.error();
+            navigateTo({channelPage, id, {}}); // The page holds the document from here on.
+            return {};
+        };
+        askToRecover(channels.front().name, channels.front().written, recover,
+                     [this, id] { m_documents.discardRecovery(id); });
+    } else if (const auto copy = m_pageRecovery->nextCopy()) {
+        askToRecover(
+            copy->title, copy->written,
+            [this, copy] { return m_pageRecovery->recover(copy->page); },
+            [this, copy] { m_pageRecovery->discard(copy->page); });
+    } else {
         m_recovery->dismiss();
-        return;
     }
-    // Ask about one channel at a time.
-    const ChannelDocuments::Recovery &first = recoveries.front();
-    const QString time = QLocale().toString(first.written, QLocale::ShortFormat);
+}
+
+void MainWindow::askToRecover(const QString &name, const QDateTime &written,
+                              const std::function<Result<void>()> &recover,
+                              const std::function<void()> &discard)
+{
+    const auto onRecover = [this, recover] {
+        if (const Result<void> recovered = recover(); !recovered)
+            m_dialogs->showFailure(tr("The edits can't be recovered."), recovered.error().message);
+        offerRecovery();
+    };
+    const auto onDiscard = [this, discard] {
+        discard();
+        offerRecovery();
+    };
+    const QString time = QLocale().toString(written, QLocale::ShortFormat);
     m_recovery->setDismissable(false);
-    m_recovery->show(
-        MessageBar::Kind::Warning,
-        tr("Unsaved edits of %1 from %2 can be recovered.").arg(first.name, time), {},
-        {{tr("Recover"),
-          [this, id = first.channelId] {
-              // The page holds the document from here on.
-              const Result<std::shared_ptr<ChannelDocument>> document = m_documents.recover(id);
-              if (document)
-                  navigateTo({channelPage, id, {}});
-              else
-                  m_dialogs->showFailure(tr("The edits can't be recovered."),
-                                         document.error().message);
-              offerRecovery();
-          }},
-         {tr("Discard"), [this, id = first.channelId] {
-              m_documents.discardRecovery(id);
-              offerRecovery();
-          }}});
+    m_recovery->show(MessageBar::Kind::Warning,
+                     tr("Unsaved edits of %1 from %2 can be recovered.").arg(name, time), {},
+                     {{tr("Recover"), onRecover}, {tr("Discard"), onDiscard}});
 }
 
 void MainWindow::chooseWorkspace()

@@ -25,6 +25,7 @@ class CountBadge;
 class Locator;
 class MessageBar;
 class PageArea;
+class PageRecovery;
 class StallWatchdog;
 class StatusLine;
 class UnsavedEdits;
@@ -53,6 +54,8 @@ public:
     /// Imports the channel files and opens a message file in the Send Message dialog. Files are
     /// classified by content; see fileKind().
     void openFiles(const QStringList &fileNames);
+    /// Copies all unsaved edits now, so that the next start offers to recover them.
+    void writeRecoveryCopies();
 
 Q_SIGNALS:
     /// Asks the application to switch to the workspace in `folder`.
@@ -84,6 +87,9 @@ private:
     void currentTextChanged();
     void showFirstPage();
     void offerRecovery();
+    void askToRecover(const QString &name, const QDateTime &written,
+                      const std::function<Result<void>()> &recover,
+                      const std::function<void()> &discard);
     void chooseWorkspace();
     QString shutdownConsequence();
     void confirmShutdown(const QString &actionText, const std::function<void()> &then);
@@ -118,6 +124,7 @@ private:
     MessageBar *m_importQuestion = nullptr;
     MessageBar *m_recovery = nullptr;
     PageArea *m_pages = nullptr;
+    PageRecovery *m_pageRecovery = nullptr;
     BottomPanel *m_bottom = nullptr;
     UnsavedEdits *m_unsaved = nullptr;
     bool m_isCloseConfirmed = false;

@@ -248,6 +248,7 @@ void PageArea::ask(Page *page)
 void PageArea::discardEdits(Page *page)
 {
     page->discard();
+    Q_EMIT editsDiscarded(page);
     for (const auto &document : m_context.documents.all()) {
         if (document->undoStack() == page->undoStack())
             m_context.documents.discardOwnCopy(document->id());

@@ -69,6 +69,8 @@ Q_SIGNALS:
     void actionsChanged();
     /// Emitted when the last page has closed.
     void emptied();
+    /// Emitted by discardEdits().
+    void editsDiscarded(millrace::ui::Page *page);
     /// Emitted when a page starts or stops masking, or closes.
     void maskingChanged();
     /// Forwards Page::navigationRequested().

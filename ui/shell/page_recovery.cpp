@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/page_recovery.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "ui/shell/page_area.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QTimer>
+
+#include <chrono>
+
+namespace millrace::ui {
+
+PageRecovery::PageRecovery(PageArea *pages, const QString &dataDir, const SecretKey &key)
+    : QObject(pages), m_pages(pages), m_folder(dataDir + u"/recovery"_s), m_key(key)
+{
+    auto *timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, &PageRecovery::writeCopies);
+    timer->start(std::chrono::seconds(10));
+    connect(pages, &PageArea::currentTextChanged, this, &PageRecovery::discardSavedCopies);
+    connect(pages, &PageArea::currentChanged, this, &PageRecovery::discardSavedCopies);
+    connect(pages, &PageArea::editsDiscarded, this, [this](const Page *page) {
+        if (const QString name = page->location().page; m_ownCopies.contains(name))
+            discard(name);
+    });
+}
+
+QString PageRecovery::fileOf(const QString &page) const
+{
+    return u"%1/%2.page"_s.arg(m_folder, page);
+}
+
+std::optional<PageRecovery::Copy> PageRecovery::nextCopy() const
+{
+    for (const PageType &type : pageTypes()) {
+        const QFileInfo file(fileOf(type.name));
+        if (type.title && !m_ownCopies.contains(type.name) && file.exists())
+            return Copy{type.name, type.title(), file.lastModified()};
+    }
+    return std::nullopt;
+}
+
+Result<void> PageRecovery::recover(const QString &page)
+{
+    QFile file(fileOf(page));
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, file.errorString()};
+    const Result<QByteArray> json = m_key.decryptText(file.readAll());
+    if (!json)
+        return json.error();
+    const QJsonObject state = QJsonDocument::fromJson(*json).object();
+    Page *opened = state.isEmpty() ? nullptr : m_pages->open({page, {}, {}});
+    if (!opened)
+        return Error{ErrorCode::Corrupt, tr("%1 is damaged.").arg(file.fileName())};
+    opened->recover(state);
+    m_ownCopies[page] = state;
+    discardSavedCopies();
+    return {};
+}
+
+void PageRecovery::discard(const QString &page)
+{
+    QFile::remove(fileOf(page));
+    m_ownCopies.erase(page);
+}
+
+void PageRecovery::discardSavedCopies()
+{
+    for (const PageType &type : pageTypes()) {
+        if (!m_ownCopies.contains(type.name))
+            continue;
+        if (const Page *page = m_pages->find({type.name, {}, {}}); !page || !page->isModified())
+            discard(type.name);
+    }
+}
+
+void PageRecovery::writeCopies()
+{
+    for (const Page *page : m_pages->modifiedPages()) {
+        const QString name = page->location().page;
+        const QJsonObject state = page->recoveryState();
+        const auto own = m_ownCopies.find(name);
+        const bool keepsFile = own == m_ownCopies.end() ? QFile::exists(fileOf(name))
+                                                        : own->second == state;
+        if (state.isEmpty() || keepsFile)
+            continue;
+        if (const Result<void> written = write(name, state))
+            m_ownCopies[name] = state;
+        else
+            Q_EMIT failed(written.error().message);
+    }
+}
+
+Result<void> PageRecovery::write(const QString &page, const QJsonObject &state) const
+{
+    const Result<QByteArray> content = m_key.encryptText(QJsonDocument(state).toJson());
+    if (!content)
+        return content.error();
+    if (auto created = createFolders(m_folder, FileAccess::OwnerOnly); !created)
+        return created;
+    return writeFileAtomically(fileOf(page), *content, FileAccess::OwnerOnly);
+}
+
+} // namespace millrace::ui
+
+#include "moc_page_recovery.cpp"
