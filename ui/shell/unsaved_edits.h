@@ -28,8 +28,7 @@ public:
     void saveAll();
     /// Calls `then` immediately if nothing is modified, and otherwise once the user has saved or
     /// chosen to discard. `actionText` completes the link text "Save all and ...", and
-    /// `consequence`
-    /// is added to the question.
+    /// `consequence` is added to the question.
     void whenAllIsSaved(const QString &actionText, std::function<void()> then,
                         const QString &consequence = {});
     /// Discards the edits if the user chose that. Call this when the window closes.
