@@ -649,10 +649,10 @@ void tst_MainWindow::offersNewAddressForQueuedMessages()
     redeployWithTarget("retired");
     QVERIFY(await(engine.messages().send(id, someMessage())).ok());
     redeployWithTarget("none");
-    QVERIFY2(notice()->text().contains(u"queued for retired; the new address is none."_s),
-             qPrintable(notice()->text()));
+    QVERIFY2(question()->text().contains(u"queued for retired; the new address is none."_s),
+             qPrintable(question()->text()));
     QCOMPARE(channel(u"Feed"_s)->statistics.current.queued, qint64(1));
-    clickLink(notice(), u"Send to the new address"_s);
+    clickLink(question(), u"Send to the new address"_s);
     QTRY_COMPARE_WITH_TIMEOUT(channel(u"Feed"_s)->statistics.current.sent, qint64(1),
                               pollTimeoutMs);
 }

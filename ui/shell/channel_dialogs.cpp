@@ -326,14 +326,17 @@ void ChannelDialogs::askReaddress(const std::vector<OutdatedQueue> &queues)
                      .arg(m_channels.name(queue.channelId), queue.destinationName, queue.oldAddress,
                           queue.newAddress);
     }
+    // The general notice about queued messages would be wrong after readdressing.
+    if (m_notice->kind() == MessageBar::Kind::Info)
+        m_notice->dismiss();
     const auto readdress = [this, queues] {
         m_commands.readdress(queues);
-        m_notice->dismiss();
+        m_question->dismiss();
     };
-    m_notice->show(MessageBar::Kind::Warning, tr("Queued messages still have the old address."),
-                   lines.join(u'\n'),
-                   {{tr("Send to the new address"), readdress},
-                    {tr("Keep the old address"), [this] { m_notice->dismiss(); }}});
+    m_question->show(MessageBar::Kind::Warning, tr("Queued messages still have the old address."),
+                     lines.join(u'\n'),
+                     {{tr("Send to the new address"), readdress},
+                      {tr("Keep the old address"), [this] { m_question->dismiss(); }}});
 }
 
 void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
