@@ -51,6 +51,7 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
 {
     ScriptAccess access;
     access.protect(options.dataDir);
+    access.protect(options.keyFile);
     access.protect(qEnvironmentVariable("PGPASSFILE"));
     access.protect(qEnvironmentVariable("PGSERVICEFILE"));
     access.protect(qEnvironmentVariable("CREDENTIALS_DIRECTORY")); // Set by systemd.
@@ -58,10 +59,6 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
         access.protect(QDir::home().filePath(name));
     return access;
 }
-
-} // namespace
-
-namespace {
 
 Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions &options,
                                                             const QString &database)
@@ -120,7 +117,7 @@ struct Engine::Components
                 if (options.forwardEvent)
                     stored = options.forwardEvent(event);
                 if (!stored && stored.error().code == ErrorCode::Stopped)
-                    stored = appendEventTo(database, event);
+                    stored = appendEventTo(database, store->key(), event);
                 if (!stored)
                     return stored;
             }

@@ -153,12 +153,12 @@ Result<int> SqlEventStore::pruneEvents(Timestamp before)
     return count;
 }
 
-Result<void> appendEventTo(const QString &database, const ServerEvent &event)
+Result<void> appendEventTo(const QString &database, const SecretKey &key, const ServerEvent &event)
 {
     const auto connection = SqlConnection::open(database, DatabaseAccess::ReadWrite);
     if (!connection)
         return connection.error();
-    const auto serverId = selectSetting(**connection, u"core"_s, u"server.id"_s);
+    const auto serverId = selectSetting(**connection, ContentCodec(key), u"core"_s, u"server.id"_s);
     if (!serverId)
         return serverId.error();
     return insertEvents(**connection, {event}, serverId->value_or(QString()).toUtf8());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/secret_key.h"
 #include "engine/store/event_store.h"
 
 namespace millrace {
@@ -28,6 +29,6 @@ private:
 
 /// Appends one event to an existing workspace `database` over a connection of its own, without
 /// claiming the workspace. Blocks, and fails with Io, Busy or Corrupt.
-Result<void> appendEventTo(const QString &database, const ServerEvent &event);
+Result<void> appendEventTo(const QString &database, const SecretKey &key, const ServerEvent &event);
 
 } // namespace millrace

@@ -52,7 +52,9 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
                                        Attachment attachment)
 {
     const bool isOwn = channelId == m_parts.config.id;
-    const StorageSettings settings = isOwn ? m_parts.storage : StorageSettings();
+    // Another channel's settings are not known here, and it may require encryption.
+    const StorageSettings settings = isOwn ? m_parts.storage
+                                           : StorageSettings{.encryption = {.attachments = true}};
     WriteBatch batch(channelId, settings);
     batch.storeAttachment(messageId, std::move(attachment));
     return m_parts.store->commit(std::move(batch),
