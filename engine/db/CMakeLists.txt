@@ -12,6 +12,7 @@ millrace_add_module(millrace_db
         sql_connection.cpp
         sql_dialect.cpp
         sqlite_connection.cpp
+        sqlite_sandbox.cpp
         statement_canceler.cpp
         writer_pool.cpp
 )

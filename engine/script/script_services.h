@@ -9,6 +9,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
 #include "engine/model/value.h"
+#include "engine/script/script_access.h"
 
 #include <QByteArray>
 #include <QString>
@@ -125,6 +126,7 @@ public:
         QString user;
         QString password;
         TextPairs properties;
+        ScriptAccess access = {}; ///< The permissions of the script that connects.
     };
     /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and
     /// all later calls poll `isCanceled` while they block, and fail with Stopped if it is true.

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/jdbc_url.h"
+#include "engine/db/sqlite_sandbox.h"
 #include "engine/db/statement_canceler.h"
 #include "engine/script_database/cancelable_database.h"
 
@@ -26,6 +27,26 @@ Error sqlError(const QSqlError &error)
 {
     return {ErrorCode::Io,
             error.text().trimmed().isEmpty() ? u"The database failed"_s : error.text().trimmed()};
+}
+
+Error fileRefused(const QString &path)
+{
+    return {ErrorCode::Invalid, u"Scripts with restricted permissions may not use %1"_s.arg(path)};
+}
+
+// Keeps a sandboxed script from borrowing the engine's credentials.
+Result<void> restrictCredentials(JdbcUrl &url, const ScriptAccess &access)
+{
+    if (!access.isSandboxed() || url.driver != JdbcUrl::Driver::PostgreSql)
+        return {};
+    // Without a password, libpq would offer PGPASSWORD to any server that the script names.
+    if (url.password.isEmpty())
+        url.password = u"none"_s;
+    const auto key = url.properties.find(u"sslkey"_s);
+    if (key != url.properties.end()
+        && (key->second.contains(u':') || !access.fileFilter()(key->second.toUtf8())))
+        return fileRefused(key->second); // A colon makes libpq load an OpenSSL engine.
+    return {};
 }
 
 QVariant toVariant(const Value &value)
@@ -80,8 +101,8 @@ Value fromVariant(const QVariant &value)
 class SqlScriptDatabase final : public ScriptDatabase
 {
 public:
-    explicit SqlScriptDatabase(const JdbcUrl &url)
-        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql)
+    SqlScriptDatabase(const JdbcUrl &url, const ScriptAccess &access)
+        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql), m_sandbox(access.fileFilter())
     {
         static std::atomic<quint64> count = 0;
         m_name = u"script-%1"_s.arg(++count);
@@ -101,7 +122,12 @@ public:
 
     Result<void> open()
     {
-        return m_database.open() ? Result<void>() : Result<void>(sqlError(m_database.lastError()));
+        if (!m_isPostgres && !m_sandbox.allows(m_database.databaseName().toUtf8()))
+            return fileRefused(m_database.databaseName());
+        if (!m_database.open())
+            return sqlError(m_database.lastError());
+        m_sandbox.confine(m_database);
+        return {};
     }
 
     Result<Rows> query(const QString &statement, const ValueList &parameters) override
@@ -212,6 +238,7 @@ private:
     Result<void> next(bool worked) { return ended(worked && m_database.transaction(), true); }
 
     const bool m_isPostgres;
+    SqliteSandbox m_sandbox;
     QString m_name; // The Qt connection name, or empty when closed.
     QSqlDatabase m_database;
     std::optional<StatementCanceler> m_canceler;
@@ -244,9 +271,12 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
                      u"PostgreSQL needs Qt's driver for it, which is not installed "
                      "(Debian: libqt6sql6-psql)"_s};
     }
+    if (const Result<void> restricted = restrictCredentials(*url, address.access); !restricted)
+        return restricted.error();
     const auto openReal =
-        [target = *url](std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        auto real = std::make_unique<SqlScriptDatabase>(target);
+        [target = *url, access = address.access](
+            std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
+        auto real = std::make_unique<SqlScriptDatabase>(target, access);
         if (const auto opened = real->open(); !opened)
             return opened.error();
         real->cancelOn(std::move(abandoned));

@@ -38,6 +38,7 @@
 #include "engine/services/workspace_keys.h"
 #include "engine/services/workspace_repository.h"
 #include "engine/store/backup.h"
+#include "engine/store/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 
@@ -52,6 +53,7 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
     ScriptAccess access;
     access.protect(options.dataDir);
     access.protect(options.keyFile);
+    access.protect(QDir(options.dataDir).filePath(KeyLocation::defaultFileName)); // May be a link.
     access.protect(qEnvironmentVariable("PGPASSFILE"));
     access.protect(qEnvironmentVariable("PGSERVICEFILE"));
     access.protect(qEnvironmentVariable("CREDENTIALS_DIRECTORY")); // Set by systemd.
