@@ -184,7 +184,8 @@ LogField Log::reason(const Error &error)
 {
     const bool isSystemError = error.code == ErrorCode::Io || error.code == ErrorCode::Busy
         || error.code == ErrorCode::Timeout || error.code == ErrorCode::Stopped
-        || error.code == ErrorCode::NotFound || error.code == ErrorCode::Corrupt;
+        || error.code == ErrorCode::NotFound || error.code == ErrorCode::Corrupt
+        || error.code == ErrorCode::Exhausted;
     return {"reason", error.message, !isSystemError};
 }
 

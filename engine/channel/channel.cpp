@@ -132,23 +132,24 @@ Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
         return messages.error();
     const size_t count = messages->size();
     size_t lost = 0;
-    QString why;
+    Error why;
     for (RawMessage &message : *messages) {
         message.outputDurability = Durability::Durable;
         message.duringOutage = DuringOutage::Wait;
         const auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
         if (!result) {
             ++lost;
-            why = result.error().message;
+            why = result.error();
         } else if (result->response) {
             result->notDelivered();
         }
     }
     if (lost == 0)
         return {};
-    return Error{
-        ErrorCode::Io,
-        u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost).arg(count).arg(why)};
+    // The code tells the log whether the text may quote a message. Stopped would not be reported.
+    return Error{why.code == ErrorCode::Stopped ? ErrorCode::Io : why.code,
+                 u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost).arg(count).arg(
+                     why.message)};
 }
 
 Result<void> Channel::runDeployScript()
@@ -267,8 +268,8 @@ Result<void> Channel::recover()
     task.wait();
     if (recovered || recovered.error().code == ErrorCode::Stopped)
         return recovered;
-    Log::error("channel", u"Messages could not be recovered: "_s + recovered.error().message,
-               {{"channel", m_parts.config.name}});
+    Log::error("channel", u"Messages could not be recovered"_s,
+               {{"channel", m_parts.config.name}, Log::reason(recovered.error())});
     return {};
 }
 
@@ -485,9 +486,10 @@ void Channel::waitForDeliveryCommits()
     }
     for (auto &[messageId, commits] : late) {
         if (auto settled = commits.waitForAll(); !settled) {
-            Log::error("channel",
-                       u"A delivered response could not be stored: "_s + settled.error().message,
-                       {{"channel", m_parts.config.name}, {"message", QString::number(messageId)}});
+            Log::error("channel", u"A delivered response could not be stored"_s,
+                       {{"channel", m_parts.config.name},
+                        {"message", QString::number(messageId)},
+                        Log::reason(settled.error())});
         }
     }
 }
@@ -653,10 +655,10 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         return m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
     });
     if (!stored) {
-        Log::error("channel",
-                   u"A message could not be stored completely: "_s + stored.error().message,
+        Log::error("channel", u"A message could not be stored completely"_s,
                    {{"channel", m_parts.config.name},
-                    {"message", QString::number(path->source().messageId)}});
+                    {"message", QString::number(path->source().messageId)},
+                    Log::reason(stored.error())});
         permit->release(); // Must precede ~ActiveDispatch.
         return stored.error();
     }

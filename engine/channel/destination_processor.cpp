@@ -535,7 +535,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
                {{"channel", parts.config.name},
                 {"message", QString::number(processing.messageId)},
                 {"connector", QString::number(message.metaDataId)},
-                {"reason", settled.error().message}});
+                Log::reason(settled.error())});
     if (isGone)
         return DestinationQueue::Outcome::Gone;
     if (message.status == MessageStatus::Queued)

@@ -249,7 +249,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
                          extracted.error().message);
             Log::error("channel",
                        u"A message was rejected because its attachments could not be extracted"_s,
-                       {{"channel", m_parts.config.name}, {"reason", extracted.error().message}});
+                       {{"channel", m_parts.config.name}, Log::reason(extracted.error())});
         }
         return extracted.error();
     }

@@ -169,8 +169,10 @@ private:
         if (done)
             ++m_recovered;
         else if (!m_halted.stop_requested())
-            Log::error("channel", u"A message could not be recovered: "_s + done.error().message,
-                       {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
+            Log::error("channel", u"A message could not be recovered"_s,
+                       {{"channel", m_parts.config.name},
+                        {"message", QString::number(id)},
+                        Log::reason(done.error())});
     }
 
     Result<void> attempt(const ConnectorMessage &source,

@@ -82,8 +82,10 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
             outcome.abortReason = ran.error().message;
             break;
         }
-        Log::error("engine", u"A message was not reprocessed: "_s + ran.error().message,
-                   {{"channel", config->name}, {"message", QString::number(id)}});
+        Log::error("engine", u"A message was not reprocessed"_s,
+                   {{"channel", config->name},
+                    {"message", QString::number(id)},
+                    Log::reason(ran.error())});
         outcome.addFailure(id, ran.error().message);
     }
     control.setCount(outcome.done);

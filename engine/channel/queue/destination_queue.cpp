@@ -134,7 +134,7 @@ std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket,
     if (taken)
         return std::move(*taken);
     Log::error("channel", u"A queue can't be read; retrying in one second"_s,
-               {{"queue", m_options.threadSuffix}, {"reason", taken.error().message}});
+               {{"queue", m_options.threadSuffix}, Log::reason(taken.error())});
     sleepUnlessStopped(readErrorPause, stop);
     return std::nullopt;
 }

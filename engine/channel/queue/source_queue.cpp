@@ -73,7 +73,7 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
     while (!stop.stop_requested() && !halted.stop_requested()) {
         auto taken = m_buffer.acquire(0, QueueBuffer::pagesOf(*reader), stop, pollTime);
         if (!taken) {
-            logFailure(u"The source queue could not be read: "_s, taken.error(), 0);
+            logFailure(u"The source queue could not be read"_s, taken.error(), 0);
             sleepUnlessStopped(pauseAfterError, stop);
             continue;
         }
@@ -91,7 +91,7 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         } else if (halted.stop_requested()) {
             putBack(id, *reader);
         } else {
-            logFailure(u"A message in the source queue is left for the next start: "_s,
+            logFailure(u"A message in the source queue is left for the next start"_s,
                        processed.error(), id);
             m_buffer.setAside(id);
         }
@@ -120,9 +120,10 @@ void SourceQueue::putBack(MessageId id, MessageReader &reader)
 
 void SourceQueue::logFailure(const QString &text, const Error &error, MessageId id) const
 {
-    Log::error("channel", text + error.message,
-               {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
-    publishSourceError(m_parts, text + error.message);
+    Log::error(
+        "channel", text,
+        {{"channel", m_parts.config.name}, {"message", QString::number(id)}, Log::reason(error)});
+    publishSourceError(m_parts, text + u": "_s + error.message);
 }
 
 } // namespace millrace

@@ -60,7 +60,8 @@ public:
     using Fetch = std::function<Result<std::vector<RawMessage>>()>;
     /// Calls `fetch` and dispatches all of its messages, without replies, even if one fails or the
     /// channel is asked to stop meanwhile. Fails with Stopped, without calling `fetch`, if the
-    /// channel is not running; with the error of `fetch`; or with Io if messages were lost.
+    /// channel is not running; with the error of `fetch`; or with another code if messages were
+    /// lost.
     virtual Result<void> dispatchAll(const Fetch &fetch) = 0;
     virtual Splitting splitting() const = 0;
 

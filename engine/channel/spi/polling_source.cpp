@@ -100,8 +100,10 @@ void PollingSource::pollOnce(const std::stop_token &stop)
     }
     const QString &why = polled.error().message;
     if (std::exchange(m_failure, why) != why) { // Report a repeated failure only once.
-        Log::error(logger, m_transportName + u" could not poll: "_s + why,
-                   {{"channel", context().channelName()}});
+        Log::error(logger, u"The source could not poll"_s,
+                   {{"channel", context().channelName()},
+                    {"connector", m_transportName},
+                    Log::reason(polled.error())});
         context().reportSourceError(why);
     }
     report(ConnectionState::Failure, why);

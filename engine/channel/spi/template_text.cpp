@@ -190,11 +190,11 @@ RenderedText TemplateText::trace(const TemplateScope &scope) const
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
     if (text)
         return {std::move(*text), context.takeData()};
-    Log::debug("channel",
-               u"A template failed and is used as literal text: "_s + text.error().message,
+    Log::debug("channel", u"A template failed and is used as literal text"_s,
                {{"channel", scope.message ? scope.message->channelName : QString()},
                 {"connector", scope.message ? scope.message->connectorName : QString()},
-                {"message", QString::number(scope.message ? scope.message->messageId : 0)}});
+                {"message", QString::number(scope.message ? scope.message->messageId : 0)},
+                Log::reason(text.error())});
     return {m_text};
 }
 

@@ -134,7 +134,8 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         if (!entries && (current == folder || entries.error().code == ErrorCode::Stopped))
             return entries.error();
         if (!entries) { // Deleted or inaccessible; continue with the other folders.
-            Log::warning("connector.file", u"A folder was skipped: "_s + entries.error().message);
+            Log::warning("connector.file", u"A folder was skipped"_s,
+                         {Log::confidential("reason", entries.error().message)});
             continue;
         }
         std::vector<FoundFile> files;

@@ -530,17 +530,18 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     if (!result)
         return refused(file, result.error());
     if (result->messageId == 0)
-        Log::warning(
-            logger, u"A file contained no message"_s,
-            {{"channel", context().channelName()}, {"file", QFile::decodeName(file.path())}});
+        Log::warning(logger, u"A file contained no message"_s,
+                     {{"channel", context().channelName()},
+                      Log::confidential("file", QFile::decodeName(file.path()))});
     return &m_settings.afterProcessing;
 }
 
 const AfterProcessingAction *FileReader::unreadable(const FoundFile &file, const Error &error)
 {
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
-        Log::info(logger, u"A file is left for the next poll: "_s + error.message,
-                  {{"channel", context().channelName()}});
+        Log::info(
+            logger, u"A file is left for the next poll"_s,
+            {{"channel", context().channelName()}, Log::confidential("reason", error.message)});
         return nullptr;
     }
     failed(file, error.message);
@@ -591,7 +592,8 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     const QByteArray path = file.path();
     if (stateOf(path) != file.state) {
         Log::info(logger, u"A file was changed after it was read, and is left for the next poll"_s,
-                  {{"channel", context().channelName()}, {"file", QFile::decodeName(path)}});
+                  {{"channel", context().channelName()},
+                   Log::confidential("file", QFile::decodeName(path))});
         return;
     }
     const Result<void> done = how.action == FileAction::Delete ? deleteFile(path)
@@ -632,8 +634,10 @@ void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)
 
 void FileReader::failed(const FoundFile &file, const QString &why)
 {
-    Log::error(logger, u"A file failed: "_s + why,
-               {{"channel", context().channelName()}, {"file", QFile::decodeName(file.path())}});
+    Log::error(logger, u"A file failed"_s,
+               {{"channel", context().channelName()},
+                Log::confidential("reason", why),
+                Log::confidential("file", QFile::decodeName(file.path()))});
     context().connectionChanged(ConnectionState::Failure,
                                 QFile::decodeName(file.path()) + u": "_s + why);
     context().reportSourceError(QFile::decodeName(file.path()) + u": "_s + why);

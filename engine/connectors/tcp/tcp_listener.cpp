@@ -358,9 +358,9 @@ void TcpListener::acceptConnections()
         std::optional<Socket> accepted = m_listening->accept(m_stop);
         if (!accepted) {
             if (!m_stop.isRaised()) {
-                Log::warning(logger,
-                             u"A connection could not be accepted: "_s + m_listening->errorText(),
-                             {{"channel", context().channelId()}});
+                Log::warning(logger, u"A connection could not be accepted"_s,
+                             {{"channel", context().channelId()},
+                              Log::reason({ErrorCode::Io, m_listening->errorText()})});
                 m_stop.waitFor(acceptPause); // out of file descriptors, most likely: do not spin
             }
             continue;
@@ -548,7 +548,8 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     if (!result) {
         // Close without replying, so that the peer cannot assume that the message was accepted.
         failed(connection.peer.text(),
-               u"the message was rejected (%1); connection closed"_s.arg(result.error().message));
+               u"the message was rejected (%1); connection closed"_s.arg(result.error().message),
+               result.error().code);
         return Next::Close;
     }
     const Next next = deliver(connection, *result);
@@ -569,7 +570,8 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     if (!result) {
         failed(connection.peer.text(),
                u"the batch was not fully accepted (%1); connection closed"_s.arg(
-                   result.error().message));
+                   result.error().message),
+               result.error().code);
         return Next::Close;
     }
     return m_settings.keepConnectionOpen ? next : Next::Close;
@@ -673,10 +675,10 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     context().connectionChanged(ConnectionState::Disconnected, peer);
 }
 
-void TcpListener::failed(const QString &peer, const QString &why)
+void TcpListener::failed(const QString &peer, const QString &why, ErrorCode code)
 {
-    Log::warning(logger, u"Connection failure: "_s + why,
-                 {{"channel", context().channelId()}, {"peer", peer}});
+    Log::warning(logger, u"Connection failure"_s,
+                 {{"channel", context().channelId()}, {"peer", peer}, Log::reason({code, why})});
     context().connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + why);
     context().reportSourceError(peer + QLatin1String(": ") + why);
 }

@@ -94,7 +94,7 @@ private:
     QString replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal);
     QString send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal);
     void closed(Connection &connection, SocketOutcome outcome);
-    void failed(const QString &peer, const QString &why);
+    void failed(const QString &peer, const QString &why, ErrorCode code = ErrorCode::Io);
     QString threadName(const char *word) const;
 
     const TcpListenerSettings m_settings;

@@ -444,10 +444,11 @@ Response TcpSender::failure(MessageStatus status, const QString &peer, const QSt
                             const QString &detail)
 {
     const Response response = sendFailure(status, transport(), what, detail);
-    Log::debug("connector.tcp", response.statusMessage,
+    Log::debug("connector.tcp", u"A message could not be sent"_s,
                {{"channel", context().channelId()},
                 {"connector", QString::number(context().config().metaDataId)},
-                {"peer", peer}});
+                Log::confidential("peer", peer),
+                Log::confidential("reason", response.statusMessage)});
     context().connectionChanged(ConnectionState::Failure,
                                 peer + QLatin1String(": ") + response.statusMessage);
     return response;

@@ -161,8 +161,8 @@ JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto replaced = store->reattached(messageId, text, Reattach(what));
     if (replaced)
         return bytesToScript(Host::of(context), *replaced);
-    Log::error("script", u"Attachments can't be reattached: "_s + replaced.error().message,
-               {{"message", QString::number(messageId)}});
+    Log::error("script", u"Attachments can't be reattached"_s,
+               {{"message", QString::number(messageId)}, Log::reason(replaced.error())});
     return JS_NULL;
 }
 

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Code that handles messages may log only fixed text, known identifiers and classified fields.
+
+#include "tests/rules/include_rules.h"
+#include "tests/support/test_main.h"
+
+#include <QDirIterator>
+#include <QFile>
+#include <QRegularExpression>
+
+namespace tst_privacy_rules {
+
+using namespace millrace;
+
+// Returns the texts that are not literals, and the keys of plain fields that are not known.
+QStringList unclassified(const QString &source)
+{
+    static const QRegularExpression call(
+        "\\bLog::(?:(?:debug|info|warning|error)\\(|write\\([^,]+,)[^,]+, (.*?)(, \\{.*?)?\\); ");
+    static const QRegularExpression literal("u(\"([^\"\\\\]|\\\\.)*\" ?)+_s");
+    static const QRegularExpression fixedText("^(@|\\w+ \\? @ : @)$");
+    static const QRegularExpression key("\\{\"(\\w+)\",");
+    static const QStringList identifiers = {
+        "attempted", "category", "channel",  "column", "connector", "count",     "encoding",
+        "logger",    "message",  "messages", "peer",   "queue",     "recovered", "skipped"};
+    const QString code = rules::withoutComments(source).simplified().replace(literal, "@") + ' ';
+    QStringList found;
+    for (auto calls = call.globalMatch(code); calls.hasNext();) {
+        const QRegularExpressionMatch match = calls.next();
+        if (!match.captured(1).contains(fixedText))
+            found << match.captured(1);
+        const QString fields = match.captured(2);
+        for (auto keys = key.globalMatch(fields); keys.hasNext();) {
+            if (const QString name = keys.next().captured(1); !identifiers.contains(name))
+                found << name;
+        }
+    }
+    return found;
+}
+
+class PrivacyRulesTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void loggedValuesAreClassified()
+    {
+        QStringList found;
+        for (const char *name : {"channel", "connectors", "datatype", "net", "script",
+                                 "script_database", "template", "text", "xml"}) {
+            QDirIterator files(QString(MILLRACE_SOURCE_DIR "/engine/") + name, {"*.h", "*.cpp"},
+                               QDir::Files, QDirIterator::Subdirectories);
+            while (files.hasNext()) {
+                QFile file(files.next());
+                QVERIFY(file.open(QIODevice::ReadOnly));
+                for (const QString &text : unclassified(QString::fromUtf8(file.readAll())))
+                    found << files.fileName() + ": " + text;
+            }
+        }
+        found.sort();
+        const QStringList reviewed = {
+            "channel.cpp: text", // The undeploy script has no message.
+            "channel.cpp: warning.sentence()", // About settings.
+            "error_events.cpp: text", // The callers pass literals.
+            "natives.cpp: text", // What a script asks to log.
+            "source_queue.cpp: text", // The callers pass literals.
+        };
+        QVERIFY2(found == reviewed, qPrintable(found.join('\n')));
+    }
+
+    void findsTextsAndFields()
+    {
+        QCOMPARE(unclassified("Log::error(a, u\"No: \"_s + why);").size(), 1);
+        QCOMPARE(unclassified("Log::info(a, u\"No\"_s, {{\"reason\", why}});").size(), 1);
+        QCOMPARE(unclassified("Log::info(a, u\"No\"_s, {Log::reason(error)});").size(), 0);
+    }
+};
+
+MILLRACE_TEST(PrivacyRulesTest)
+
+} // namespace tst_privacy_rules
+
+#include "tst_privacy_rules.moc"
