@@ -357,10 +357,15 @@ void ChannelDeployer::undeploy(const ChannelId &id, Scope scope)
 Result<void> ChannelDeployer::remove(const ChannelId &id)
 {
     undeploy(id, Scope::Alone);
+    const Result<qint64> count = m_store.openReader()->count(id);
     // Delete the messages first, so that an interrupted removal can be repeated.
     if (auto removed = m_store.removeChannel(id);
         !removed && removed.error().code != ErrorCode::NotFound)
         return removed;
+    if (count && *count > 0) {
+        m_events.publish(auditEvent(u"Remove all messages"_s, {},
+                                    {{u"channelId"_s, id}, {u"count"_s, QString::number(*count)}}));
+    }
     if (auto removed = m_repository.remove(id); !removed)
         return removed;
     Worker &worker = workerFor(id);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_operations.h"
 
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
@@ -54,7 +55,10 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
     }
     m_tasks.post(u"Channel Operations Thread"_s,
                  [operation = std::move(operation), done = std::move(done),
-                  superseded = std::move(superseded)] { done(operation(superseded)); });
+                  superseded = std::move(superseded), actor = Actor::current()] {
+                     const ActorScope requester(actor);
+                     done(operation(superseded));
+                 });
 }
 
 void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)

@@ -174,8 +174,12 @@ QFuture<Result<ImportOutcome>> LocalChannelService::runImport(const QByteArray &
         if (outcome)
             addSettingWarnings(*outcome, m_repository, m_compiler);
         m_deployer.compareSharedCode();
-        m_runner.record({u"Import"_s, importedNames(outcome ? *outcome : ImportOutcome())},
-                        outcome);
+        QMap<QString, QString> attributes = importedNames(outcome ? *outcome : ImportOutcome());
+        QStringList parts;
+        for (const ImportPart part : accepted)
+            parts += importPartName(part);
+        attributes.insert(u"accepted"_s, parts.join(u", "_s));
+        m_runner.record({u"Import"_s, attributes}, outcome);
         return outcome;
     });
 }

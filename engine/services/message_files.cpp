@@ -181,6 +181,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         // Skip messages deleted in the meantime.
         else if (exported.error().code != ErrorCode::NotFound)
             return exported.error();
+        if (request.content) // These files remain if the job is canceled.
+            control.setCount(written);
     }
     if (const auto committed = request.content ? Result<void>() : file.commit(); !committed)
         return committed.error();

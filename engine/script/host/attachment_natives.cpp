@@ -162,7 +162,8 @@ JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (replaced)
         return bytesToScript(Host::of(context), *replaced);
     Log::error("script", u"Attachments can't be reattached"_s,
-               {{"message", QString::number(messageId)}, Log::reason(replaced.error())});
+               {{"message", QString::number(messageId)},
+                Log::confidential("reason", replaced.error().message)});
     return JS_NULL;
 }
 
