@@ -2,6 +2,7 @@
 #include "app/application.h"
 
 #include "app/commands/console.h"
+#include "app/desktop_keyring.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
@@ -156,5 +157,4 @@ int runUi(int argc, char **argv, const CommandLine &line)
 
 } // namespace millrace
 
-#include "app/desktop_keyring.h"
 #include "moc_application.cpp"

@@ -6,7 +6,9 @@
 #include "app/message_selection.h"
 #include "app/workspace_actions.h"
 #include "engine/base/actor.h"
+#include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
 
@@ -461,6 +463,4 @@ void ControlServer::replyWhenDone(const QFuture<Result<void>> &future, const Rep
 
 } // namespace millrace
 
-#include "engine/base/folder_lock.h"
-#include "engine/base/log.h"
 #include "moc_control_server.cpp"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/channel/message_trail.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
@@ -224,5 +225,4 @@ MILLRACE_TEST(tst_ChannelConnectors)
 
 } // namespace tst_channel_connectors
 
-#include "engine/channel/message_trail.h"
 #include "tst_channel_connectors.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
@@ -477,5 +478,4 @@ MILLRACE_TEST(tst_TcpSender)
 
 } // namespace tst_tcp_sender
 
-#include "engine/base/log.h"
 #include "tst_tcp_sender.moc"

@@ -3,6 +3,8 @@
 // database.
 
 #include "engine/base/literals.h"
+#include "engine/store/backup.h"
+#include "engine/store/database_check.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 #include "tests/support/test_main.h"
@@ -466,6 +468,4 @@ MILLRACE_TEST(TestMessageSearch)
 
 } // namespace tst_message_search
 
-#include "engine/store/backup.h"
-#include "engine/store/database_check.h"
 #include "tst_message_search.moc"

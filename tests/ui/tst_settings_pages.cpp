@@ -11,6 +11,7 @@
 #include "ui/settings/configuration_model.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/settings_page.h"
+#include "ui/settings/storage_panel.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
@@ -480,4 +481,3 @@ MILLRACE_GUI_TEST(tst_SettingsPages)
 } // namespace tst_settings_pages
 
 #include "tst_settings_pages.moc"
-#include "ui/settings/storage_panel.h"

@@ -2,6 +2,7 @@
 #include "ui/document/channel_documents.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
@@ -181,5 +182,4 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 
 } // namespace millrace::ui
 
-#include "engine/base/durable_file.h"
 #include "moc_channel_documents.cpp"

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
+#include "ui/settings/storage_panel.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"
@@ -532,4 +533,3 @@ void SettingsPage::chooseBackup()
 } // namespace millrace::ui
 
 #include "moc_settings_page.cpp"
-#include "ui/settings/storage_panel.h"

@@ -69,25 +69,33 @@ public:
             && status.st_dev == m_device && status.st_ino == m_inode;
     }
 
-    Result<void> append(const QByteArray &content)
+    Result<void> append(const QByteArray &content, Durability durability)
     {
-        const std::lock_guard lock(m_mutex);
+        std::unique_lock lock(m_mutex);
         const qsizetype written = m_file.write(content);
-        if (written == content.size()) {
-            ++m_appended;
-            return {};
-        }
-        const Error error = fileError("cannot write to", m_path);
-        // The message will be retried, so remove the partial write unless another writer has
-        // appended since.
+        Result<void> outcome;
+        if (written != content.size())
+            outcome = fileError("cannot write to", m_path);
+        else if (durability == Durability::Relaxed)
+            return outcome;
         const off_t end = lseek(m_file.fd(), 0, SEEK_CUR);
+        if (outcome) {
+            ++m_appended;
+            lock.unlock();
+            outcome = sync();
+            if (outcome)
+                return outcome;
+            lock.lock();
+        }
+        // The message will be retried, so remove it unless another writer has appended since.
         struct stat status = {};
-        if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == end)
-            [[maybe_unused]]
-            const int result = ftruncate(m_file.fd(), end - written);
-        return error;
+        if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == end) {
+            [[maybe_unused]] const int result = ftruncate(m_file.fd(), end - written);
+        }
+        return outcome;
     }
 
+private:
     // Makes the earlier appends durable. Threads that wait at the same time share one sync.
     Result<void> sync()
     {
@@ -110,13 +118,12 @@ public:
         return m_lastSync;
     }
 
-private:
     const QByteArray m_path;
     std::mutex m_mutex; // Keeps partial writes of different messages from interleaving.
     const File m_file;
     const dev_t m_device;
     const ino_t m_inode;
-    std::atomic<qint64> m_appended = 0; // Counts the appends.
+    std::atomic<qint64> m_appended = 0; // Counts the durable appends.
     std::atomic<bool> m_hasSyncFailed = false;
 
     std::mutex m_syncMutex; // Guards the members below.
@@ -345,8 +352,7 @@ Result<void> FileWriter::append(const QByteArray &path, const QByteArray &conten
         }
         file = m_last;
     }
-    const Result<void> appended = file->append(content);
-    return appended && durability == Durability::Durable ? file->sync() : appended;
+    return file->append(content, durability);
 }
 
 } // namespace millrace
