@@ -16,6 +16,15 @@ Response failed(const Error &error)
     return {MessageStatus::Error, {}, {}, error.message, ResponseCheck::None};
 }
 
+// A halt reaches scripts a moment after it ends waits. A script must not carry on in between.
+Response routingFailed(const CompiledChannel &parts, const std::stop_token &halted,
+                       const Error &error)
+{
+    if (halted.stop_requested())
+        parts.scripts->requestStop();
+    return failed(error);
+}
+
 Response route(const CompiledChannel &parts, const QString &target, bool byId, RawMessage message)
 {
     const ChannelId id = byId ? target : parts.host->channelIdByName(target);
@@ -24,10 +33,7 @@ Response route(const CompiledChannel &parts, const QString &target, bool byId, R
     message.duringOutage = DuringOutage::Wait;
     const std::stop_token halted = message.trail->halted;
     const auto outcome = parts.host->routeMessage(id, std::move(message));
-    // A halt reaches scripts a moment later. This one must not carry on as if it had routed.
-    if (!outcome && halted.stop_requested())
-        parts.scripts->requestStop();
-    return outcome ? outcome->value_or(Response{}) : failed(outcome.error());
+    return outcome ? outcome->value_or(Response{}) : routingFailed(parts, halted, outcome.error());
 }
 
 } // namespace
@@ -81,7 +87,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
                                                            RawMessage raw) {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
         if (const auto settled = pending.waitForAll(); !settled)
-            return failed(settled.error());
+            return routingFailed(parts, processing.stop, settled.error());
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
         return route(parts, target, byId, std::move(raw));

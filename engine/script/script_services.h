@@ -126,6 +126,7 @@ public:
         QString user;
         QString password;
         TextPairs properties;
+        size_t maxResultBytes = 0; ///< A larger result fails with Invalid; 0 means no limit.
         ScriptAccess access = {}; ///< The permissions of the script that connects.
     };
     /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and

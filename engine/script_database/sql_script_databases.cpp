@@ -101,8 +101,9 @@ Value fromVariant(const QVariant &value)
 class SqlScriptDatabase final : public ScriptDatabase
 {
 public:
-    SqlScriptDatabase(const JdbcUrl &url, const ScriptAccess &access)
-        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql), m_sandbox(access.fileFilter())
+    SqlScriptDatabase(const JdbcUrl &url, const ScriptAccess &access, size_t maxResultBytes)
+        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql), m_sandbox(access.fileFilter()),
+          m_maxResultBytes(maxResultBytes)
     {
         static std::atomic<quint64> count = 0;
         m_name = u"script-%1"_s.arg(++count);
@@ -212,18 +213,29 @@ private:
         return ran ? Result<void>() : Result<void>(sqlError(query.lastError()));
     }
 
-    static Rows rowsOf(QSqlQuery &query)
+    Result<Rows> rowsOf(QSqlQuery &query) const
     {
         Rows rows;
         const QSqlRecord record = query.record();
         for (int i = 0; i < record.count(); ++i)
             rows.columns.push_back(record.fieldName(i));
+        size_t bytes = 0;
         while (query.next()) {
             ValueList values;
-            for (int i = 0; i < record.count(); ++i)
+            for (int i = 0; i < record.count(); ++i) {
                 values.push_back(fromVariant(query.value(i)));
+                bytes += sizeof(Value);
+                if (const auto *text = values.back().get<QString>())
+                    bytes += size_t(text->size());
+                else if (const auto *blob = values.back().get<QByteArray>())
+                    bytes += size_t(blob->size());
+            }
+            if (m_maxResultBytes > 0 && bytes > m_maxResultBytes)
+                return Error{ErrorCode::Invalid, u"The result exceeds the script's memory limit"_s};
             rows.values.push_back(std::move(values));
         }
+        if (query.lastError().isValid()) // next() also returns false when a row fails.
+            return sqlError(query.lastError());
         return rows;
     }
 
@@ -239,6 +251,7 @@ private:
 
     const bool m_isPostgres;
     SqliteSandbox m_sandbox;
+    const size_t m_maxResultBytes;
     QString m_name; // The Qt connection name, or empty when closed.
     QSqlDatabase m_database;
     std::optional<StatementCanceler> m_canceler;
@@ -274,9 +287,10 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
     if (const Result<void> restricted = restrictCredentials(*url, address.access); !restricted)
         return restricted.error();
     const auto openReal =
-        [target = *url, access = address.access](
-            std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        auto real = std::make_unique<SqlScriptDatabase>(target, access);
+        [target = *url,
+         address](std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
+        auto real = std::make_unique<SqlScriptDatabase>(target, address.access,
+                                                        address.maxResultBytes);
         if (const auto opened = real->open(); !opened)
             return opened.error();
         real->cancelOn(std::move(abandoned));

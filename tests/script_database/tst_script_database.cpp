@@ -55,6 +55,18 @@ private Q_SLOTS:
             u"true,1"_s);
     }
 
+    void anIncompleteResultIsAnError()
+    {
+        const auto outcome = [this](const QByteArray &column) {
+            return returned("try { db.executeCachedQuery('WITH RECURSIVE n(i) AS (SELECT 0 UNION "
+                            "ALL SELECT i + 1 FROM n LIMIT 2000) SELECT "
+                            + column
+                            + " FROM n'); return 'complete'; } catch (e) { return String(e); }");
+        };
+        QVERIFY(outcome("abs(-9223372036854775807 - i)").contains(u"integer overflow"_s));
+        QVERIFY(outcome("zeroblob(1000000)").contains(u"The result exceeds"_s));
+    }
+
     void javaListsAsParameters()
     {
         QCOMPARE(

@@ -177,6 +177,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     if (!checkAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
         return JS_EXCEPTION;
     address.properties = std::move(*properties);
+    address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
     Result<std::unique_ptr<ScriptDatabase>> database = databases->connect(
         address, Host::of(context).environment().shouldStop);
