@@ -46,11 +46,12 @@ Value withTextsRewritten(const QString &key, const Value &value, const TextRewri
 
 bool maskCredentials(ConnectorMessage &message)
 {
-    static const QRegularExpression inKey(u"\\b%1$"_s.arg(credentialNames),
+    static const QRegularExpression inKey(u"(?<![a-z])%1$"_s.arg(credentialNames),
                                           QRegularExpression::CaseInsensitiveOption);
     // Headers may also be one text: header lines, JSON or a printed Java map.
-    static const QRegularExpression inText(uR"(\b%1"?\s*[:=]\s*\K[^\r\n]+)"_s.arg(credentialNames),
-                                           QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression inText(
+        uR"((?<![a-z])%1"?\s*[:=]\s*\K[^\r\n]+)"_s.arg(credentialNames),
+        QRegularExpression::CaseInsensitiveOption);
     QStringList secrets;
     const TextRewriter maskHeader = [&secrets](const QString &key, QString text) -> QString {
         if (!text.isEmpty() && key.contains(inKey)) {

@@ -115,12 +115,9 @@ struct Engine::Components
         const auto record = [this, database](const EventBus::Events &published) -> Result<void> {
             for (const auto &each : published) {
                 const auto &event = std::get<ServerEvent>(*each);
-                Result<void> stored = Error{ErrorCode::Stopped, {}};
-                if (options.forwardEvent)
-                    stored = options.forwardEvent(event);
-                if (!stored && stored.error().code == ErrorCode::Stopped)
-                    stored = appendEventTo(database, store->key(), event);
-                if (!stored)
+                if (options.forwardEvent && options.forwardEvent(event))
+                    continue;
+                if (auto stored = appendEventTo(database, store->key(), event); !stored)
                     return stored;
             }
             return {};

@@ -33,7 +33,7 @@ struct EngineOptions
     /// How long Halt waits for a channel's threads before it reports them as left behind.
     std::chrono::milliseconds haltTimeout = std::chrono::minutes(1);
     /// With ReadOnly, passes an audit event to the running engine, whose writes could otherwise
-    /// keep the database locked. If it is unset or fails with Stopped, the event is written
+    /// keep the database locked. If it is unset or fails, the event is written
     /// directly. Called on a background thread.
     std::function<Result<void>(const ServerEvent &)> forwardEvent = {};
 };
