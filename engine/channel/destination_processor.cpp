@@ -11,6 +11,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/store_outage.h"
 
 #include <QDateTime>
 
@@ -238,9 +239,8 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
         return m_destination.connector().send(outgoing(*whole ? **whole : properties),
                                               m_processing.stop);
     const Error &error = whole.error();
-    const bool isOutage = error.code == ErrorCode::Io || error.code == ErrorCode::Busy;
     Response response;
-    response.status = isOutage ? MessageStatus::Queued : MessageStatus::Error;
+    response.status = isOutage(error) ? MessageStatus::Queued : MessageStatus::Error;
     response.statusMessage = u"Attachments can't be reattached"_s;
     response.error = response.statusMessage + u": "_s + error.message;
     return response;

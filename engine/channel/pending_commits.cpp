@@ -13,8 +13,8 @@ struct PendingCommits::Commit
     bool isWorthRepeating(const Error &error) const
     {
         // After a Timeout the batch may be stored. Giving up would leave its message unfinished.
-        const bool isOutage = error.code == ErrorCode::Io || error.code == ErrorCode::Busy;
-        return error.code == ErrorCode::Timeout || (isOutage && duringOutage == DuringOutage::Wait);
+        return error.code == ErrorCode::Timeout
+            || (isOutage(error) && duringOutage == DuringOutage::Wait);
     }
 
     WriteBatch batch;
@@ -27,9 +27,14 @@ struct PendingCommits::Commit
 class PendingCommits::Journal
 {
 public:
-    Journal(const CompiledChannel &parts, std::stop_token halted)
-        : m_store(*parts.store), m_outage(*parts.storeOutage), m_halted(std::move(halted))
+    Journal(MessageStore &store, StoreOutage &outage, std::stop_token halted)
+        : m_store(store), m_outage(outage), m_halted(std::move(halted))
     {}
+
+    std::shared_ptr<Journal> emptyCopy() const
+    {
+        return std::make_shared<Journal>(m_store, m_outage, m_halted);
+    }
 
     // Returns null if there is nothing to wait for.
     std::shared_ptr<Commit> append(Commit added)
@@ -116,7 +121,7 @@ private:
 };
 
 PendingCommits::PendingCommits(const CompiledChannel &parts, std::stop_token halted)
-    : m_journal(std::make_shared<Journal>(parts, std::move(halted)))
+    : m_journal(std::make_shared<Journal>(*parts.store, *parts.storeOutage, std::move(halted)))
 {}
 
 PendingCommits PendingCommits::forChain() const
@@ -138,6 +143,15 @@ Result<void> PendingCommits::waitForAll()
     }
     m_commits.clear();
     return {};
+}
+
+Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)
+{
+    if (Result<void> earlier = waitForAll(); !earlier)
+        return earlier;
+    PendingCommits separate(m_journal->emptyCopy());
+    separate.submit(std::move(batch), durability);
+    return separate.waitForAll();
 }
 
 void PendingCommits::add(const PendingCommits &other)

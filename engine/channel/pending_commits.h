@@ -35,6 +35,9 @@ public:
     /// halted first, a batch is refused, or a retry cannot help (NotFound, Invalid, Corrupt). Later
     /// calls then fail too.
     Result<void> waitForAll();
+    /// Waits for all tracked batches, then commits `batch` in the same way. Its failure does not
+    /// affect the message's other commits.
+    Result<void> commitSeparately(WriteBatch batch, Durability durability);
     /// Also tracks the commits of `other`, which must belong to the same message.
     void add(const PendingCommits &other);
 

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/store_outage.h"
 
 #include <algorithm>
 #include <deque>
@@ -97,7 +98,9 @@ public:
                 return Error{ErrorCode::Stopped,
                              u"Channel \"%1\" was halted during message recovery"_s.arg(
                                  m_parts.config.name)};
-            if (auto advanced = advance(last); !advanced)
+            if (auto advanced = m_parts.storeOutage->outlast(m_halted,
+                                                             [&] { return advance(last); });
+                !advanced)
                 return advanced;
             const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();
             const bool queueContinues = !m_parts.sourceSettings.respondAfterProcessing
@@ -138,6 +141,12 @@ private:
         return m_reader->connectorMessages(query);
     }
 
+    Result<Message> load(MessageId id)
+    {
+        return m_parts.storeOutage->outlast(m_halted,
+                                            [&] { return m_reader->load(m_parts.config.id, id); });
+    }
+
     Result<void> advance(MessageId last)
     {
         if (auto advanced = m_received.advance(last); !advanced)
@@ -158,7 +167,7 @@ private:
             done = attempt(received, [&](MessageProcessor &path) {
                 return path.process(std::move(received));
             });
-        } else if (auto message = m_reader->load(m_parts.config.id, id); !message) {
+        } else if (auto message = load(id); !message) {
             done = message.error();
         } else if (!message->connectorMessages.empty()) {
             done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
@@ -212,7 +221,8 @@ Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std
     if (!parts.storage.enabled)
         return {};
     auto reader = parts.store->openReader();
-    const auto highest = reader->highestId(parts.config.id);
+    const auto highest = parts.storeOutage->outlast(
+        halted, [&] { return reader->highestId(parts.config.id); });
     if (!highest)
         return highest.error();
     return Recovery(parts, pool, std::move(halted), std::move(reader), *highest).run(beforeEach);

@@ -13,8 +13,8 @@ namespace millrace {
 /// calls this before admitting new messages, which preserves their order. Blocks until done.
 /// `beforeEach` is called as each message is begun.
 ///
-/// A message that cannot be recovered is logged and skipped. Fails with Stopped if halted, or Io if
-/// the store cannot be read; the remaining messages wait for the next start.
+/// A message that cannot be recovered is logged and skipped. Waits out a database outage. Fails if
+/// halted or if the store cannot be read; the remaining messages wait for the next start.
 Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
                              const std::function<void()> &beforeEach);
 

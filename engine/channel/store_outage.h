@@ -12,6 +12,12 @@ namespace millrace {
 
 struct CompiledChannel;
 
+/// Returns whether a store error is due to the disk or the server rather than to the data.
+inline bool isOutage(const Error &error)
+{
+    return error.code == ErrorCode::Io || error.code == ErrorCode::Busy;
+}
+
 /// Tracks the messages of a channel that wait for the database, and reports the beginning and the
 /// end of each outage once. Thread-safe.
 class StoreOutage
@@ -42,6 +48,20 @@ public:
         std::optional<std::chrono::steady_clock::time_point> m_since;
         bool m_hasSucceeded = false;
     };
+
+    /// Calls `access`, which returns a Result and must be safe to repeat, until it does not fail
+    /// with an outage or `halted` is requested. Returns its last result.
+    template<typename Access>
+    auto outlast(const std::stop_token &halted, const Access &access)
+    {
+        for (Waiter waiter(*this);;) {
+            auto result = access();
+            if (result)
+                waiter.setSucceeded();
+            if (result || !isOutage(result.error()) || !waiter.pause(result.error(), halted))
+                return result;
+        }
+    }
 
     /// Returns why messages are waiting, or an empty string if none is.
     QString problem() const;

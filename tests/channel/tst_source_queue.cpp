@@ -608,8 +608,9 @@ void TestSourceQueue::aFailingStoreIsTriedAgain()
     QCOMPARE(gate.passed(), QByteArrayList());
     QCOMPARE(h.channel().sourceQueueSize(), qint64(2));
     QCOMPARE(h.load(1).connectorMessages[0].status, MessageStatus::Received);
+    disk->refusals = 0;
     QVERIFY(h.channel().start());
-    QVERIFY(disk->refusals.waitForAtLeast(3)); // twice while it runs: it tries again
+    QVERIFY(disk->refusals.waitForAtLeast(2)); // twice while it runs: it tries again
     h.channel().stop();
     disk->fullFor = Transaction::Receive; // a sender is not answered for what is not stored
     QVERIFY(h.channel().start());

@@ -57,8 +57,9 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
                                            : StorageSettings{.encryption = {.attachments = true}};
     WriteBatch batch(channelId, settings);
     batch.storeAttachment(messageId, std::move(attachment));
-    return m_parts.store->commit(std::move(batch),
-                                 settings.durable ? Durability::Durable : Durability::Relaxed);
+    const Durability durability = settings.durable ? Durability::Durable : Durability::Relaxed;
+    return m_pending ? m_pending->commitSeparately(std::move(batch), durability)
+                     : m_parts.store->commit(std::move(batch), durability);
 }
 
 Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text,
