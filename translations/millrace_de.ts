@@ -488,16 +488,28 @@
         <translation>; was im Inhalt zu suchen ist, gehört in Anführungszeichen</translation>
     </message>
     <message>
-        <source>“or” is not supported: list statuses with commas, as in status:E,Q; quote the word to search for it</source>
-        <translation>„or“ wird nicht unterstützt: Status mit Kommas aufzählen, wie in status:E,Q; in Anführungszeichen wird das Wort gesucht</translation>
-    </message>
-    <message>
         <source>“and” is not needed because all terms must match; quote the word to search for it</source>
         <translation>„and“ braucht es nicht, denn alles muss zutreffen; in Anführungszeichen wird danach gesucht</translation>
     </message>
     <message>
         <source>Use “-” to negate a term, as in -status:F; quote “not” to search for it</source>
         <translation>„-“ kehrt einen Begriff um, wie in -status:F; in Anführungszeichen wird nach „not“ gesucht</translation>
+    </message>
+    <message>
+        <source>Commas list values of a text column, as in name=a,b; quote a value that contains one</source>
+        <translation>Kommas trennen Werte einer Textspalte, etwa name=a,b; ein Wert mit Komma gehört in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>“or” is not supported: list statuses with commas, as in status:E,Q, and likewise the values of a column; quote the word to search for it</source>
+        <translation>„or“ wird nicht unterstützt: Status mit Kommas aufzählen, etwa status:E,Q, ebenso die Werte einer Spalte; in Anführungszeichen wird das Wort gesucht</translation>
+    </message>
+    <message>
+        <source>Fields can&apos;t be searched by path: search for the value alone or add a metadata column; use quotes to search for this text</source>
+        <translation>Felder lassen sich nicht über ihren Pfad suchen: nur den Wert suchen oder eine Metadatenspalte anlegen; in Anführungszeichen wird dieser Text gesucht</translation>
+    </message>
+    <message>
+        <source>Write a comparison without spaces, as in name=a; use quotes to search for this text</source>
+        <translation>Einen Vergleich ohne Leerzeichen schreiben, etwa name=a; in Anführungszeichen wird dieser Text gesucht</translation>
     </message>
 </context>
 <context>
@@ -769,10 +781,6 @@
     <message>
         <source>Creates an element for each subcomponent. If off, the subcomponent separator stays in the text.</source>
         <translation>Eine Komponente mit Subkomponenten erhält für jede ein Element. Aus: Das Subkomponenten-Trennzeichen bleibt im Text.</translation>
-    </message>
-    <message>
-        <source>Closes a connection that receives no data for this many milliseconds. 0 means no timeout.</source>
-        <translation>Eine Verbindung, auf der so viele Millisekunden nichts kommt, wird geschlossen. 0 wartet unbegrenzt.</translation>
     </message>
     <message>
         <source>Monthly</source>
@@ -1177,10 +1185,6 @@
     <message>
         <source>Start minute</source>
         <translation>Ab Minute</translation>
-    </message>
-    <message>
-        <source>Connections beyond this limit are closed immediately.</source>
-        <translation>Weitere Verbindungen werden sofort geschlossen.</translation>
     </message>
     <message>
         <source>GET</source>
@@ -2246,6 +2250,14 @@
         <source>File</source>
         <translation>Datei</translation>
     </message>
+    <message>
+        <source>Milliseconds to wait for data. A connection that is kept open may be idle for longer between messages. 0 means no timeout.</source>
+        <translation>Wartezeit auf Daten in Millisekunden. Eine offen gehaltene Verbindung darf zwischen Nachrichten länger ruhen. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>At this limit, a new connection replaces one that has never sent data, or else is closed.</source>
+        <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die nie Daten gesendet hat. Andernfalls wird sie geschlossen.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -3075,8 +3087,8 @@
 <context>
     <name>WriteFile</name>
     <message>
-        <source>%1 can&apos;t be written: %2</source>
-        <translation>%1 lässt sich nicht schreiben: %2</translation>
+        <source>The file was not saved: %1</source>
+        <translation>Die Datei wurde nicht gespeichert: %1</translation>
     </message>
 </context>
 <context>
@@ -3466,6 +3478,10 @@
         <source>Create and open a copy of the channel</source>
         <translation>Den Kanal kopieren und die Kopie öffnen</translation>
     </message>
+    <message>
+        <source>Some messages for %1 still have the old address.</source>
+        <translation>Einige Nachrichten für %1 haben noch die alte Adresse.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDialogs</name>
@@ -3636,6 +3652,30 @@
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Not imported: %1.</source>
+        <translation>Nicht importiert: %1.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 channels were exported.</source>
+        <translation>Nur %1 von %2 Kanälen wurden exportiert.</translation>
+    </message>
+    <message>
+        <source>%1, %2: queued for %3; the new address is %4.</source>
+        <translation>%1, %2: eingereiht für %3; die neue Adresse ist %4.</translation>
+    </message>
+    <message>
+        <source>Queued messages still have the old address.</source>
+        <translation>Nachrichten in der Warteschlange haben noch die alte Adresse.</translation>
+    </message>
+    <message>
+        <source>Send to the new address</source>
+        <translation>An die neue Adresse senden</translation>
+    </message>
+    <message>
+        <source>Keep the old address</source>
+        <translation>Alte Adresse beibehalten</translation>
     </message>
 </context>
 <context>
@@ -4291,6 +4331,14 @@
         <source>Save to keep it.</source>
         <translation>Zum Behalten speichern.</translation>
     </message>
+    <message>
+        <source>Recover edits</source>
+        <translation>Änderungen wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Show differences</source>
+        <translation>Unterschiede anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::CompletionPopup</name>
@@ -4407,6 +4455,10 @@
     <message>
         <source>Save the configuration map</source>
         <translation>Die Konfigurations-Map speichern</translation>
+    </message>
+    <message>
+        <source>Recover edits</source>
+        <translation>Änderungen wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -4767,6 +4819,10 @@
         <source>Stop connector</source>
         <translation>Konnektor anhalten</translation>
     </message>
+    <message>
+        <source>New messages cannot be received.</source>
+        <translation>Neue Nachrichten können nicht empfangen werden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardView</name>
@@ -4808,6 +4864,89 @@
     <message>
         <source>Changing the type resets its properties to the defaults.</source>
         <translation>Ein anderer Typ beginnt mit seinen Standardeinstellungen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DeployReviewDialog</name>
+    <message>
+        <source>Deploy imported channels</source>
+        <translation>Importierte Kanäle bereitstellen</translation>
+    </message>
+    <message>
+        <source>An imported channel runs with your permissions. Check what it uses before you deploy it. Scripts can do more than this list shows, so deploy only files that you trust.</source>
+        <translation>Ein importierter Kanal läuft mit Ihren Berechtigungen. Prüfen Sie vor dem Bereitstellen, was er verwendet. Skripte können mehr tun, als diese Liste zeigt; stellen Sie daher nur Dateien bereit, denen Sie vertrauen.</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Bereitstellen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Runs programs</source>
+        <translation>Startet Programme</translation>
+    </message>
+    <message>
+        <source>Loads other code</source>
+        <translation>Lädt weiteren Code</translation>
+    </message>
+    <message>
+        <source>Deletes files</source>
+        <translation>Löscht Dateien</translation>
+    </message>
+    <message>
+        <source>Moves files to</source>
+        <translation>Verschiebt Dateien nach</translation>
+    </message>
+    <message>
+        <source>Writes files</source>
+        <translation>Schreibt Dateien</translation>
+    </message>
+    <message>
+        <source>Reads or writes files</source>
+        <translation>Liest oder schreibt Dateien</translation>
+    </message>
+    <message>
+        <source>Reads files</source>
+        <translation>Liest Dateien</translation>
+    </message>
+    <message>
+        <source>Uses a database</source>
+        <translation>Nutzt eine Datenbank</translation>
+    </message>
+    <message>
+        <source>Connects to</source>
+        <translation>Verbindet sich mit</translation>
+    </message>
+    <message>
+        <source>Listens on</source>
+        <translation>Empfängt auf</translation>
+    </message>
+    <message>
+        <source>Uses other channels</source>
+        <translation>Nutzt andere Kanäle</translation>
+    </message>
+    <message>
+        <source>What the channels use</source>
+        <translation>Was die Kanäle verwenden</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Used in</source>
+        <translation>Verwendet in</translation>
+    </message>
+    <message>
+        <source>No access found</source>
+        <translation>Kein Zugriff gefunden</translation>
     </message>
 </context>
 <context>
@@ -4975,6 +5114,13 @@
     <message>
         <source>Move destination</source>
         <translation>Ziel verschieben</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DiffView</name>
+    <message>
+        <source>Differences</source>
+        <translation>Unterschiede</translation>
     </message>
 </context>
 <context>
@@ -5285,6 +5431,57 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ImportReviewDialog</name>
+    <message>
+        <source>Code templates</source>
+        <translation>Codevorlagen</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>Configuration map</source>
+        <translation>Konfigurations-Map</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Data Pruner</source>
+        <translation>Data Pruner</translation>
+    </message>
+    <message>
+        <source>Wider script permissions</source>
+        <translation>Erweiterte Skriptberechtigungen</translation>
+    </message>
+    <message>
+        <source>Changes not applied: %1.</source>
+        <translation>Nicht übernommene Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Review changes</source>
+        <translation>Änderungen prüfen</translation>
+    </message>
+    <message>
+        <source>%1 contains changes that can affect other channels. Lines marked - are yours, and lines marked + come from the file. Select the changes to apply.</source>
+        <translation>%1 enthält Änderungen, die andere Kanäle betreffen können. Zeilen mit - sind Ihre, Zeilen mit + stammen aus der Datei. Wählen Sie die Änderungen, die übernommen werden sollen.</translation>
+    </message>
+    <message>
+        <source>Apply selected</source>
+        <translation>Auswahl übernehmen</translation>
+    </message>
+    <message>
+        <source>Keep mine</source>
+        <translation>Meine behalten</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::Importer</name>
     <message>
         <source>Configuration map</source>
@@ -5535,6 +5732,14 @@
             <numerusform>%n Ziel</numerusform>
             <numerusform>%n Ziele</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Include credentials from HTTP headers</source>
+        <translation>Zugangsdaten aus HTTP-Headern einschließen</translation>
+    </message>
+    <message>
+        <source>Replace file</source>
+        <translation>Datei ersetzen</translation>
     </message>
 </context>
 <context>
@@ -6157,15 +6362,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Was an den Kanälen nicht stimmt</translation>
     </message>
     <message>
-        <source>1 problem</source>
-        <translation>1 Problem</translation>
+        <source>These channels will stop receiving and sending: %1.</source>
+        <translation>Diese Kanäle empfangen und senden dann nicht mehr: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n problems</source>
-        <translation>
-            <numerusform>%n Problem</numerusform>
-            <numerusform>%n Probleme</numerusform>
-        </translation>
+    <message>
+        <source>Queued messages are kept until their channel runs again: %1.</source>
+        <translation>Wartende Nachrichten bleiben erhalten, bis ihr Kanal wieder läuft: %1.</translation>
+    </message>
+    <message>
+        <source>Channels are running.</source>
+        <translation>Es laufen Kanäle.</translation>
+    </message>
+    <message>
+        <source>Stop channels and %1</source>
+        <translation>Kanäle anhalten und %1</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -6225,6 +6439,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The value is truncated. Use Copy value to get all of it.</source>
         <translation>Nur der Anfang ist zu sehen; „Wert kopieren“ nimmt alles.</translation>
+    </message>
+    <message>
+        <source>Show credentials</source>
+        <translation>Zugangsdaten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -6991,6 +7209,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 – Millrace</source>
         <translation>%1 – Millrace</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PageRecovery</name>
+    <message>
+        <source>%1 is damaged.</source>
+        <translation>%1 ist beschädigt.</translation>
     </message>
 </context>
 <context>
@@ -7802,10 +8027,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Bereitstellung</translation>
     </message>
     <message>
-        <source>Deploy all enabled channels when the workspace is opened</source>
-        <translation>Beim Öffnen des Arbeitsbereichs alle aktivierten Kanäle bereitstellen</translation>
-    </message>
-    <message>
         <source>Clear global map on redeploy of all channels</source>
         <translation>Die Global Map leeren, wenn alle Kanäle erneut bereitgestellt werden</translation>
     </message>
@@ -7980,6 +8201,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Metadata columns</source>
         <translation>Metadatenspalten</translation>
+    </message>
+    <message>
+        <source>Restore deployed channels when the workspace is opened</source>
+        <translation>Bereitgestellte Kanäle beim Öffnen des Arbeitsbereichs wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Message time limit</source>
+        <translation>Zeitlimit je Nachricht</translation>
+    </message>
+    <message>
+        <source>Processor time for each stage of a message, including its scripts. Waiting does not count.</source>
+        <translation>Prozessorzeit für jede Verarbeitungsstufe einer Nachricht, einschließlich ihrer Skripte. Wartezeit zählt nicht.</translation>
+    </message>
+    <message>
+        <source>Message memory limit</source>
+        <translation>Speicherlimit je Nachricht</translation>
+    </message>
+    <message>
+        <source>Memory for converting a message, in addition to 16 times its size.</source>
+        <translation>Speicher für die Umwandlung einer Nachricht, zusätzlich zum 16-Fachen ihrer Größe.</translation>
+    </message>
+    <message>
+        <source>A backup contains everything, including messages. Channels keep running while it is written.</source>
+        <translation>Eine Sicherung enthält alles, auch die Nachrichten. Die Kanäle laufen währenddessen weiter.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Export</translation>
     </message>
 </context>
 <context>
@@ -8584,6 +8833,113 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::StoragePanel</name>
+    <message>
+        <source>Back up…</source>
+        <translation>Sichern…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Check for damage</source>
+        <translation>Auf Schäden prüfen</translation>
+    </message>
+    <message>
+        <source>Export key…</source>
+        <translation>Schlüssel exportieren…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Backed up to %1.</source>
+        <translation>In %1 gesichert.</translation>
+    </message>
+    <message>
+        <source>The backup includes the key, so keep it private.</source>
+        <translation>Die Sicherung enthält den Schlüssel. Bewahren Sie sie geschützt auf.</translation>
+    </message>
+    <message>
+        <source>The backup is unreadable without the key. Export the key and keep it separately.</source>
+        <translation>Ohne den Schlüssel ist die Sicherung nicht lesbar. Exportieren Sie ihn und bewahren Sie ihn getrennt auf.</translation>
+    </message>
+    <message>
+        <source>Backing up…</source>
+        <translation>Wird gesichert…</translation>
+    </message>
+    <message>
+        <source>The backup failed.</source>
+        <translation>Die Sicherung ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Restored to %1.</source>
+        <translation>In %1 wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Opening that workspace starts its channels and sends the messages that were queued at the time of the backup.</source>
+        <translation>Beim Öffnen dieses Arbeitsbereichs starten seine Kanäle und senden die Nachrichten, die zum Zeitpunkt der Sicherung in der Warteschlange waren.</translation>
+    </message>
+    <message>
+        <source>Restoring…</source>
+        <translation>Wird wiederhergestellt…</translation>
+    </message>
+    <message>
+        <source>The backup was not restored.</source>
+        <translation>Die Sicherung wurde nicht wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>No damage was found.</source>
+        <translation>Es wurden keine Schäden gefunden.</translation>
+    </message>
+    <message>
+        <source>Messages checked: %1</source>
+        <translation>Geprüfte Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>Problems found: %1</source>
+        <translation>Gefundene Probleme: %1</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>The check could not be completed.</source>
+        <translation>Die Prüfung konnte nicht abgeschlossen werden.</translation>
+    </message>
+    <message>
+        <source>Exported the key to %1.</source>
+        <translation>Der Schlüssel wurde nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>Anyone who has it can decrypt this workspace and its backups.</source>
+        <translation>Wer ihn besitzt, kann diesen Arbeitsbereich und seine Sicherungen entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The key was not exported.</source>
+        <translation>Der Schlüssel wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>Choose where to put the backup</source>
+        <translation>Speicherort der Sicherung wählen</translation>
+    </message>
+    <message>
+        <source>Choose a backup</source>
+        <translation>Sicherung wählen</translation>
+    </message>
+    <message>
+        <source>Choose an empty folder for the restored workspace</source>
+        <translation>Leeren Ordner für den wiederhergestellten Arbeitsbereich wählen</translation>
+    </message>
+    <message>
+        <source>Export key</source>
+        <translation>Schlüssel exportieren</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::StorageTableModel</name>
     <message>
         <source>Raw message</source>
@@ -8870,6 +9226,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 per 1000 messages written, %2 kept</source>
         <translation>%1 je 1000 Nachrichten, solange offen, %2 bleiben</translation>
+    </message>
+    <message>
+        <source>Encrypt</source>
+        <translation>Verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Encrypt: %1</source>
+        <translation>Verschlüsseln: %1</translation>
+    </message>
+    <message>
+        <source>Applies to messages stored after the next deployment.</source>
+        <translation>Gilt für Nachrichten, die nach der nächsten Bereitstellung gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Change what is encrypted</source>
+        <translation>Verschlüsselung ändern</translation>
+    </message>
+    <message>
+        <source>Message content</source>
+        <translation>Nachrichteninhalt</translation>
+    </message>
+    <message>
+        <source>Custom metadata</source>
+        <translation>Eigene Metadaten</translation>
     </message>
 </context>
 <context>

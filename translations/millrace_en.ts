@@ -141,16 +141,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::MainWindow</name>
-    <message numerus="yes">
-        <source>%n problems</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::ProblemList</name>
     <message numerus="yes">
         <source>%n errors</source>
