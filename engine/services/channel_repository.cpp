@@ -132,6 +132,11 @@ ChannelId ChannelRepository::idByName(const QString &name) const
         if (channel->name == name)
             return id;
     }
+    // A version that an import renamed may still be running, and scripts route to it by name.
+    for (const auto &[id, channel] : m_unreviewed) {
+        if (channel && channel->name == name)
+            return id;
+    }
     return {};
 }
 
@@ -258,6 +263,13 @@ Result<void> ChannelRepository::setEnabled(const ChannelId &id, bool enabled)
     Result<ChannelConfig> channel = config(id);
     if (!channel)
         return channel.error();
+    // The trusted version decides whether the channel is restored at startup.
+    if (const ConfigPtr previous = trusted(id); previous && needsReview(id)) {
+        const auto updated = std::make_shared<ChannelConfig>(*previous);
+        millrace::setEnabled(*updated, enabled);
+        if (auto marked = markForReview(id, updated); !marked)
+            return marked;
+    }
     if (channel->enabled == enabled)
         return {};
     millrace::setEnabled(*channel, enabled);

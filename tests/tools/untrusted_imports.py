@@ -88,7 +88,8 @@ def an_imported_channel_waits(w):
 def a_replaced_channel_keeps_its_previous_version(w):
     w.restart(channel("lab", w.mark("old")))
     pruning = "<metadata><pruningSettings><pruneMetaDataDays>1</pruneMetaDataDays></pruningSettings></metadata>"
-    w.imports(channel("lab", w.mark("first")), "--replace")
+    w.imports(channel("lab", w.mark("first")).replace("<name>lab<", "<name>renamed<"), "--replace")
+    w.run("export", "--channel", "lab")     # The running version keeps its name.
     w.imports(channel("lab", w.mark("new"), pruning), "--replace")
     assert w.restart() == {"old"}
     with w.serve():
