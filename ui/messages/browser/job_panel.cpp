@@ -303,11 +303,11 @@ void JobPanel::addExport()
     layout->addWidget(m_fileName, 1);
     one->hide();
     addRow({}, one);
+    addPath(tr("To"));
     m_includeCredentials = new QCheckBox(tr("Include credentials from HTTP headers"));
     m_includeCredentials->setObjectName(u"includeCredentials"_s);
     m_includeCredentials->setAccessibleName(m_includeCredentials->text());
     addRow({}, m_includeCredentials);
-    addPath(tr("To"));
     m_path->setText(unusedExportPath(m_channel.name, u".messages"_s));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
         one->setVisible(m_how->checkedId() == SingleContent);
