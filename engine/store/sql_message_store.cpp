@@ -186,14 +186,24 @@ Error noSuchChannel(const ChannelId &channelId)
     return {ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
 }
 
+bool wouldCheckpointGrowFile(SqlConnection &connection)
+{
+    Result<QSqlQuery> size = connection.query(
+        u"SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"_s);
+    return size && size->next()
+        && size->value(0).toLongLong() > QFileInfo(connection.name()).size();
+}
+
 // A deletion is logged before it frees anything. Returns whether the disk was nearly full.
 bool makeRoomToDelete(SqlConnection &connection)
 {
-    if (SqlConnection::isAddress(connection.name())
-        || !DiskReserve(QFileInfo(connection.name()).path()).releaseIfLow())
+    if (SqlConnection::isAddress(connection.name()))
         return false;
-    connection.truncateLog();
-    return true;
+    const bool isLow = DiskReserve(QFileInfo(connection.name()).path()).releaseIfLow();
+    // If the log then fills the disk, only a checkpoint that needs no space can empty it.
+    if (isLow || wouldCheckpointGrowFile(connection))
+        connection.truncateLog();
+    return isLow;
 }
 
 // Calls `removeSome` with a number of messages, and halves `count` until that fits on the disk.
