@@ -116,6 +116,13 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     layout->setSpacing(0);
     layout->addLayout(header);
     layout->addWidget(m_unknown);
+    m_settingError = new ErrorLine(this);
+    m_settingError->setContentsMargins(0, scaled(8, this), 0, 0);
+    m_settingError->hide();
+    auto *errorRow = new QHBoxLayout;
+    errorRow->setContentsMargins(scaled(16, this), 0, scaled(16, this), 0);
+    errorRow->addWidget(m_settingError);
+    layout->addLayout(errorRow);
     layout->addLayout(body, 1);
 
     connect(m_type, &QComboBox::activated, this, &ConnectorPane::changeType);
@@ -292,15 +299,22 @@ void ConnectorPane::setProblems(const std::vector<ChannelProblem> &problems)
 void ConnectorPane::markFields()
 {
     std::map<QByteArray, QString> sentences;
+    QString settingError;
     for (const ChannelProblem &problem : m_found) {
         const ProblemLocation &location = problem.location;
         if (!problem.isError() || location.connector != m_id
             || location.part != ProblemPart::Properties || location.item.isEmpty()
             || problem.text.isEmpty())
             continue;
+        const bool hasField = std::ranges::find(m_specs, location.item.toUtf8(), &PropertySpec::key)
+            != m_specs.end();
+        if (problem.kind == ProblemKind::Setting && !hasField && settingError.isEmpty())
+            settingError = problem.sentence();
         sentences.emplace(propertiesPrefix + location.item.toUtf8(),
                           problem.text.at(0).toUpper() + problem.text.mid(1));
     }
+    m_settingError->setText(settingError);
+    m_settingError->setVisible(!settingError.isEmpty());
     m_form->setExternalProblems(std::move(sentences));
 }
 

@@ -105,6 +105,7 @@ private:
     QScrollArea *m_scroll;
     PropertyForm *m_form;
     QLabel *m_unknown;
+    ErrorLine *m_settingError = nullptr; ///< For a setting that has no field, such as a plugin.
     FieldHelp *m_help;
 };
 
