@@ -8,6 +8,7 @@ namespace millrace::ui {
 ColorLabel::ColorLabel(Token ink, QWidget *parent) : QLabel(parent), m_ink(ink)
 {
     setTextFormat(Qt::PlainText);
+    setForegroundRole(QPalette::WindowText); // An inferred role changes with the ancestors.
     apply();
 }
 
