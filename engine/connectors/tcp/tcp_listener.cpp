@@ -289,6 +289,7 @@ public:
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
     std::atomic<bool> isSilent = true; // Also used by the acceptor thread.
+    std::atomic<bool> isEvicted = false; // Set by the acceptor thread.
 };
 
 TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
@@ -393,6 +394,7 @@ bool TcpListener::evictSilentConnection()
     const std::lock_guard lock(m_openMutex);
     for (Connection *connection : m_open) {
         if (connection->isSilent.exchange(false)) {
+            connection->isEvicted = true;
             connection->socket.finishReceiving();
             return true;
         }
@@ -496,6 +498,9 @@ SocketOutcome TcpListener::receive(Connection &connection)
     if (!received.isEmpty())
         connection.isSilent = false;
     connection.reader.feed(received);
+    // The peer may have begun to send just as it was evicted. That does not end its message.
+    if (outcome == SocketOutcome::Closed && connection.isEvicted && connection.reader.isInFrame())
+        return SocketOutcome::Failed;
     return outcome;
 }
 
@@ -662,6 +667,8 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
         failed(peer,
                u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(
                    m_settings.maxFrameBytes));
+    else if (outcome == SocketOutcome::Failed && connection.isEvicted)
+        failed(peer, u"a new connection replaced this one "_s + unfinished);
     else if (outcome == SocketOutcome::Failed)
         failed(peer, connection.socket.errorText());
     else if (outcome == SocketOutcome::TimedOut && reader.isInFrame())
