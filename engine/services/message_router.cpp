@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/message_router.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
@@ -118,7 +119,8 @@ MessageRouter::Reply MessageRouter::deliverUnlessHalted(const ChannelId &target,
     auto task = [this, call, target, raw = std::move(message),
                  caller = ThreadName::current()]() mutable {
         const ThreadName name(caller);
-        Reply reply = deliver(target, std::move(raw));
+        // The pool would swallow the exception, and the sender would wait forever.
+        Reply reply = unlessOutOfMemory([&] { return deliver(target, std::move(raw)); });
         const std::lock_guard replying(call->mutex);
         call->reply.emplace(std::move(reply));
         call->replied.notify_one();

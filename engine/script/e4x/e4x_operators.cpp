@@ -8,6 +8,8 @@
 #include "engine/script/e4x/xml_writer.h"
 #include "engine/script/native_guard.h"
 
+#include <QScopeGuard>
+
 namespace millrace::e4x {
 
 namespace {
@@ -314,9 +316,9 @@ std::optional<std::string> literalSource(JSContext *ctx, int argc, JSValueConst 
         const JSValue value = JS_GetPropertyUint32(ctx, argv[1], uint32_t(i));
         const JSValue kind = JS_GetPropertyUint32(ctx, argv[2], uint32_t(i));
         const std::optional<std::string> kindText = toText(ctx, kind);
-        const bool ok = kindText && appendHole(ctx, value, *kindText, source);
         JS_FreeValue(ctx, kind);
-        JS_FreeValue(ctx, value);
+        const auto freeValue = qScopeGuard([&] { JS_FreeValue(ctx, value); });
+        const bool ok = kindText && appendHole(ctx, value, *kindText, source);
         if (!ok)
             return std::nullopt;
     }

@@ -6,6 +6,8 @@
 #include "engine/script/e4x/xml_writer.h"
 #include "engine/script/native_guard.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 
 namespace millrace::e4x {
@@ -264,9 +266,8 @@ int scopeSetProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueCo
                      JSValueConst receiver, int flags)
 {
     const JSValue item = wrapNode(ctx, scopeOf(object)->item.get());
-    const int done = setProperty(ctx, item, atom, value, receiver, flags);
-    JS_FreeValue(ctx, item);
-    return done;
+    const auto freeItem = qScopeGuard([&] { JS_FreeValue(ctx, item); });
+    return setProperty(ctx, item, atom, value, receiver, flags);
 }
 
 void finalizeScope(JSRuntime *rt, JSValue value)
