@@ -83,7 +83,7 @@ void EngineProcess::watchSignals()
 {
     int requests = 0;
     char number = 0;
-    while (::read(signalPipe[0], &number, 1) == 1 && number != 0) {
+    while (TEMP_FAILURE_RETRY(::read(signalPipe[0], &number, 1)) == 1 && number != 0) {
         if (number == SIGALRM)
             exitLeavingThreads();
         if (number == SIGHUP && requests > 0) // A terminal that closes can send several.
