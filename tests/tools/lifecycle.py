@@ -74,7 +74,7 @@ class Workspace:
         self.files[-1].write_bytes(content)
 
     def spawn(self, *words, **options):
-        options = {"stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL} | options
+        options = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL} | options
         self.processes.append(subprocess.Popen([self.options.millrace, *words, "--data-dir", self.data], **options))
         return self.processes[-1]
 
