@@ -192,6 +192,13 @@ def zeroed_page(w):
     assert 1 <= errors <= 3 and len(delivered) == 60 - errors, (errors, delivered)
 
 
+def lost_attachment(w):
+    w.queue(3)
+    with w.sql() as db:
+        db.execute("DELETE FROM d_ma1 WHERE message_id = 2")
+    assert w.deliver() == ({1, 3}, 1)
+
+
 def truncated_or_missing_database(w):
     w.queue(1)
     for size in w.database.stat().st_size - 100, 8192, 0:
@@ -328,7 +335,8 @@ def interrupted_upgrade_of_a_damaged_workspace(w):
 TESTS = {test.__name__: test for test in (
     flipped_bits, flipped_bits_in_ciphertext, content_in_the_wrong_row, zeroed_page, truncated_or_missing_database,
     copy_without_its_log, each_option_encrypts_its_part, nothing_is_readable_with_encryption, wrong_or_missing_key,
-    backup_under_load, upgrade, interrupted_upgrade_of_a_damaged_workspace)}
+    backup_under_load, upgrade, interrupted_upgrade_of_a_damaged_workspace,
+    lost_attachment)}
 
 
 def main():

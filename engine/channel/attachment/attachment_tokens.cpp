@@ -7,6 +7,8 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
+#include <QUuid>
+
 #include <algorithm>
 #include <set>
 
@@ -35,6 +37,11 @@ bool readToken(const QByteArray &inside, AttachmentToken &token)
     token.channelId = QString::fromUtf8(parts[0]);
     token.messageId = parts[1].toLongLong(&isNumber);
     return isNumber;
+}
+
+Error missingAttachment()
+{
+    return {ErrorCode::Corrupt, u"An attachment of the message is missing from the database"_s};
 }
 
 } // namespace
@@ -170,9 +177,13 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
         }
         return m_parts.attachmentHandler->outbound(std::move(attachment->content));
     }
-    if (attachment.error().code == ErrorCode::NotFound)
+    if (attachment.error().code != ErrorCode::NotFound)
+        return attachment.error();
+    // OIE drops every unknown token, but a generated ID shows that there was content.
+    const bool isDiscarded = channelId == m_parts.config.id && !m_parts.storage.storeAttachments;
+    if (isDiscarded || QUuid::fromString(token.id).isNull())
         return QByteArray();
-    return attachment.error();
+    return missingAttachment();
 }
 
 Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,

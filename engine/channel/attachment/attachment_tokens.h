@@ -56,8 +56,9 @@ public:
         : m_parts(parts), m_messageId(message.messageId), m_message(&message)
     {}
 
-    /// Returns `text` with its tokens replaced. The token of a missing attachment is removed. Fails
-    /// with Io or Corrupt if the store cannot be read, or Invalid for malformed DICOM data.
+    /// Returns `text` with its tokens replaced. A token is removed if the channel stores no
+    /// attachments, or if its ID is unknown and not a UUID. Fails with Io, with Corrupt if an
+    /// attachment is damaged or lost, or with Invalid for malformed DICOM data.
     Result<QByteArray> replaceTokens(const QByteArray &text, Reattach what);
 
 private:
