@@ -195,6 +195,8 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
     if (!m_source.responseError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Response);
+    if (!m_extractionError.isEmpty()) // Recovery would send a RECEIVED message unextracted.
+        addSourceFailure(batch, m_extractionError, {});
     // If neither recovery nor the source queue would finish the message, it counts only after T4.
     if (m_batchPosition && (m_parts.storage.messageRecovery || whenStored))
         batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
@@ -213,9 +215,7 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (!m_source.raw)
         failSource(u"The message cannot be processed: its Raw content is missing from the "
                    "database, or the storage mode kept no raw message when it was received."_s);
-    else if (!m_extractionError.isEmpty())
-        failSource(m_extractionError);
-    else
+    else if (m_extractionError.isEmpty())
         runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         // T1 and T2 must be committed before anything is sent.
@@ -306,13 +306,19 @@ bool MessageProcessor::runPreprocessor()
 // Ends the message with an error before its transformer runs.
 void MessageProcessor::failSource(const QString &error, const SourceLocation &location)
 {
+    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
+    addSourceFailure(batch, error, location);
+    m_pending.submit(std::move(batch), m_processing.durability);
+}
+
+void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
+                                        const SourceLocation &location)
+{
     const MessageStatus previous = std::exchange(m_source.status, MessageStatus::Error);
     m_source.setError(ErrorKind::Processing, error, location);
     logFailure(m_parts, m_source, error);
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
     batch.storeErrors(m_source, ErrorKind::Processing);
     batch.updateStatus(m_source, previous);
-    m_pending.submit(std::move(batch), m_processing.durability);
 }
 
 // T2: filter and transformer, and the first connector message of each chain.

@@ -67,6 +67,7 @@ private:
     void runSourceStage();
     bool runPreprocessor();
     void failSource(const QString &error, const SourceLocation &location = {});
+    void addSourceFailure(WriteBatch &batch, const QString &error, const SourceLocation &location);
     void processSource();
     void takeStored(const Message &stored);
     void resumeChains(const std::vector<MetaDataId> &enabled);

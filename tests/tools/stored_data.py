@@ -199,6 +199,17 @@ def lost_attachment(w):
     assert w.deliver() == ({1, 3}, 1)
 
 
+def failed_extraction_is_stored_with_its_message(w):
+    w.run("settings", "--set", "messageMegabytes=1")
+    w.queue(1)
+    with w.sql() as db:  # Has the effect of a crash just before ERROR is committed.
+        db.execute("CREATE TRIGGER crash BEFORE UPDATE ON d_mm1 WHEN new.status = 'E' BEGIN SELECT raise(ABORT, 'crash'); END")
+    with w.engine():
+        assert b"crash" in w.run("send", "--channel", CHANNEL, "-", stdin=message(2) + b"ZAT|x|" * 50000, code=1).stderr
+    with w.sql() as db:
+        assert not db.execute("SELECT message_id FROM d_mm1 WHERE status = 'R'").fetchall()
+
+
 def truncated_or_missing_database(w):
     w.queue(1)
     for size in w.database.stat().st_size - 100, 8192, 0:
@@ -336,7 +347,8 @@ TESTS = {test.__name__: test for test in (
     flipped_bits, flipped_bits_in_ciphertext, content_in_the_wrong_row, zeroed_page, truncated_or_missing_database,
     copy_without_its_log, each_option_encrypts_its_part, nothing_is_readable_with_encryption, wrong_or_missing_key,
     backup_under_load, upgrade, interrupted_upgrade_of_a_damaged_workspace,
-    lost_attachment)}
+    lost_attachment,
+    failed_extraction_is_stored_with_its_message)}
 
 
 def main():
