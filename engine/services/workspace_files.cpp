@@ -6,6 +6,7 @@
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/server_configuration.h"
 #include "engine/channel_xml/workspace_parts.h"
+#include "engine/model/script_text.h"
 #include "engine/services/alert_manager.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/global_scripts.h"
@@ -13,7 +14,9 @@
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/workspace_repository.h"
 
+#include <QCryptographicHash>
 #include <QDateTime>
+#include <QSet>
 
 #include <set>
 
@@ -47,6 +50,34 @@ bool importedNothing(const ImportOutcome &outcome)
         && outcome.configurationEntries == 0 && !outcome.globalScripts && outcome.held.empty();
 }
 
+// The repository would merge any library left in the document, such as one in a repeated element.
+BundledParts takeAllBundledParts(ChannelConfig &config)
+{
+    BundledParts all;
+    for (PropertyTree before; before != config.document;) {
+        before = config.document;
+        const BundledParts parts = takeBundledParts(config);
+        all.libraries.insert(all.libraries.end(), parts.libraries.begin(), parts.libraries.end());
+        all.tags.insert(all.tags.end(), parts.tags.begin(), parts.tags.end());
+    }
+    return all;
+}
+
+// Code is identified by its text, because a file can claim any ID and revision.
+QString codeDigest(const CodeTemplate &codeTemplate)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(codeTemplate.code, QCryptographicHash::Sha256).toHex());
+}
+
+QSet<QString> codeDigests(const std::vector<CodeTemplate> &templates)
+{
+    QSet<QString> digests;
+    for (const CodeTemplate &codeTemplate : templates)
+        digests.insert(codeDigest(codeTemplate));
+    return digests;
+}
+
 } // namespace
 
 Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
@@ -58,6 +89,10 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         return file.error();
     const std::lock_guard importing(m_importMutex);
     const bool isTrusted = origin == ChannelRepository::Origin::User;
+    if (const auto tracked = trackUnreviewedCode(*file, accepted); !tracked)
+        return tracked.error();
+    if (const auto allowed = isTrusted ? refuseUnreviewedCode(*file) : Result<void>(); !allowed)
+        return allowed.error();
     ImportScreen screen = screenFor(*file, accepted);
     ImportOutcome outcome;
     outcome.warnings = file->warnings;
@@ -128,25 +163,79 @@ ImportScreen WorkspaceFiles::screenFor(const ImportFile &file, const ImportParts
     return ImportScreen(accepted, std::move(trusted), std::move(unreviewed));
 }
 
+// Runs before the file is stored, so that a crash cannot leave its code trusted.
+Result<void> WorkspaceFiles::trackUnreviewedCode(const ImportFile &file,
+                                                 const ImportParts &accepted)
+{
+    const Result<QStringList> stored = m_workspace.unreviewedCode();
+    if (!stored)
+        return stored.error();
+    QSet<QString> supplied = codeDigests(codeTemplatesOf(file.libraries));
+    for (ChannelConfig config : file.channels)
+        supplied.unite(codeDigests(codeTemplatesOf(takeAllBundledParts(config).libraries)));
+
+    const std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
+    const QSet<QString> before(stored->begin(), stored->end());
+    QSet<QString> digests = before;
+    if (accepted.contains(ImportPart::CodeTemplates))
+        digests.subtract(supplied);
+    else
+        digests.unite(supplied.subtract(codeDigests(codeTemplatesOf(libraries))));
+    // Only a user can have given code to a trusted channel.
+    for (const ChannelId &id : m_channels.ids()) {
+        if (!digests.isEmpty() && m_channels.trusted(id))
+            digests.subtract(codeDigests(codeTemplatesOf(id, libraries)));
+    }
+    return digests == before ? Result<void>() : m_workspace.saveUnreviewedCode(digests.values());
+}
+
+// An earlier import may have left code under the ID of a trusted file's channel or library.
+Result<void> WorkspaceFiles::refuseUnreviewedCode(const ImportFile &file) const
+{
+    const Result<QStringList> unreviewed = m_workspace.unreviewedCode();
+    if (!unreviewed)
+        return unreviewed.error();
+    if (unreviewed->isEmpty())
+        return {};
+    std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
+    mergeLibraries(libraries, file.libraries);
+    std::vector<ChannelId> ids = m_channels.ids();
+    std::erase_if(ids, [this](const ChannelId &id) { return !m_channels.trusted(id); });
+    for (ChannelConfig config : file.channels) {
+        mergeBundledLibraries(libraries, takeAllBundledParts(config).libraries);
+        ids.push_back(config.id);
+    }
+    QSet<QString> used;
+    for (const ChannelId &id : ids)
+        used.unite(codeDigests(codeTemplatesOf(id, libraries)));
+
+    const ChannelScripts scripts = file.globalScripts.value_or(ChannelScripts());
+    for (const CodeTemplate &code : codeTemplatesOf(libraries)) {
+        const QString digest = codeDigest(code);
+        const bool runs = used.contains(digest)
+            || (code.contexts.contains(CodeContext::GlobalDeploy) && !isEmptyScript(scripts.deploy))
+            || (code.contexts.contains(CodeContext::GlobalUndeploy)
+                && !isEmptyScript(scripts.undeploy));
+        if (runs && unreviewed->contains(digest)) {
+            return Error{ErrorCode::Invalid,
+                         u"This would run the imported code template \"%1\", which has not been "
+                         "reviewed. Delete it, or import its file again with "
+                         "--accept code-templates."_s.arg(code.name)};
+        }
+    }
+    return {};
+}
+
 Result<QStringList> WorkspaceFiles::importUntrustedChannel(ChannelConfig config,
                                                            ImportScreen &screen)
 {
-    // The repository would merge any library left in the document, such as one in a repeated
-    // element.
-    std::vector<CodeTemplateLibrary> libraries;
-    std::vector<ChannelTag> tags;
-    for (PropertyTree before; before != config.document;) {
-        before = config.document;
-        const BundledParts parts = takeBundledParts(config);
-        libraries.insert(libraries.end(), parts.libraries.begin(), parts.libraries.end());
-        tags.insert(tags.end(), parts.tags.begin(), parts.tags.end());
-    }
+    const BundledParts bundled = takeAllBundledParts(config);
     auto warnings = m_channels.save(std::move(config), ChannelRepository::Origin::UntrustedFile);
     if (!warnings)
         return warnings;
-    if (const auto merged = m_workspace.importTags(tags); !merged)
+    if (const auto merged = m_workspace.importTags(bundled.tags); !merged)
         *warnings << u"Left out: "_s + merged.error().message;
-    const auto notes = importUntrustedLibraries(libraries, screen);
+    const auto notes = importUntrustedLibraries(bundled.libraries, screen);
     *warnings << (notes ? *notes : QStringList(u"Left out: "_s + notes.error().message));
     return warnings;
 }

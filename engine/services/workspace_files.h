@@ -45,6 +45,8 @@ public:
 
 private:
     ImportScreen screenFor(const ImportFile &file, const ImportParts &accepted) const;
+    Result<void> trackUnreviewedCode(const ImportFile &file, const ImportParts &accepted);
+    Result<void> refuseUnreviewedCode(const ImportFile &file) const;
     Result<QStringList> importUntrustedChannel(ChannelConfig config, ImportScreen &screen);
     Result<QStringList> importUntrustedLibraries(const std::vector<CodeTemplateLibrary> &libraries,
                                                  ImportScreen &screen);

@@ -288,6 +288,21 @@ Result<QStringList> WorkspaceRepository::importReviewedLibrary(const CodeTemplat
     return notes;
 }
 
+Result<QStringList> WorkspaceRepository::unreviewedCode() const
+{
+    auto stored = m_store.settings(u"unreviewedCode"_s);
+    if (!stored)
+        return stored.error();
+    return (*stored)[u"digests"_s].split(u' ', Qt::SkipEmptyParts);
+}
+
+Result<void> WorkspaceRepository::saveUnreviewedCode(const QStringList &digests)
+{
+    return digests.isEmpty()
+        ? m_store.removeSetting(u"unreviewedCode"_s, u"digests"_s)
+        : m_store.saveSetting(u"unreviewedCode"_s, u"digests"_s, digests.join(u' '));
+}
+
 Result<void> WorkspaceRepository::importConfigurationMap(const ConfigurationMap &others)
 {
     const std::lock_guard saving(m_saveMutex);

@@ -63,6 +63,11 @@ public:
     /// Removes a deleted channel from all groups, tags and libraries.
     Result<void> removeChannel(const ChannelId &channel);
 
+    /// Returns the digests of imported code that no user has accepted. Reads from the store.
+    Result<QStringList> unreviewedCode() const;
+    /// Replaces those digests. The caller serializes changes.
+    Result<void> saveUnreviewedCode(const QStringList &digests);
+
 private:
     // These methods require m_saveMutex.
     Result<void> put(std::vector<ChannelGroup> groups);

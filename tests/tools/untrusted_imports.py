@@ -3,7 +3,7 @@
 """Checks that importing runs nothing and that a restart restores exactly what was deployed."""
 import argparse, contextlib, json, pathlib, sqlite3, subprocess, sys, tempfile, traceback
 
-from rig import HERE, Millrace, Tally
+from rig import HERE, Millrace, StartupError, Tally
 
 CHANNEL = (HERE.parent / "cases" / "raw_raw" / "channel.xml").read_text()
 CHANNEL_ID = "4a74058f-3e2d-5b31-9ff5-15ddc38540e1"
@@ -120,6 +120,20 @@ def shared_code_is_held_back(w):
     assert w.restart() == set(files)
 
 
+def planted_code_does_not_join_a_trusted_file(w):
+    for_lab = "<enabledChannelIds><string>lab</string></enabledChannelIds>"
+    for planted, trusted in [
+            (backup(libraries("a", w.mark("a"), extra=for_lab)), channel("lab", "var mine;")),
+            (channel("b", export=libraries("b", w.mark("b"), revision=9)), channel("ward", "var mine;", libraries("b", "var b;"))),
+            (channel("c", export=libraries("c", w.mark("c"), "GLOBAL_DEPLOY")), backup(global_deploy("var mine;")))]:
+        w.imports(planted)
+        with contextlib.suppress(StartupError):
+            assert not w.restart(trusted)
+        assert "not been reviewed" in (w.data / "serve.log").read_text() and not w.take_marks()
+        w.imports(planted, "--replace", "--accept", "code-templates")
+        assert w.restart(trusted)
+
+
 def configuration_is_held_back(w):
     w.run("settings", "--set", "scriptsMayRunPrograms=false")
     entry = "com.mirth.connect.util.ConfigurationProperty"
@@ -183,7 +197,7 @@ def main():
     tally = Tally()
     for test in (an_imported_channel_waits, a_replaced_channel_keeps_its_previous_version, shared_code_is_held_back,
                  configuration_is_held_back, states_survive_a_crash_and_a_shutdown, a_stranded_queue_is_reported,
-                 a_workspace_without_a_record_restores_what_has_run):
+                 a_workspace_without_a_record_restores_what_has_run, planted_code_does_not_join_a_trusted_file):
         with tempfile.TemporaryDirectory(prefix="millrace-imports-") as top:
             try:
                 test(Workspace(binary, pathlib.Path(top)))
