@@ -63,6 +63,27 @@ QString missingContentError(const QString &content)
         content);
 }
 
+// The status alone keeps a message from being sent again. If the database rejects that too, the
+// queue waits: going on would send the whole backlog unrecorded, and again at each start.
+DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &parts,
+                                          const ConnectorMessage &message,
+                                          const ProcessingContext &processing)
+{
+    WriteBatch status(parts.config.id, parts.storage, Transaction::Queued);
+    status.updateStatus(message, MessageStatus::Queued);
+    for (StoreOutage::Waiter waiter(*parts.storeOutage);;) {
+        const Result<void> stored =
+            PendingCommits(parts, processing.stop).commitSeparately(status, processing.durability);
+        if (stored || stored.error().code == ErrorCode::NotFound) {
+            waiter.setSucceeded();
+            return DestinationQueue::Outcome::Ended;
+        }
+        // A damaged message was not sent, so it need not hold up the others.
+        if (!message.damage.isEmpty() || !waiter.pause(stored.error(), processing.stop))
+            return DestinationQueue::Outcome::Failed;
+    }
+}
+
 } // namespace
 
 DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination,
@@ -540,13 +561,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
         return DestinationQueue::Outcome::Gone;
     if (message.status == MessageStatus::Queued)
         return DestinationQueue::Outcome::Queued;
-    // The database rejects the content, but the status alone keeps the message from being resent.
-    WriteBatch status(parts.config.id, parts.storage, Transaction::Queued);
-    status.updateStatus(message, MessageStatus::Queued);
-    PendingCommits fallback(parts, processing.stop);
-    fallback.submit(std::move(status), processing.durability);
-    return fallback.waitForAll() ? DestinationQueue::Outcome::Ended
-                                 : DestinationQueue::Outcome::Failed;
+    return storeStatusOnly(parts, message, processing);
 }
 
 } // namespace millrace

@@ -210,6 +210,20 @@ def failed_extraction_is_stored_with_its_message(w):
         assert not db.execute("SELECT message_id FROM d_mm1 WHERE status = 'R'").fetchall()
 
 
+def queue_waits_if_no_status_can_be_stored(w):
+    w.queue(3)
+    with w.sql() as db:
+        db.execute("CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 BEGIN SELECT raise(ABORT, 'broken'); END")
+    w.out.unlink()
+    with w.engine() as engine:
+        wait_until(lambda: (w.out / "2").exists() or b"storageProblem" in w.run("status").stdout)
+        assert os.listdir(w.out) == ["1"]
+        with w.sql() as db:
+            db.execute("DROP TRIGGER broken")
+        wait_until(lambda: engine.statistics(CHANNEL)["sent"] == 3)
+    assert (w.out / "1").read_bytes() == message(1)
+
+
 def truncated_or_missing_database(w):
     w.queue(1)
     for size in w.database.stat().st_size - 100, 8192, 0:
@@ -348,7 +362,8 @@ TESTS = {test.__name__: test for test in (
     copy_without_its_log, each_option_encrypts_its_part, nothing_is_readable_with_encryption, wrong_or_missing_key,
     backup_under_load, upgrade, interrupted_upgrade_of_a_damaged_workspace,
     lost_attachment,
-    failed_extraction_is_stored_with_its_message)}
+    failed_extraction_is_stored_with_its_message,
+    queue_waits_if_no_status_can_be_stored)}
 
 
 def main():
