@@ -61,6 +61,17 @@ Error redeployError(const ChannelConfig &config, const ChannelProblem &problem)
                 config.name, problem.sentence())};
 }
 
+// A started channel shows as paused while the engine holds its source, which Start cannot change.
+Result<void> checkSourceRuns(const Channel &channel)
+{
+    const QString hold = channel.sourceHold();
+    if (hold.isEmpty())
+        return {};
+    return Error{ErrorCode::Busy,
+                 u"Channel \"%1\" will resume by itself when it can. %2"_s.arg(
+                     channel.parts().config.name, hold)};
+}
+
 } // namespace
 
 struct ChannelDeployer::Worker
@@ -231,9 +242,12 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
     case Task::Start:
         if (!channel)
             return deploy(config, scope);
-        if (channel->state() == ChannelState::Started)
-            return {};
-        return channel->state() == ChannelState::Paused ? channel->resume() : channel->start();
+        if (channel->state() == ChannelState::Paused) {
+            if (const Result<void> resumed = channel->resume(); !resumed)
+                return resumed;
+        }
+        return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
+                                                         : channel->start();
     case Task::Drain:
         if (channel)
             channel->drain();
@@ -245,6 +259,10 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
         task == Task::Stop ? channel->stop() : channel->halt();
         return {};
     case Task::StartConnector:
+        if (channel && connector == sourceMetaDataId && channel->state() == ChannelState::Started) {
+            if (const Result<void> runs = checkSourceRuns(*channel); !runs)
+                return runs;
+        }
         return channel ? channel->startConnector(connector) : notDeployed(config.name);
     case Task::StopConnector:
         return channel ? channel->stopConnector(connector) : notDeployed(config.name);

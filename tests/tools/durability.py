@@ -190,6 +190,8 @@ def full_disk_delivers_once(site, queued):
     (site.top / "low").touch()
     until(lambda: site.status()["state"] == "PAUSED", "the source to pause")
     until(lambda: socket.socket().connect_ex(("127.0.0.1", site.port)), "the port to close")
+    start = subprocess.run([site.options.millrace, "start", "--data-dir", site.data, "--channel", "main"], capture_output=True)
+    expect((start.returncode, b"resume by itself" in start.stderr), (1, True))
     (site.top / "full").unlink()
     site.wait_for_sent(1)
     (site.top / "low").unlink()
