@@ -49,6 +49,8 @@ Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreO
             : Error{ErrorCode::Invalid,
                     u"%1 must be upgraded before it can be read"_s.arg(connection.name())};
     }
+    if (const auto intact = *version > 0 ? checkBeforeUpgrade(connection) : Result<void>(); !intact)
+        return intact.error();
     const Result<SecretKey> key = location.findOrCreate();
     if (!key)
         return key;

@@ -144,7 +144,31 @@ Result<void> purgeVersion1(SqlConnection &connection)
     return connection.execute("PRAGMA secure_delete = ON; PRAGMA temp_store = FILE; VACUUM");
 }
 
+Error upgradeError(SqlConnection &connection, Error cause)
+{
+    if (cause.code == ErrorCode::Corrupt) {
+        cause.message += u". Use an intact copy, or let the previous version of Millrace deliver "
+                         "the queues and export the channels and messages, then import them into "
+                         "a new workspace."_s;
+    }
+    return {cause.code,
+            u"%1 can't be brought to schema version %2: %3"_s.arg(
+                connection.name(), QString::number(Schema::currentVersion), cause.message)};
+}
+
 } // namespace
+
+Result<void> checkBeforeUpgrade(SqlConnection &connection)
+{
+    if (!connection.isSqlite())
+        return {};
+    Result<QSqlQuery> rows = connection.query(u"PRAGMA quick_check(1)"_s);
+    if (!rows && rows.error().code != ErrorCode::Corrupt)
+        return upgradeError(connection, rows.error());
+    if (rows && rows->next() && rows->value(0).toString() == u"ok"_s)
+        return {};
+    return upgradeError(connection, {ErrorCode::Corrupt, u"it is damaged, and was not changed"_s});
+}
 
 Result<void> upgradeDatabase(SqlConnection &connection, int version, const ContentCodec &codec)
 {
@@ -164,16 +188,7 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
     }
     if (state)
         return {};
-    if (state.error().code == ErrorCode::Corrupt) {
-        state = Error{
-            ErrorCode::Corrupt,
-            state.error().message
-                + u". Use an intact copy, or save what you can with the previous version of Millrace."_s};
-    }
-    return Error{
-        state.error().code,
-        u"%1 can't be brought to schema version %2: %3"_s.arg(
-            connection.name(), QString::number(Schema::currentVersion), state.error().message)};
+    return upgradeError(connection, state.error());
 }
 
 } // namespace millrace

@@ -6,6 +6,10 @@
 
 namespace millrace {
 
+/// Fails with Corrupt, and advice for the user, if a SQLite file has a damaged page. Reads the
+/// whole file on the connection's thread and changes nothing.
+Result<void> checkBeforeUpgrade(SqlConnection &connection);
+
 /// Brings a database from `version`, which is 0 if it is empty, to Schema::currentVersion.
 ///
 /// The change is one transaction, so a failure or a crash leaves the old version intact. The caller

@@ -178,14 +178,18 @@ def content_in_the_wrong_row(w):
     assert w.deliver() == ({1, 3}, 1)
 
 
-def zeroed_page(w):
-    w.queue(60)
+def zero_a_content_page(w):
     with w.sql() as db:
         pages = db.execute("SELECT pgoffset, pgsize FROM dbstat WHERE name = 'd_mc1' AND pagetype = 'leaf'").fetchall()
     offset, size = pages[len(pages) // 2]
     with open(w.database, "r+b") as file:
         file.seek(offset)
         file.write(bytes(size))
+
+
+def zeroed_page(w):
+    w.queue(60)
+    zero_a_content_page(w)
     assert len(w.json("messages", "--channel", CHANNEL, code=1)) == 60
     w.run("check", code=1)
     delivered, errors = w.deliver()
@@ -222,6 +226,17 @@ def queue_waits_if_no_status_can_be_stored(w):
             db.execute("DROP TRIGGER broken")
         wait_until(lambda: engine.statistics(CHANNEL)["sent"] == 3)
     assert (w.out / "1").read_bytes() == message(1)
+
+
+def zeroed_page_prevents_an_upgrade(w):
+    install_fixture(w)
+    zero_a_content_page(w)
+    before = w.database.read_bytes()
+    for command in "serve", "check":
+        error = w.run(command, code=1).stderr
+        assert w.database.read_bytes() == before
+        assert not (w.data / "millrace.key").exists()
+        assert b"previous version" in error, error
 
 
 def truncated_or_missing_database(w):
@@ -363,7 +378,8 @@ TESTS = {test.__name__: test for test in (
     backup_under_load, upgrade, interrupted_upgrade_of_a_damaged_workspace,
     lost_attachment,
     failed_extraction_is_stored_with_its_message,
-    queue_waits_if_no_status_can_be_stored)}
+    queue_waits_if_no_status_can_be_stored,
+    zeroed_page_prevents_an_upgrade)}
 
 
 def main():
