@@ -80,10 +80,13 @@ private:
             }
             const QByteArray body = line.value(0) + ' ' + path
                 + " type=" + header(request, "content-type") + " x=" + header(request, "x-h")
+                + (path == "/session" ? header(request, "cookie") : QByteArray())
                 + " auth=" + header(request, "authorization")
                 + " body=" + request.mid(request.indexOf("\r\n\r\n") + 4);
             const QByteArray status = path == "/404" ? "404 Not Found"
                 : path == "/redirect"                ? "302 Found\r\nLocation: /"
+                : path == "/session" ? "200 OK\r\nSet-Cookie: a=1\r\nSet-Cookie: b=2; Secure\r\n"
+                                       "Set-Cookie: c=3; Path=/other\r\nSet-Cookie: d=4; Max-Age=0"
                 : path == "/401-digest"
                 ? "401 Unauthorized\r\nWWW-Authenticate: Basic realm=x\r\nWWW-Authenticate: Digest "
                   "realm=x, nonce=n, algorithm=UNKNOWN"
@@ -186,6 +189,18 @@ private Q_SLOTS:
              "org.apache.http.ssl.SSLContexts.custom().loadTrustMaterial(trust); return "
              "'accepted'; } catch (e) { return /not supported/.test(e); } }).join();",
              "true,true,accepted"},
+            {"keeps cookies unless told not to",
+             HTTP "var B = org.apache.http.impl.client.HttpClients.custom(), g = new "
+                  "M.HttpGet('@URL@/session'); return [C, "
+                  "B.disableCookieManagement().build()].map(function (c) { c.execute(g); return "
+                  "U.toString(c.execute(g).getEntity()); }).join('|');",
+             "GET /session type=- x=-a=1 auth=- body=|GET /session type=- x=-- auth=- body="},
+            {"refuses options that it cannot honor",
+             "return ['setRetryHandler', 'setDefaultCookieStore', "
+             "'setConnectionManager'].map(function (name) { try { "
+             "org.apache.http.impl.client.HttpClients.custom()[name]({}).build(); } catch (e) { "
+             "return /not supported/.test(e); } }).join();",
+             "true,true,true"},
             {"nobody there",
              HTTP "try { C.execute(new M.HttpGet('http://127.0.0.1:1/')); } catch (e) { return "
                   "e.javaException.getClass().getName(); }",

@@ -5,7 +5,7 @@
 'use strict';
 
 const {native, java, define, call, JavaBytes} = kit;
-const {Array, Number, Object, String, Symbol} = kit.builtIns;
+const {Array, Date, Number, Object, String, Symbol} = kit.builtIns;
 const {fail, int} = java;
 const use = (name) => java.use(name);
 const {encoded, decoded} = java.part('javaNet');
@@ -393,10 +393,48 @@ const checkHostnameVerifier = (verifier) => {
         unsupported(what);
 };
 
+// The cookies of one client (RFC 6265). Each is returned only to the host that set it.
+class CookieJar {
+    #cookies = [];
+    store(url, header) {
+        const [pair] = header.split(';');
+        if (pair.indexOf('=') < 1)
+            return;
+        const attribute = (pattern) => pattern.exec(header)?.[1].trim();
+        const maxAge = attribute(/;\s*max-age=(-?\d+)/i);
+        const date = attribute(/;\s*expires=([^;]*)/i) ?? '';
+        const expires =
+            isGiven(maxAge) ? Date.now() + 1000 * maxAge : Date.parse(date.replace(/-/g, ' '));
+        const path =
+            attribute(/;\s*path=(\/[^;]*)/i) ?? String(url.getPath()).replace(/[^\/]*$/, '');
+        const scope = CookieJar.#scope(url, path);
+        const name = pair.split('=')[0].trim();
+        this.#cookies = this.#cookies.filter((old) => old.scope !== scope || old.name !== name);
+        this.#cookies.push({name, pair, scope, expires, isSecure: /;\s*secure\b/i.test(header)});
+    }
+    header(url) {
+        const scope = CookieJar.#scope(url, String(url.getPath()));
+        const applies = (cookie) => scope.startsWith(cookie.scope)
+            && !(cookie.expires <= Date.now())
+            && (!cookie.isSecure || String(url.getProtocol()) === 'https');
+        return this.#cookies.filter(applies).map((cookie) => cookie.pair).join('; ');
+    }
+    static #scope(url, path) {
+        return String(url.getHost()).toLowerCase() + path + (path.endsWith('/') ? '' : '/');
+    }
+}
+
 class CloseableHttpClient {
     static implements = ['org.apache.http.client.HttpClient', 'java.lang.AutoCloseable'];
     static construct = null;
-    constructor(settings) { define(this, {settings}); }
+    #cookies = new CookieJar();
+    constructor(settings) {
+        for (const name of ['connectionManager', 'defaultCookieStore', 'retryHandler']) {
+            if (isGiven(settings[name]))
+                unsupported('The HttpClient option ' + name);
+        }
+        define(this, {settings});
+    }
     execute(first, second, third) {
         const isHost = first instanceof HttpHost;
         const request = isHost ? second : first;
@@ -431,6 +469,12 @@ class CloseableHttpClient {
         const has = (name) => headers.some((header) => header.toLowerCase().startsWith(name + ':'));
         if (this.settings.userAgent !== undefined && !has('user-agent'))
             headers.push('User-Agent: ' + this.settings.userAgent);
+        const url = use('java.net.URL')(uri);
+        const keepsCookies =
+            !this.settings.disableCookieManagement && String(get('cookieSpec')) !== 'ignoreCookies';
+        const cookies = keepsCookies ? this.#cookies.header(url) : '';
+        if (cookies !== '' && !has('cookie'))
+            headers.push('Cookie: ' + cookies);
         const {entity} = request;
         if (entity !== null && entity.type !== null && !has('content-type'))
             headers.push('Content-Type: ' + entity.type);
@@ -452,6 +496,10 @@ class CloseableHttpClient {
             user: credentials === null ? null : credentials.getUserName(),
             password: credentials === null ? null : credentials.getPassword(),
         });
+        for (const line of lines) {
+            if (keepsCookies && /^set-cookie:/i.test(line))
+                this.#cookies.store(url, line.slice(line.indexOf(':') + 1).trim());
+        }
         return new CloseableHttpResponse(lines, body);
     }
     getParams() {
@@ -522,7 +570,10 @@ class HttpClients {
     static construct = null;
     static createDefault() { return new CloseableHttpClient({}); }
     static createSystem() { return new CloseableHttpClient({}); }
-    static createMinimal() { return new CloseableHttpClient({disableRedirectHandling: true}); }
+    static createMinimal() {
+        return new CloseableHttpClient(
+            {disableRedirectHandling: true, disableCookieManagement: true});
+    }
     static custom() { return new ClientBuilder(); }
 }
 class HttpClientBuilder {
