@@ -4,7 +4,9 @@
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
+#include <QProcess>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -83,6 +85,7 @@ private Q_SLOTS:
     void anUnknownConnectorAndABadScriptAreNamedAtDeploy();
     void aFolderIsOpenedOnce();
     void removingAChannelDropsItsMessages();
+    void removingAChannelErasesItsMessages();
     void closingWhileARemovalEnds();
     void readOnlyBesideARunningEngine();
 
@@ -399,6 +402,22 @@ void TestEngine::closingWhileARemovalEnds()
     QVERIFY(heard.result());
     open();
     QVERIFY(m_engine->channels().snapshots().empty());
+}
+
+void TestEngine::removingAChannelErasesItsMessages()
+{
+    const auto isOnDisk = [this] {
+        // Closing the database file in this process would release SQLite's locks on it.
+        return QProcess::execute(u"grep"_s,
+                                 {u"-rqF"_s, u"FAM^GIV"_s, m_folder->filePath(u"data"_s)})
+            == 0;
+    };
+    const ChannelId id = importAdt();
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, id).result());
+    QVERIFY(mllp(m_port, adt).contains("|AA|"));
+    QVERIFY(isOnDisk());
+    QVERIFY(m_engine->channels().removeChannel(id).result());
+    QTRY_VERIFY_WITH_TIMEOUT(!isOnDisk(), millrace::test::pollTimeoutMs);
 }
 
 void TestEngine::removingAChannelDropsItsMessages()
