@@ -45,6 +45,7 @@ private Q_SLOTS:
     void dicomWithItsPixels_data();
     void dicomWithItsPixels();
     void dicomByTheQueue();
+    void imageWithoutPixelsIsNotSent();
     void brokenDicomStoresNothing();
     void refusedAtDeploy();
 
@@ -514,6 +515,20 @@ void TestAttachmentPath::dicomByTheQueue()
     QVERIFY(QByteArray::fromBase64(got[1]).contains("DOE^JOHN")
             && QByteArray::fromBase64(got[1]).contains(
                 QByteArray("\xe0\x7f\x10\0OB\0\0\x08\0\0\0\x01\x02", 14)));
+}
+
+void TestAttachmentPath::imageWithoutPixelsIsNotSent()
+{
+    dicom();
+    makeDicom(addRecorder());
+    deploy();
+    DicomBytes header;
+    header.element(0x00100010, "PN", "DOE^JANE").element(0x00100020, "LO", "12345 ");
+    header.element(0x00280101, "US", QByteArray("\x08\0", 2));
+    const Message message = h->process(
+        dicomFile(DicomUid::explicitLittle, header.bytes).toBase64());
+    QVERIFY(sent.isEmpty());
+    QVERIFY(message.connectorMessages.at(1).processingError.contains(u"missing"_s));
 }
 
 void TestAttachmentPath::brokenDicomStoresNothing()

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/compiled_channel.h"
+#include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
 #include <QUuid>
@@ -42,6 +43,17 @@ bool readToken(const QByteArray &inside, AttachmentToken &token)
 Error missingAttachment()
 {
     return {ErrorCode::Corrupt, u"An attachment of the message is missing from the database"_s};
+}
+
+// Pixel data leaves no token, but the header of an image still describes it (PS3.3, C.7.6.3).
+bool lacksPixelData(const QByteArray &base64)
+{
+    constexpr quint32 bitsStored = 0x00280101, pixelDataProviderUrl = 0x00287fe0;
+    const QByteArray bytes = QByteArray::fromBase64(base64);
+    const auto file = readDicom(bytes);
+    return file && findDicomElement(file->data, bitsStored)
+        && !findDicomElement(file->data, DicomTag::pixelData)
+        && !findDicomElement(file->data, pixelDataProviderUrl);
 }
 
 } // namespace
@@ -109,6 +121,10 @@ Result<QByteArray> Reattacher::wholeDicom()
     if (!stored)
         return stored.error();
     std::erase_if(*stored, [&dicom](const AttachmentInfo &info) { return info.type != dicom; });
+    const bool storesPixels = m_parts.storage.storeAttachments
+        && m_parts.config.attachmentHandler.type == dicom;
+    if (storesPixels && stored->empty() && lacksPixelData(header->data))
+        return missingAttachment();
     if (stored->empty())
         return header->data;
     std::sort(stored->begin(), stored->end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
@@ -116,6 +132,9 @@ Result<QByteArray> Reattacher::wholeDicom()
     }); // F1-, F2-
     std::vector<QByteArray> pieces;
     for (const AttachmentInfo &info : *stored) {
+        if (storesPixels && info.id.startsWith(u'F')
+            && info.id.section(u'-', 0, 0).mid(1).toULongLong() > pieces.size())
+            return missingAttachment(); // Fragments are numbered from 0.
         auto attachment = reader().attachment(m_parts.config.id, m_messageId, info.id);
         if (!attachment)
             return attachment.error();
