@@ -93,6 +93,23 @@ void unlessOverBudget(void *context, Arguments... arguments)
         handler(context, arguments...);
 }
 
+// libxml2 rescans a text node for each entity that it appends to it. The parser's `_private` points
+// to the number of bytes that it may still scan.
+xmlEntity *findEntity(void *context, const xmlChar *name)
+{
+    auto *parser = static_cast<xmlParserCtxt *>(context);
+    auto *scanBytesLeft = static_cast<qint64 *>(parser->_private);
+    const xmlNode *last = parser->node ? parser->node->last : nullptr;
+    if (scanBytesLeft && last && last->type == XML_TEXT_NODE
+        && (*scanBytesLeft -= view(last->content).size()) < 0)
+        ErrorCapture::report(xmlSAX2GetLineNumber(context), "too many entity references");
+    else if (const Budget *budget = Budget::current(); !budget || !budget->error())
+        return xmlSAX2GetEntity(context, name);
+    parser->wellFormed = 0;
+    xmlStopParser(parser);
+    return nullptr;
+}
+
 // libxml2 needs quadratic time for the attributes of a tag, even after a syntax error.
 bool checkAttributeCounts(QByteArrayView text)
 {
@@ -223,6 +240,9 @@ Ptr<xmlDoc> parse(const QByteArray &text, CData cdata, const QByteArray &path)
     const Ptr<xmlParserCtxt> context(xmlNewParserCtxt());
     if (!context || text.size() > INT_MAX || !checkAttributeCounts(text))
         return nullptr;
+    qint64 scanBytesLeft = (64 << 20) + Budget::inputFactor * text.size();
+    context->_private = &scanBytesLeft;
+    context->sax->getEntity = findEntity;
     context->sax->entityDecl = declareInternalEntity;
     context->sax->startElementNs = unlessOverBudget<xmlSAX2StartElementNs>;
     context->sax->comment = unlessOverBudget<xmlSAX2Comment>;
@@ -235,6 +255,8 @@ Ptr<xmlDoc> parse(const QByteArray &text, CData cdata, const QByteArray &path)
                                            path.isEmpty() ? nullptr : path.constData(), "UTF-8",
                                            options));
     Budget::check();
+    if (scanBytesLeft < 0)
+        return nullptr;
     return document;
 }
 

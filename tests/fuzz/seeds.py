@@ -33,6 +33,8 @@ def hostile_xml():
         b"<r>" + b"<a b=''><c/></a>" * 6_000 + b"</r>",
         b"<r><a>" + b"<![CDATA[x]]>" * 7_000 + b"</a></r>",
         b"<!DOCTYPE r [<!ENTITY e '" + LONG + b"'>]><r>" + b"&e;" * 15_000 + b"</r>",
+        b"<!DOCTYPE r [<!ENTITY e '" + LONG[:50] + b"'>]><r>" + b"&e;" * 30_000 + b"</r>",
+        b"<!DOCTYPE r [<!ENTITY e 'text'><!ENTITY f '" + b"&e;" * 30_000 + b"'>]><r>&f;</r>",
     ]
 
 

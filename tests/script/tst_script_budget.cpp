@@ -83,6 +83,17 @@ private Q_SLOTS:
         QCOMPARE(f.returned(script), u"stored"_s);
     }
 
+    void entityReferencesAreLimited()
+    {
+        ScriptFixture f;
+        const auto source = [](const QByteArray &count) {
+            return "`<!DOCTYPE r [<!ENTITY e '${'x'.repeat(50)}'>]><r>${'&e;'.repeat(" + count
+                + ")}</r>`";
+        };
+        QCOMPARE(f.returned(xslt({}, source("100"))), QString());
+        QVERIFY(f.returned(xslt({}, source("3000"))).contains(u"too many entity references"));
+    }
+
     void timeRunsOut()
     {
         ScriptFixture f({.message = {.processorTime = std::chrono::milliseconds(500)}});
