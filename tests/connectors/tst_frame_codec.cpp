@@ -101,6 +101,24 @@ private Q_SLOTS:
         QCOMPARE(whole.ignoredBytes(), byteByByte.ignoredBytes());
     }
 
+    void paddingDoesNotHideANewFrame()
+    {
+        const QByteArrayList paddings = {"\xef\xbb\xbf", "\r", "\r\n \t", QByteArray(256, ' ')};
+        for (const QByteArray &padding : paddings) {
+            const QByteArray second = padding + "MSH|b";
+            const QByteArray merged = "MSH|a\013" + second;
+            QVERIFY(!FrameFormat().canCarry(merged));
+            const QByteArray stream = FrameFormat().frame(merged);
+            for (const int chunk : {1, 5, 1000}) {
+                FrameReader reader({}, noLimit);
+                QByteArrayList got;
+                for (qsizetype i = 0; i < stream.size(); i += chunk)
+                    got += readAll(reader, stream.mid(i, chunk));
+                QCOMPARE(got, QByteArrayList{second});
+            }
+        }
+    }
+
     void reportsAnAbandonedBatch()
     {
         FrameReader reader({}, noLimit);

@@ -49,6 +49,8 @@ void millrace::fuzz::run(const QByteArray &input)
     const QByteArrayList frames = wholeFrames(reader, input, 4096);
     require(wholeFrames(reader, input, packetSize) == frames);
     require(streamedFrames(reader, input, packetSize) == frames);
+    if (format.canCarry(input))
+        require(wholeFrames(reader, format.frame(input), packetSize) == QByteArrayList{input});
 
     constexpr qsizetype limit = 20;
     for (const QByteArray &frame : wholeFrames(FrameReader(format, limit), input, packetSize))

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <cstring>
+#include <string_view>
 #include <utility>
 
 namespace millrace {
@@ -29,18 +30,57 @@ qsizetype partialMatch(QByteArrayView bytes, const QByteArray &delimiter)
     return length;
 }
 
+// Bounds the look-ahead after start bytes, which keeps scanning linear.
+constexpr qsizetype maxHeaderPadding = 256;
+constexpr qsizetype headerNameSize = 3;
+
+// How much of an HL7 v2 header is present.
+enum class HeaderMatch {
+    None,
+    Prefix, // The bytes end before the name is complete.
+    Name, // The name, but not the standard field separator.
+    Full
+};
+
+// Looks for a header at the start of `bytes`, after any byte order mark and white space.
+HeaderMatch matchHeader(QByteArrayView bytes)
+{
+    std::string_view text(bytes.data(), size_t(bytes.size()));
+    const std::string_view head = text.substr(0, size_t(maxHeaderPadding));
+    text.remove_prefix(std::min(head.find_first_not_of(" \t\r\n\f\xef\xbb\xbf"), head.size()));
+    for (const char *each : {"MSH", "BHS", "FHS"}) {
+        const std::string_view name(each);
+        if (text.starts_with(name))
+            return text.substr(name.size()).starts_with('|') ? HeaderMatch::Full
+                                                             : HeaderMatch::Name;
+        if (name.starts_with(text))
+            return HeaderMatch::Prefix;
+    }
+    return HeaderMatch::None;
+}
+
+// Returns the offset of the first start bytes that are followed by at least `least`, or -1.
+qsizetype findInnerFrame(const FrameFormat &format, QByteArrayView content, qsizetype from,
+                         HeaderMatch least)
+{
+    if (format.start.isEmpty() || format.end.isEmpty())
+        return -1;
+    for (; (from = find(content, format.start, from)) >= 0; ++from) {
+        if (matchHeader(content.sliced(from + format.start.size())) >= least)
+            return from;
+    }
+    return -1;
+}
+
 } // namespace
 
 bool FrameFormat::canCarry(const QByteArray &content) const
 {
     if (end.isEmpty())
         return true;
-    if (!start.isEmpty() && find(content, start, 0) >= 0) {
-        for (const char *header : {"MSH", "BHS", "FHS"}) {
-            if (find(content, start + header, 0) >= 0)
-                return false;
-        }
-    }
+    // Other receivers may accept any field separator.
+    if (findInnerFrame(*this, content, 0, HeaderMatch::Name) >= 0)
+        return false;
     // The last bytes of the content can also combine with the first of the real end bytes.
     const QByteArray tail = content.right(end.size() - 1) + end;
     return find(content, end, 0) < 0 && find(tail, end, 0) == tail.size() - end.size();
@@ -48,35 +88,28 @@ bool FrameFormat::canCarry(const QByteArray &content) const
 
 FrameReader::FrameReader(FrameFormat format, qint64 maxContentBytes)
     : m_format(std::move(format)), m_maxContentBytes(maxContentBytes)
-{
-    if (m_format.start.isEmpty() || m_format.end.isEmpty())
-        return;
-    for (const char *header : {"MSH|", "BHS|", "FHS|"})
-        m_restarts.append(m_format.start + header);
-}
+{}
 
 // Returns the offset of the first frame that begins before `end` (-1 for the whole buffer), or -1.
 qsizetype FrameReader::findRestart(qsizetype from, qsizetype end) const
 {
     const QByteArrayView content(m_buffer.constData(), end < 0 ? m_buffer.size() : end);
-    if (m_restarts.isEmpty())
-        return -1;
-    for (; (from = find(content, m_format.start, from)) >= 0; ++from) {
-        for (const QByteArray &restart : m_restarts) {
-            if (content.sliced(from).startsWith(restart))
-                return from;
-        }
-    }
-    return -1;
+    return findInnerFrame(m_format, content, from, HeaderMatch::Full);
 }
 
 // Returns how much of the buffer is content, whatever arrives next.
 qsizetype FrameReader::settledSize() const
 {
-    qsizetype undecided = partialMatch(m_buffer, m_format.end);
-    for (const QByteArray &restart : m_restarts)
-        undecided = std::max(undecided, partialMatch(m_buffer, restart));
-    return m_buffer.size() - undecided;
+    const qsizetype size = m_buffer.size();
+    if (m_format.end.isEmpty())
+        return size;
+    const qsizetype settled = size
+        - std::max(partialMatch(m_buffer, m_format.end), partialMatch(m_buffer, m_format.start));
+    const qsizetype reach = std::min(size,
+                                     m_format.start.size() + maxHeaderPadding + headerNameSize);
+    const qsizetype undecided = findInnerFrame(m_format, m_buffer, size - reach,
+                                               HeaderMatch::Prefix);
+    return undecided < 0 ? settled : std::min(settled, undecided);
 }
 
 void FrameReader::feed(QByteArrayView bytes)

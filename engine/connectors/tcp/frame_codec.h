@@ -23,7 +23,7 @@ struct FrameFormat
 /// counted. The only failure is an oversized frame; see isTooLong(). Not thread-safe.
 ///
 /// Start bytes inside a frame are content, unless an HL7 v2 header follows them: then the sender
-/// has abandoned the frame and begun another.
+/// has abandoned the frame and begun another. A byte order mark and white space may come between.
 class FrameReader
 {
 public:
@@ -71,7 +71,6 @@ private:
 
     const FrameFormat m_format;
     const qint64 m_maxContentBytes;
-    QByteArrayList m_restarts; ///< The start bytes followed by each kind of header.
     QByteArray m_buffer; ///< Frame content, or possibly a prefix of the start bytes.
     qsizetype m_scanned = 0; ///< No end or restart begins before this offset.
     bool m_inFrame = false;
