@@ -511,11 +511,15 @@ SocketOutcome TcpListener::receiveDespiteStop(Connection &connection)
     if (outcome != SocketOutcome::Stopped)
         return outcome;
     QByteArrayView received;
-    const Socket::Timeout stall = m_settings.receiveTimeout.count() > 0
-        ? std::min(m_settings.receiveTimeout, frameStall)
-        : frameStall;
-    outcome = connection.socket.receive(connection.buffer, received, stall, m_abort);
+    // Without end bytes a timeout completes the message, so only the configured one may count.
+    const bool isOpenEnded = connection.reader.endsWithConnection();
+    const Socket::Timeout configured = m_settings.receiveTimeout;
+    const bool usesConfigured = configured.count() > 0 && (isOpenEnded || configured < frameStall);
+    outcome = connection.socket.receive(connection.buffer, received,
+                                        usesConfigured ? configured : frameStall, m_abort);
     connection.reader.feed(received);
+    if (outcome == SocketOutcome::TimedOut && isOpenEnded && !usesConfigured)
+        return SocketOutcome::Failed;
     return outcome;
 }
 
