@@ -2,6 +2,7 @@
 #include "engine/net/http_client.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/credentials.h"
 #include "engine/net/curl_session.h"
 #include "engine/net/http_authentication.h"
 
@@ -178,8 +179,9 @@ void applyRedirect(HttpRequest &request, const HttpResponse &response)
     }
     if (from.scheme() != to.scheme() || from.host() != to.host() || from.port() != to.port()) {
         request.authentication = HttpAuthentication::None;
-        for (const char *name : {"Authorization", "Cookie", "Host"})
-            removeHeader(request.headers, name);
+        removeHeader(request.headers, "Host");
+        std::erase_if(request.headers,
+                      [](const auto &header) { return isCredentialName(header.first); });
     }
 }
 

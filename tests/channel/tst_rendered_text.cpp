@@ -108,6 +108,9 @@ private Q_SLOTS:
             {"http://h:80/a@b?id=1", "http://h:80/a@b?id=1"},
             {"http://u:p@ss@h/?a=1&api_key=k", "http://********@h/?a=1&api_key=********"},
             {"http://u:p/w#@h/", "http://********@h/"},
+            {"http://h/?key=a&sig=b&monkey=c", "http://h/?key=********&sig=********&monkey=c"},
+            {"http://h/?signature=a&client-assertion=b",
+             "http://h/?signature=********&client-assertion=********"},
             {"u:p@h", "********@h"},
             {"", ""},
         };

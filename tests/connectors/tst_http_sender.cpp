@@ -474,6 +474,20 @@ private Q_SLOTS:
         QCOMPARE(send().status, MessageStatus::Queued);
     }
 
+    void credentialHeadersStayWithTheirServer()
+    {
+        HttpPeer other(HttpPeer::always(ok));
+        HttpPeer peer([&other](const HttpPeer::Request &) {
+            return HttpPeer::reply("302 Found", {"Location: " + other.url("/away")}, {});
+        });
+        use(peer.url(), {"method=get"});
+        m_properties.find("headers")->children = {entry("X-Api-Key", {"k"}), entry("X-A", {"1"})};
+        QCOMPARE(send().status, MessageStatus::Sent);
+        QCOMPARE(peer.requests().value(0).header("x-api-key"), QByteArray("k"));
+        QCOMPARE(other.requests().value(0).header("x-api-key"), QByteArray());
+        QCOMPARE(other.requests().value(0).header("x-a"), QByteArray("1"));
+    }
+
     void proxies()
     {
         HttpPeer proxy(HttpPeer::always(ok));
