@@ -212,6 +212,11 @@ private Q_SLOTS:
         m_message.channelMap.clear(); // no such variable: no headers
         QCOMPARE(send("x").status, MessageStatus::Sent);
         QCOMPARE(peer.requests().value(1).target, QByteArray("/"));
+
+        m_message.channelMap.insert(u"h"_s,
+                                    ValueObject{{u"X-A"_s, u"a\r\nX: 1"_s}, {u"X-B"_s, u"2"_s}});
+        QCOMPARE(send("x").status, MessageStatus::Error);
+        QCOMPARE(peer.requests().size(), qsizetype(2));
     }
 
     void forms()

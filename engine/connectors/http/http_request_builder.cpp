@@ -185,9 +185,14 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
         charsetName = "UTF-8";
 
     request.headers = tableOf(context, message, "useHeadersVariable", "headersVariable", "headers");
+    // Values from a variable bypass the checks of templates.
+    const bool isFromVariable = properties.flag("useHeadersVariable", false);
+    const auto isForbidden = [](char c) { return (uchar(c) < ' ' && c != '\t') || c == '\x7f'; };
     for (const auto &header : request.headers) {
         if (!isHttpToken(header.first))
             return Error{ErrorCode::Invalid, u"a header name is empty or has invalid characters"_s};
+        if (isFromVariable && std::ranges::any_of(header.second.trimmed(), isForbidden))
+            return Error{ErrorCode::Invalid, u"a header value contains a control character"_s};
     }
     const HttpHeaders parameters = tableOf(context, message, "useParametersVariable",
                                            "parametersVariable", "parameters");
