@@ -88,7 +88,9 @@ int CurlTransfer::onProgress(void *self, curl_off_t, curl_off_t received, curl_o
     if (std::exchange(transfer.m_transferredBytes, received + sent) != received + sent)
         transfer.noteActivity();
     // libcurl blocks during some steps of SMTP, where only this callback can interrupt it.
-    return transfer.m_cancellation.isRequested() ? 1 : 0;
+    bool aborts = true;
+    transfer.runGuarded([&] { aborts = transfer.m_cancellation.isRequested(); });
+    return aborts ? 1 : 0;
 }
 
 Result<void> CurlTransfer::perform(const Cancellation &cancellation)
@@ -99,9 +101,12 @@ Result<void> CurlTransfer::perform(const Cancellation &cancellation)
     if (m_code != CURLE_OK)
         return error();
     m_cancellation = cancellation;
-    const Result<void> done = waitUntilDone();
+    Result<void> done;
+    runGuarded([&] { done = waitUntilDone(); });
     // This closes the connection if the transfer is incomplete.
     curl_multi_remove_handle(m_session.m_multi, m_session.m_easy);
+    if (m_exception)
+        std::rethrow_exception(m_exception);
     return done;
 }
 

@@ -9,6 +9,7 @@
 #include <curl/curl.h>
 
 #include <chrono>
+#include <exception>
 #include <optional>
 #include <vector>
 
@@ -62,6 +63,20 @@ public:
     /// Restarts the idle timeout. Body data does so automatically.
     void noteActivity() { m_lastActivity = Clock::now(); }
 
+    /// Runs `work` for a libcurl callback, which no exception may leave. Returns false if it threw;
+    /// the callback must then abort the transfer, and perform() rethrows the exception.
+    template<typename Work>
+    bool runGuarded(const Work &work) noexcept
+    {
+        try {
+            work();
+            return true;
+        } catch (...) {
+            m_exception = std::current_exception();
+            return false;
+        }
+    }
+
     /// Runs the transfer. Fails with Stopped, Timeout, Invalid (bad URL) or Io.
     Result<void> perform(const Cancellation &cancellation);
     /// Returns libcurl's reason for a failure.
@@ -80,6 +95,7 @@ private:
 
     CurlSession &m_session;
     Cancellation m_cancellation;
+    std::exception_ptr m_exception;
     std::vector<curl_slist *> m_lists;
     std::chrono::milliseconds m_idleTimeout{0};
     std::optional<Clock::time_point> m_lastActivity; ///< Unset until connected.

@@ -84,23 +84,27 @@ struct ResponseCollector
         if (self.isTooLarge)
             return 0;
         self.transfer.noteActivity();
-        self.response.body.append(data, qsizetype(size));
-        return size;
+        const auto append = [&] { self.response.body.append(data, qsizetype(size)); };
+        return self.transfer.runGuarded(append) ? size : 0;
     }
 
     static size_t onHeader(char *data, size_t, size_t size, void *target)
     {
         auto &self = *static_cast<ResponseCollector *>(target);
         self.transfer.noteActivity();
-        const QByteArray line = QByteArray(data, qsizetype(size)).trimmed();
+        const auto add = [&] { self.addHeaderLine(QByteArray(data, qsizetype(size)).trimmed()); };
+        return self.transfer.runGuarded(add) ? size : 0;
+    }
+
+    void addHeaderLine(const QByteArray &line)
+    {
         if (line.startsWith("HTTP/")) { // Any earlier lines belonged to an interim response.
-            self.response.statusLine = line;
-            self.response.headers.clear();
+            response.statusLine = line;
+            response.headers.clear();
         } else if (const qsizetype colon = line.indexOf(':'); colon > 0) {
-            self.response.headers.emplace_back(line.left(colon).trimmed(),
-                                               line.mid(colon + 1).trimmed());
+            response.headers.emplace_back(line.left(colon).trimmed(),
+                                          line.mid(colon + 1).trimmed());
         }
-        return size;
     }
 };
 
