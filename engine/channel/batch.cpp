@@ -123,6 +123,9 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         auto result = dispatch(envelope);
         if (!result)
             return result.error();
+        if (options.onErrorResponse && result->response
+            && result->response->status == MessageStatus::Error)
+            options.onErrorResponse();
 
         const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : place.isLast;
         if (answers && options.reply)

@@ -109,6 +109,25 @@ private Q_SLOTS:
         QVERIFY(source->response && source->response->status == MessageStatus::Error);
     }
 
+    void anErrorInsideABatchMovesTheFile()
+    {
+        m_pipeline->config.source.transformer.inbound.properties.set("batchProperties/batchScript",
+                                                                     "return reader.readLine();");
+        m_pipeline->addDestination(u"Lab"_s, [](const OutgoingMessage &message, std::stop_token) {
+            return message.value("template") == "bad"
+                ? PipelineHarness::failed(MessageStatus::Error, u"no"_s)
+                : PipelineHarness::sent();
+        });
+        useFileReader({"sourceConnectorProperties/processBatch=true",
+                       "sourceConnectorProperties/responseVariable=d1", "errorResponseAction=MOVE",
+                       "errorMoveToDirectory=" + path(u"bad"_s).toUtf8()});
+        write(u"a.txt"_s, "good\nbad\ngood\n");
+        write(u"b.txt"_s, "good\n");
+        QVERIFY(m_pipeline->deploy().ok());
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path(u"done/b.txt"_s)), pollTimeoutMs);
+        QVERIFY(QFile::exists(path(u"bad/a.txt"_s)));
+    }
+
     void aBatchIsSplitWhileItIsRead()
     {
         m_pipeline->config.source.transformer.inbound.properties.set("batchProperties/batchScript",

@@ -45,6 +45,8 @@ struct StreamOptions
     /// If set, messages that an earlier dispatch of the same input accepted are skipped, until
     /// ConnectorContext::forgetInput(). At most 64 characters; must change with the content.
     QString inputId = {};
+    /// Called on the dispatching thread for each message whose response has the status ERROR.
+    std::function<void()> onErrorResponse = {};
 };
 
 } // namespace millrace

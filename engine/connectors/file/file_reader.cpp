@@ -211,11 +211,12 @@ ConnectorType FileReader::descriptor()
         std::vector<SettingProblem> problems;
         const SourceSettings source = SourceSettings::from(properties);
         const QByteArray action = properties.value("errorResponseAction").trimmed();
-        if ((action == "MOVE" || action == "DELETE")
-            && (source.processBatch || source.responseVariable == "None"_L1)) {
-            problems.push_back(
-                {ProblemSeverity::Warning, "errorResponseAction",
-                 u"this has no effect if Process Batch is on or the response is None."_s});
+        if ((action == "MOVE" || action == "DELETE") && source.responseVariable == "None"_L1) {
+            problems.push_back({ProblemSeverity::Warning, "errorResponseAction",
+                                u"this has no effect if the response is None."_s});
+        } else if (action == "DELETE" && source.processBatch) {
+            problems.push_back({ProblemSeverity::Warning, "errorResponseAction",
+                                u"Delete has no effect if Process Batch is on."_s});
         }
         return problems;
     };
@@ -523,8 +524,12 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
     envelope.outputDurability = Durability::Durable;
+    bool hasErrorResponse = false;
+    StreamOptions options;
+    options.inputId = inputId;
+    options.onErrorResponse = [&hasErrorResponse] { hasErrorResponse = true; };
     const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), text,
-                                                                   {.inputId = inputId});
+                                                                   options);
     if (bytes.error())
         return unreadable(file, *bytes.error());
     if (!result)
@@ -533,6 +538,10 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
         Log::warning(logger, u"A file contained no message"_s,
                      {{"channel", context().channelName()},
                       Log::confidential("file", QFile::decodeName(file.path()))});
+    // One bad message is no reason to delete a file that would otherwise be kept.
+    if (hasErrorResponse && m_settings.errorResponse
+        && m_settings.errorResponse->action == FileAction::Move)
+        return &*m_settings.errorResponse;
     return &m_settings.afterProcessing;
 }
 
