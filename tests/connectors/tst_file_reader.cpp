@@ -641,6 +641,9 @@ private Q_SLOTS:
             QTest::newRow(name) << changes << QString::fromUtf8(message);
         };
         row("scheme", {"scheme=SFTP"}, "scheme is SFTP, but only FILE is supported");
+        row("file URL", {"host=file:///x"}, "host is a URL, but it must be a path");
+        row("remote URL", {"afterProcessingAction=MOVE", "moveToDirectory=sftp://h/x"},
+            "moveToDirectory is a URL, but it must be a path");
         row("no folder", {"host= "}, "host (the folder) is empty");
         row("no filter", {"fileFilter="}, "fileFilter is empty; use * to match all files");
         row("expression", {"fileFilter=(", "regex=true"},

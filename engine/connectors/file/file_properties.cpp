@@ -2,7 +2,10 @@
 #include "engine/connectors/file/file_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/file/local_file.h"
 #include "engine/connectors/shared_properties.h"
+
+#include <QByteArrayList>
 
 #include <limits>
 
@@ -90,9 +93,20 @@ std::vector<PropertySpec> protocolSpecs()
 Result<void> checkScheme(const PropertyTree &properties)
 {
     const QString scheme = properties.trimmed("scheme", u"FILE"_s);
-    if (scheme == QLatin1String("FILE"))
-        return {};
-    return Error{ErrorCode::Invalid, u"scheme is %1, but only FILE is supported"_s.arg(scheme)};
+    if (scheme != QLatin1String("FILE"))
+        return Error{ErrorCode::Invalid, u"scheme is %1, but only FILE is supported"_s.arg(scheme)};
+    const auto moves = [&](const char *key) { return properties.value(key).trimmed() == "MOVE"; };
+    QByteArrayList folderKeys = {"host"};
+    if (moves("afterProcessingAction"))
+        folderKeys.append("moveToDirectory");
+    if (moves("errorReadingAction") || moves("errorResponseAction"))
+        folderKeys.append("errorMoveToDirectory");
+    for (const QByteArray &key : folderKeys) {
+        if (looksLikeUrl(properties.value(key).trimmed()))
+            return Error{ErrorCode::Invalid,
+                         u"%1 is a URL, but it must be a path"_s.arg(QString::fromUtf8(key))};
+    }
+    return {};
 }
 
 QString pathSummary(const PropertyTree &properties, QByteArrayView nameKey)

@@ -21,7 +21,7 @@ std::vector<PropertySpec> accountSpecs();
 /// Returns the specs of the FTP and WebDAV options.
 std::vector<PropertySpec> protocolSpecs();
 
-/// Fails with Invalid, naming the scheme, unless it is FILE.
+/// Fails with Invalid if the scheme is not FILE or a directory in use is a URL.
 Result<void> checkScheme(const PropertyTree &properties);
 
 /// Returns the folder joined with the file name or pattern in property `nameKey`.

@@ -7,6 +7,7 @@
 #include <QCryptographicHash>
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <cerrno>
 #include <cstdio>
@@ -31,6 +32,8 @@ QByteArray folderOf(const QByteArray &path)
 
 Result<void> createFolderOf(const QByteArray &path)
 {
+    if (looksLikeUrl(path))
+        return Error{ErrorCode::Invalid, u"the directory is a URL, but it must be a path"_s};
     return createFolders(QFile::decodeName(folderOf(path)), FileAccess::Default);
 }
 
@@ -112,6 +115,13 @@ Error fileError(const char *what, const QByteArray &path)
     return {ErrorCode::Io,
             u"%1 %2: %3"_s.arg(QLatin1String(what), QFile::decodeName(path),
                                QString::fromStdString(std::generic_category().message(errno)))};
+}
+
+bool looksLikeUrl(const QByteArray &path)
+{
+    static const QRegularExpression scheme(u"^(file:/|[a-z][a-z0-9]+:/{2})"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return QString::fromUtf8(path).contains(scheme);
 }
 
 File::~File()

@@ -19,6 +19,8 @@ namespace millrace {
 
 /// Builds an Io error from errno, such as "cannot open /data/in/a.hl7: Permission denied".
 Error fileError(const char *what, const QByteArray &path);
+/// Returns whether `path` is a URL, which the system would take for a relative path.
+bool looksLikeUrl(const QByteArray &path);
 
 /// Owns an open file descriptor.
 class File
