@@ -109,6 +109,18 @@ private Q_SLOTS:
         QVERIFY(source->response && source->response->status == MessageStatus::Error);
     }
 
+    void aMoveToNameThatIsTooLongIsReplaced()
+    {
+        m_pipeline->addDestination(
+            u"Lab"_s,
+            [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
+        useFileReader({"moveToFileName=${originalFilename}.done"});
+        write(QString(253, QLatin1Char('a')), "hello");
+        QVERIFY(m_pipeline->deploy().ok());
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), 1, pollTimeoutMs);
+        QCOMPARE(sent(), QByteArrayList{"hello"});
+    }
+
     void anErrorInsideABatchMovesTheFile()
     {
         m_pipeline->config.source.transformer.inbound.properties.set("batchProperties/batchScript",

@@ -8,9 +8,11 @@
 
 #include <QDateTime>
 #include <QFile>
+#include <QUuid>
 
 #include <cerrno>
 #include <chrono>
+#include <climits>
 #include <set>
 
 namespace millrace {
@@ -620,13 +622,25 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     const Result<QByteArray> folder = context().render(how.folder, TemplateTarget::Folder,
                                                        sourceMap);
     const Result<QByteArray> name = context().render(how.name, TemplateTarget::FileName, sourceMap);
-    if (!folder || !name)
-        return folder ? name.error() : folder.error();
+    if (!folder)
+        return folder.error();
     FoundFile target = file;
     if (!folder->trimmed().isEmpty())
         target.folder = withoutSlash(folder->trimmed());
-    if (!name->trimmed().isEmpty())
+    if (name && !name->trimmed().isEmpty())
         target.name = name->trimmed();
+    if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)
+        return moveFile(file.path(), target.path());
+
+    // Retrying cannot help, and a file that stays is delivered again after a restart.
+    Log::warning(logger, u"The move-to name of a file is too long or not allowed"_s,
+                 {{"channel", context().channelName()},
+                  Log::confidential("file", QFile::decodeName(file.path()))});
+    if (target.folder == file.folder) // The filter might match a substitute name.
+        return name ? Error{ErrorCode::Invalid, u"the name is too long"_s} : name.error();
+    constexpr qsizetype keptCharacters = 64;
+    target.name = QString::fromUtf8(file.name).left(keptCharacters).toUtf8() + '.'
+        + QUuid::createUuid().toByteArray(QUuid::Id128);
     return moveFile(file.path(), target.path());
 }
 
@@ -643,8 +657,10 @@ void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)
 
 void FileReader::failed(const FoundFile &file, const QString &why)
 {
+    const LogField cause{"cause", systemReasonIn(why)}; // Unlike `why`, it names no file.
     Log::error(logger, u"A file failed"_s,
                {{"channel", context().channelName()},
+                cause,
                 Log::confidential("reason", why),
                 Log::confidential("file", QFile::decodeName(file.path()))});
     context().connectionChanged(ConnectionState::Failure,

@@ -10,6 +10,7 @@
 #include <QRegularExpression>
 
 #include <cerrno>
+#include <climits>
 #include <cstdio>
 #include <system_error>
 #include <vector>
@@ -69,7 +70,10 @@ Result<void> copyContent(const File &from, const QByteArray &fromPath, const Fil
 // file, the new one, or both.
 Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
 {
-    const QByteArray part = folderOf(to) + "/." + nameOf(to) + ".part";
+    QByteArray stem = nameOf(to);
+    if (stem.size() + qsizetype(qstrlen("..part")) > NAME_MAX)
+        stem = QCryptographicHash::hash(stem, QCryptographicHash::Sha256).toHex();
+    const QByteArray part = folderOf(to) + "/." + stem + ".part";
     const Result<File> source = File::openForReading(from);
     if (!source)
         return source.error();
@@ -115,6 +119,16 @@ Error fileError(const char *what, const QByteArray &path)
     return {ErrorCode::Io,
             u"%1 %2: %3"_s.arg(QLatin1String(what), QFile::decodeName(path),
                                QString::fromStdString(std::generic_category().message(errno)))};
+}
+
+QString systemReasonIn(const QString &message)
+{
+    for (int code = 1; code <= EHWPOISON; ++code) {
+        const QString text = QString::fromStdString(std::generic_category().message(code));
+        if (message.endsWith(text))
+            return text;
+    }
+    return {};
 }
 
 bool looksLikeUrl(const QByteArray &path)

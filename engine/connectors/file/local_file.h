@@ -19,6 +19,8 @@ namespace millrace {
 
 /// Builds an Io error from errno, such as "cannot open /data/in/a.hl7: Permission denied".
 Error fileError(const char *what, const QByteArray &path);
+/// Returns the system's error text that `message` ends with, if any. It never includes a path.
+QString systemReasonIn(const QString &message);
 /// Returns whether `path` is a URL, which the system would take for a relative path.
 bool looksLikeUrl(const QByteArray &path);
 
