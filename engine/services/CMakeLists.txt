@@ -41,6 +41,7 @@ millrace_add_module(millrace_services
         message_router.cpp
         prune_scheduler.cpp
         reader_thread.cpp
+        reserved_files.cpp
         script_channels.cpp
         shared_code.cpp
         status_reporter.cpp

@@ -32,6 +32,7 @@
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
+#include "engine/services/reserved_files.h"
 #include "engine/services/script_channels.h"
 #include "engine/services/status_reporter.h"
 #include "engine/services/workspace_files.h"
@@ -47,6 +48,12 @@
 namespace millrace {
 
 namespace {
+
+ConnectorLimits limitsProtecting(const ReservedFiles &files, ConnectorLimits limits)
+{
+    limits.checkPath = [files](const QByteArray &path) { return files.check(path); };
+    return limits;
+}
 
 ScriptAccess accessProtectingSecrets(const EngineOptions &options)
 {
@@ -142,13 +149,14 @@ struct Engine::Components
     }
 
     const EngineOptions options;
+    const ReservedFiles reservedFiles{options.dataDir, options.keyFile};
     const std::unique_ptr<FolderLock> lock; // Null if read-only.
     const std::unique_ptr<SqlMessageStore> store;
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
     const ConnectorRegistry connectors = builtinConnectors(
-        {.maxFrameBytes = options.maxFrameBytes});
+        limitsProtecting(reservedFiles, {.maxFrameBytes = options.maxFrameBytes}));
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
@@ -184,7 +192,7 @@ struct Engine::Components
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
-    MessageFiles messageFiles{repository, deployments, *store, archiveKey};
+    MessageFiles messageFiles{repository, deployments, *store, archiveKey, reservedFiles};
     MessageAudit audit{events};
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};

@@ -5,6 +5,7 @@
 #include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/reserved_files.h"
 
 #include "engine/base/log.h"
 #include "engine/channel/metadata_columns.h"
@@ -79,7 +80,8 @@ void maskForExport(Message &message, const ExportRequest &request)
 }
 
 Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
-                           const ChannelConfig &channel, MessageId messageId)
+                           const ChannelConfig &channel, MessageId messageId,
+                           const ReservedFiles &reserved)
 {
     Result<Message> message = reader.load(channel.id, messageId);
     if (!message)
@@ -98,6 +100,8 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
         return false;
     const QString path =
         QDir(request.path).filePath(fileNameFor(*request.content, channel, messageId));
+    if (const Result<void> allowed = reserved.check(QFile::encodeName(path)); !allowed)
+        return allowed.error();
     if (const auto written = writeFileAtomically(path, *content, FileAccess::OwnerOnly); !written)
         return written.error();
     return true;
@@ -159,6 +163,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
+    if (const Result<void> allowed = m_reserved.check(QFile::encodeName(request.path)); !allowed)
+        return allowed.error();
     AtomicFile file(request.path, FileAccess::OwnerOnly);
     const Result<void> opened = request.content ? createFolders(request.path, FileAccess::OwnerOnly)
                                                 : file.open();
@@ -172,7 +178,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         if (!control.checkpoint(looked++, qint64(ids->size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
         const Result<bool> exported = request.content
-            ? exportContent(*reader, request, *channel, id)
+            ? exportContent(*reader, request, *channel, id, m_reserved)
             : exportDocument(*reader, request, channel->id, id, file);
         if (exported)
             written += *exported ? 1 : 0;

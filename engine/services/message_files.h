@@ -9,6 +9,7 @@
 namespace millrace {
 
 class DeploymentRegistry;
+class ReservedFiles;
 
 /// Returns `name` as a single path component that cannot lead out of its folder.
 QString confinedFileName(QString name);
@@ -22,8 +23,9 @@ class MessageFiles
 public:
     /// The arguments must outlive this object.
     MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                 MessageStore &store, const SecretKey &archiveKey)
-        : m_channels(channels), m_deployments(deployments), m_store(store), m_archiveKey(archiveKey)
+                 MessageStore &store, const SecretKey &archiveKey, const ReservedFiles &reserved)
+        : m_channels(channels), m_deployments(deployments), m_store(store),
+          m_archiveKey(archiveKey), m_reserved(reserved)
     {}
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
@@ -42,6 +44,7 @@ private:
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;
     const SecretKey &m_archiveKey; ///< Decrypts the Data Pruner's archives.
+    const ReservedFiles &m_reserved;
 };
 
 /// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.

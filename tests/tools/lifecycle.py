@@ -323,6 +323,21 @@ def the_second_signal_always_ends_the_process(w):
     assert "UndeployTask Thread" in (w.data / "millrace.log").read_text()
 
 
+@check
+def exports_and_connectors_spare_the_key(w):
+    key = w.data / "millrace.key"
+    w.channel("a", sender=("File Writer", "FileDispatcher"), settings={
+        DESTINATION + "/host": w.folder, DESTINATION + "/outputPattern": "soft", DESTINATION + "properties/template": "x"})
+    w.start()
+    before = key.read_bytes()
+    (w.folder / "soft").symlink_to(key)
+    os.link(key, w.folder / "hard")
+    w.send("a").wait(PATIENCE)
+    for path in (key, w.folder / "soft", w.folder / "hard", w.data / "millrace.db", w.data / "millrace.db-journal"):
+        assert w.spawn("export-messages", "--channel", "a", "--all", path).wait(PATIENCE) != 0, path
+    assert key.read_bytes() == before and w.status("a")["error"] == 1
+
+
 def poison(w, **channel):
     """Kills the engine during the first attempt at a message and the three that are counted."""
     w.channel("a", **channel)

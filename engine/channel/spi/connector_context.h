@@ -9,6 +9,8 @@
 #include "engine/model/channel_state.h"
 #include "engine/text/charset.h"
 
+#include <functional>
+
 namespace millrace {
 
 /// Engine-wide limits that protect connectors from misbehaving peers.
@@ -16,6 +18,11 @@ struct ConnectorLimits
 {
     /// The largest frame or response that a connector reads from the network, in bytes.
     qint64 maxFrameBytes = 128 << 20;
+    /// Fails for a local file that connectors must neither read nor write. Thread-safe.
+    std::function<Result<void>(const QByteArray &path)> checkPath = &allowAnyPath;
+
+    /// The default of checkPath.
+    static Result<void> allowAnyPath(const QByteArray &) { return {}; }
 };
 
 /// How a channel splits the payloads that its source dispatches.

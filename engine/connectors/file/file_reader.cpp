@@ -471,6 +471,10 @@ Result<void> FileReader::poll(const std::stop_token &stop)
 // Fails if the channel cannot accept messages now, which ends the poll.
 Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMap)
 {
+    if (const Result<void> allowed = context().limits().checkPath(file.path()); !allowed) {
+        failed(file, allowed.error().message);
+        return {}; // The error action would move or delete it.
+    }
     const bool isBatch = context().splitting() != Splitting::Off;
     const QString inputId = isBatch ? fingerprintOf(file.path()) : QString();
     const auto leftover = m_leftovers.extract(file.path());
@@ -629,6 +633,8 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         target.folder = withoutSlash(folder->trimmed());
     if (name && !name->trimmed().isEmpty())
         target.name = name->trimmed();
+    if (const Result<void> allowed = context().limits().checkPath(target.path()); !allowed)
+        return allowed;
     if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)
         return moveFile(file.path(), target.path());
 

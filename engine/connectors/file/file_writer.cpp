@@ -289,6 +289,12 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
                                                            : folder + QLatin1Char('/') + name;
+    Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
+    if (allowed && message.properties->flag("temporary", false))
+        allowed = context().limits().checkPath(QFile::encodeName(path + u".tmp"_s));
+    if (!allowed)
+        return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
+                           allowed.error().message);
     const Result<void> written = write(QFile::encodeName(path), content, *message.properties,
                                        message.durability);
     if (!written)

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/script/script_access.h"
+
+namespace millrace {
+
+/// The workspace's database, key, lock and log, which exports and connectors must not touch.
+/// Thread-safe.
+class ReservedFiles
+{
+public:
+    /// `keyFile` may be empty.
+    ReservedFiles(const QString &dataDir, const QString &keyFile);
+
+    /// Fails with Invalid if `path` leads to one of the files, even through a symbolic or hard
+    /// link. An ordinary path costs one system call.
+    Result<void> check(const QByteArray &path) const;
+
+private:
+    void add(const QString &path);
+    bool contains(const QByteArray &path) const;
+
+    QByteArrayList m_paths;
+    QByteArrayList m_names; ///< Of the files and, for links, of their targets.
+    ScriptAccess m_sandbox;
+};
+
+} // namespace millrace
