@@ -233,9 +233,13 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     ScriptContext context = scriptContext(m_parts);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
-    const auto done = withinBudget(m_parts.budget, raw.content.size(), m_processing.stop, [&] {
+    auto done = withinBudget(m_parts.budget, raw.content.size(), m_processing.stop, [&] {
         extracted = m_parts.attachmentHandler->extract(raw, m_source, context);
     });
+    if (!extracted && extracted.error().code == ErrorCode::Exhausted) {
+        done = extracted.error();
+        extracted = AttachmentHandler::Extracted{};
+    }
     if (!done && (halted() || !m_parts.sourceSettings.respondAfterProcessing)) {
         extracted = done.error(); // The source queue would process the message as it is.
     } else if (!done) { // The whole message is stored, as an error.

@@ -145,6 +145,31 @@ private:
     bool m_allowsComments = false;
 };
 
+// PCRE2 counts each character of `.*?` toward a limit that Qt cannot raise. Returns an equivalent
+// pattern that skips from one occurrence of the following delimiter to the next instead.
+QString withDelimiterSkipping(const QString &pattern)
+{
+    // Quoting, comments, lookaround and atomic groups change what it means to follow.
+    static const QRegularExpression unsupported(uR"re(\\[Qc]|\[:|\(\?(?![ims-]*[:)]|<\w))re"_s);
+    static const QRegularExpression token(
+        uR"re(\\.|\[\^?\]?(?:\\.|[^\]])*\]|\.([*+])\?(?=\)*(\\[\Wrnt]|[<>"',;~&])(?![*?{])))re"_s);
+    if (pattern.contains(unsupported))
+        return pattern;
+    QString result;
+    qsizetype copied = 0;
+    for (auto tokens = token.globalMatch(pattern); tokens.hasNext();) {
+        const QRegularExpressionMatch found = tokens.next();
+        if (found.capturedLength(1) == 0)
+            continue;
+        result += pattern.mid(copied, found.capturedStart() - copied);
+        if (found.captured(1) == "+"_L1)
+            result += u'.';
+        result += uR"([^%1\r\n]*+(?:.[^%1\r\n]*+)*?)"_s.arg(found.captured(2));
+        copied = found.capturedEnd();
+    }
+    return result + pattern.mid(copied);
+}
+
 Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expression,
                                              const QString &text, qsizetype from,
                                              QRegularExpression::MatchOption option)
@@ -155,7 +180,12 @@ Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expressio
     if (from > 0 && from < text.size() && text[from].isLowSurrogate())
         ++from;
     Budget::check();
-    const auto result = expression.match(text, from, QRegularExpression::NormalMatch, option);
+    auto result = expression.match(text, from, QRegularExpression::NormalMatch, option);
+    if (!result.isValid()) {
+        const QRegularExpression skipping(withDelimiterSkipping(expression.pattern()));
+        if (skipping != expression)
+            result = skipping.match(text, from, QRegularExpression::NormalMatch, option);
+    }
     if (!result.isValid())
         return Error{ErrorCode::Timeout, u"The regular expression is too complex for this text"_s};
     return result;

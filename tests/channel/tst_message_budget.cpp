@@ -17,7 +17,8 @@ Response acceptAll(const OutgoingMessage &, std::stop_token)
 }
 
 // Verifies that `content` ends as ERROR at `connector`, and that the next message is sent.
-void verifyRunsOut(PipelineHarness &h, const QByteArray &content, MetaDataId connector)
+void verifyRunsOut(PipelineHarness &h, const QByteArray &content, MetaDataId connector,
+                   QStringView cause = u"messageMegabytes")
 {
     QVERIFY(h.deploy());
     const MessageId first = h.process(content).messageId;
@@ -26,8 +27,7 @@ void verifyRunsOut(PipelineHarness &h, const QByteArray &content, MetaDataId con
     const Message failed = h.load(first), next = h.load(second);
     const ConnectorMessage *part = h.connectorMessage(failed, connector);
     QCOMPARE(part->status, MessageStatus::Error);
-    QVERIFY2(part->processingError.contains(u"messageMegabytes"),
-             qPrintable(part->processingError));
+    QVERIFY2(part->processingError.contains(cause), qPrintable(part->processingError));
     QCOMPARE(h.connectorMessage(next, 1)->status, MessageStatus::Sent);
 }
 
@@ -66,6 +66,18 @@ private Q_SLOTS:
         ConnectorConfig &destination = h.addDestination(u"out"_s, acceptAll);
         destination.properties.set("destinationConnectorProperties/reattachAttachments", "true");
         verifyRunsOut(h, QByteArray("${DICOMMESSAGE}").repeated(3000), 1);
+    }
+
+    void onlyBacktrackingExhaustsAnAttachmentPattern()
+    {
+        PipelineHarness h;
+        h.config.attachmentHandler.type = u"Regex"_s;
+        h.config.attachmentHandler.properties.insert(u"regex.pattern0"_s, u"Base64\\^(.*?)\\|"_s);
+        h.config.attachmentHandler.properties.insert(u"regex.pattern1"_s, u"(x+x+)+[yz]"_s);
+        h.addDestination(u"out"_s, acceptAll);
+        // The second pattern is reached only if the first one passes.
+        verifyRunsOut(h, "Base64^" + QByteArray(12'000'000, 'A') + '|' + QByteArray(64, 'x'), 0,
+                      u"regex.pattern1");
     }
 
     void manyAttachments()

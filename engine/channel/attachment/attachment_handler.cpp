@@ -249,7 +249,7 @@ private:
         // Otherwise the unscanned attachments would be stored as part of the message.
         if (!result)
             return Error{
-                ErrorCode::Invalid,
+                ErrorCode::Exhausted,
                 u"Attachment handler Regex: matching %1 takes too long on this message"_s.arg(
                     rule.name)};
         if (done > 0) {
