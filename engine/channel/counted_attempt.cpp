@@ -64,8 +64,13 @@ Result<void> runCountedAttempt(const CompiledChannel &parts, const ConnectorMess
     if (!parts.attempts || !parts.attempts->covers(message))
         return process(nullptr);
     const auto attempt = std::make_shared<Attempt>(*parts.attempts, message, halted);
-    Result<void> outcome = attempt->isExhausted() ? setAsideExhausted(parts, message)
-                                                  : process(attempt);
+    Result<void> outcome;
+    try {
+        outcome = attempt->isExhausted() ? setAsideExhausted(parts, message) : process(attempt);
+    } catch (const std::bad_alloc &) {
+        attempt->end(Error{ErrorCode::Io, u"the system is out of memory"_s});
+        throw;
+    }
     attempt->end(outcome);
     return outcome;
 }

@@ -81,8 +81,11 @@ Result<void> MessageProcessor::process(ConnectorMessage received)
 {
     m_processing.messageId = received.messageId;
     m_source = std::move(received);
-    if (auto processed = unlessOutOfMemory([this] { return processToTheEnd(); }); !processed)
-        return processed;
+    if (auto processed = unlessOutOfMemory([this] { return processToTheEnd(); }); !processed) {
+        // The caller decides from the stored status whether to try again.
+        const Result<void> settled = m_pending.waitForAll();
+        return settled ? processed : settled;
+    }
     return waitForFinalCommits();
 }
 

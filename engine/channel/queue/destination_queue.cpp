@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/destination_queue.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
@@ -119,7 +120,15 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         }
         last = {id, taken->lap};
-        if (!hasToKeep(m_attempt(message), message))
+        const auto outcome = unlessOutOfMemory([&] { return Result<Outcome>(m_attempt(message)); });
+        if (!outcome) { // Only the stored row can tell whether the message is still queued.
+            sleepUnlessStopped(readErrorPause, stop);
+            Log::error("channel", u"A queued message was interrupted"_s,
+                       {{"queue", m_options.threadSuffix}, Log::reason(outcome.error())});
+            m_buffer.finish(id);
+            m_buffer.invalidate();
+        }
+        if (!outcome || !hasToKeep(*outcome, message))
             taken.reset();
     }
     if (taken)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/source_queue.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
@@ -85,11 +86,17 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
             return MessageProcessor(m_parts, chains, halted, std::move(attempt))
                 .process(std::move(received));
         };
-        auto processed = runCountedAttempt(m_parts, received, halted, process);
+        auto processed = unlessOutOfMemory(
+            [&] { return runCountedAttempt(m_parts, received, halted, process); });
         if (processed) {
             m_buffer.finish(id);
         } else if (halted.stop_requested()) {
             putBack(id, *reader);
+        } else if (processed.error().code == ErrorCode::Io) { // The message is not at fault.
+            sleepUnlessStopped(pauseAfterError, stop);
+            logFailure(u"A message in the source queue was interrupted"_s, processed.error(), id);
+            m_buffer.finish(id);
+            m_buffer.invalidate(); // It is loaded first if it is still RECEIVED.
         } else {
             logFailure(u"A message in the source queue is left for the next start"_s,
                        processed.error(), id);
