@@ -423,6 +423,17 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
         deploy(id, reply);
         return;
     }
+    if (operation->second == ChannelAction::Start) {
+        for (const ChannelSnapshot &channel : m_services.channels.snapshots()) {
+            if (channel.id == id && channel.needsReview
+                && channel.state == ChannelState::Undeployed) {
+                reply(errorResponse(
+                    {ErrorCode::Invalid,
+                     u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(name)}));
+                return;
+            }
+        }
+    }
     const QJsonValue destination = request.value(QLatin1String("destination"));
     const auto task = [&] {
         if (!destination.isDouble())

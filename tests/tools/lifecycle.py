@@ -338,6 +338,15 @@ def exports_and_connectors_spare_the_key(w):
     assert key.read_bytes() == before and w.status("a")["error"] == 1
 
 
+@check
+def start_does_not_deploy_an_import(w):
+    w.start()
+    w.channel("a")
+    w.run("import", w.files[0])
+    assert w.spawn("start", "--channel", "a").wait(PATIENCE) != 0, "it was deployed"
+    w.run("deploy", "--channel", "a")
+
+
 def poison(w, **channel):
     """Kills the engine during the first attempt at a message and the three that are counted."""
     w.channel("a", **channel)
