@@ -265,7 +265,7 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
                                  const QString &backup, const CancellationCheck &proceed)
 {
     const QDir folder(backup);
-    return fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
+    auto report = fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
         const Result<qint64> messages = copyDatabaseToFile(
             database, folder.filePath(backupFileName), proceed);
         if (!messages)
@@ -277,6 +277,9 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
                                                          FileAccess::OwnerOnly);
         return written ? messages : Result<qint64>(written.error());
     });
+    if (report)
+        QFile::remove(folder.filePath(u"millrace.lock"_s));
+    return report;
 }
 
 Result<BackupReport> restoreBackup(const QString &backup, const QString &workspace,

@@ -347,6 +347,13 @@ def start_does_not_deploy_an_import(w):
     w.run("deploy", "--channel", "a")
 
 
+@check
+def a_backup_has_no_lock_file(w):
+    w.start()
+    w.run("backup", w.folder / "backup")
+    assert not (w.folder / "backup/millrace.lock").exists(), "the lock was left"
+
+
 def poison(w, **channel):
     """Kills the engine during the first attempt at a message and the three that are counted."""
     w.channel("a", **channel)
