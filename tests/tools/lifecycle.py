@@ -314,11 +314,12 @@ def halt_names_what_it_cannot_wake(w):
 
 @check
 def the_second_signal_always_ends_the_process(w):
-    w.channel("a", w.mark("inside") + HANG, settings={"undeployScript": HANG})
+    # No halt interrupts a built-in function. Its first read sets the mark.
+    stuck = f"[].indexOf.call({{length: 9e15, get 0() {{ {w.mark('inside')} }}}}, 1);"
+    w.channel("a", settings={"undeployScript": stuck})
     w.start()
-    w.send("a")
-    w.reached("inside")
     w.engine.send_signal(signal.SIGINT)
+    w.reached("inside")
     assert w.end() == 1
     assert "UndeployTask Thread" in (w.data / "millrace.log").read_text()
 
