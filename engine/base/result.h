@@ -91,7 +91,7 @@ public:
     const Error &error() const
     {
         assert(!ok());
-        return *m_error;
+        return *m_error; // NOLINT(bugprone-unchecked-optional-access): asserted above
     }
 
 private:
