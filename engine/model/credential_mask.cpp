@@ -15,7 +15,7 @@ namespace {
 
 constexpr QLatin1String credentialNames(
     "(?:authorization|cookie2?|api[-_]?key|(?:auth|access|security|[cx]srf)[-_]token)");
-constexpr QLatin1String maskedCredential(credentialMask);
+const QLatin1String maskedCredential(credentialMask);
 constexpr qsizetype shortestCopiedCredential = 8; // Shorter ones would match unrelated text.
 
 using TextRewriter = std::function<QString(const QString &key, QString text)>;
