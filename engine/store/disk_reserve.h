@@ -28,7 +28,7 @@ public:
 
     /// Returns nothing if the file system does not report its size.
     std::optional<DiskSpace> measure() const;
-    /// Creates the file if it is missing and there is ample room. A failure leaves it missing.
+    /// Creates the file if it is missing and there is ample space. A failure leaves it missing.
     void restore() const;
     /// Deletes the file if less than the margin is free, and returns whether that was so.
     bool releaseIfLow() const;

@@ -169,7 +169,7 @@ public:
                               : QStringList();
     }
 
-    // Returns false, with the reason in the budget, if there is no room for the value.
+    // Returns false, with the reason in the budget, if the value does not fit.
     bool store(const QString &key, const Value &value)
     {
         if (m_store.shared)
