@@ -176,6 +176,7 @@ private Q_SLOTS:
     void clearsErrorOfEarlierAttempt();
     void pendingIsCommittedBeforeTheResponseTransformer();
     void aResponseTransformerMayQueue();
+    void doesNotRetryDeletedMessage();
     void retriesAfterStoreFailure();
     void doesNotResendPendingAfterFailure();
     void theHeadBlocksWithoutRotation();
@@ -543,6 +544,39 @@ void TestDestinationQueue::aResponseTransformerMayQueue()
     QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(h.row(1).sendAttempts, 4);
     QCOMPARE(h.queued(), 0);
+}
+
+void TestDestinationQueue::doesNotRetryDeletedMessage()
+{
+    QueueHarness h;
+    Peer peer;
+    peer.isUp = false;
+    h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
+    QVERIFY(h.deploy());
+    h.process("1");
+    h.process("2");
+    h.channel().stop();
+
+    std::vector<MessageId> attempts;
+    DestinationQueue::Options options;
+    options.channelId = h.config.id;
+    options.metaDataId = 1;
+    options.settings.retryIntervalMillis = 0;
+    DestinationQueue queue(options);
+    const auto attempt = [&](ConnectorMessage &message) {
+        attempts.push_back(message.messageId);
+        if (!h.store().removeMessages({h.config.id, {message.messageId}}))
+            return DestinationQueue::Outcome::Failed;
+        queue.buffer().invalidate();
+        return attempts.size() == 1 ? DestinationQueue::Outcome::Queued
+                                    : DestinationQueue::Outcome::Ended;
+    };
+    QVERIFY(queue.load(h.store()));
+    QVERIFY(queue.start(h.store(), attempt, {}));
+    QVERIFY(queue.buffer().waitUntilEmpty(std::chrono::steady_clock::now()
+                                          + std::chrono::milliseconds(pollTimeoutMs)));
+    queue.stop();
+    QCOMPARE(attempts, (std::vector<MessageId>{1, 2}));
 }
 
 void TestDestinationQueue::retriesAfterStoreFailure()

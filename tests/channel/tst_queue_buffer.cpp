@@ -400,6 +400,7 @@ void TestQueueBuffer::withdrawnMessagesAreNotHandedOut()
     q.addRange(1, 3);
     QCOMPARE(q.take(), 1);
     QVERIFY(q.buffer.withdraw(2, {}));
+    q.buffer.invalidate();
     QVERIFY(q.buffer.isWithdrawn(2));
     QCOMPARE(q.take(), 3);
 

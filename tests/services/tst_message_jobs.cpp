@@ -376,6 +376,8 @@ void TestMessageJobs::deletesQueuedMessages()
     QCOMPARE(*m_engine->messages().deleteMessages({named({1, 3})}).result(), 2);
     QCOMPARE(snapshot().statistics.current.queued, 1);
     QCOMPARE(snapshot().statistics.current.received, 3);
+    // An attempt that began before the deletion cannot be recalled, so let it fail first.
+    QTRY_VERIFY_WITH_TIMEOUT(load(2).connectorMessages[1].sendAttempts > 0, pollTimeoutMs);
     bringTarget();
     QTRY_COMPARE_WITH_TIMEOUT(load(2).connectorMessages[1].status, MessageStatus::Sent,
                               pollTimeoutMs);

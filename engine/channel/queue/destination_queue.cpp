@@ -109,12 +109,15 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         ConnectorMessage &message = taken->message;
         const MessageId id = message.messageId;
-        if (mustWait(*taken, last))
+        const bool waits = mustWait(*taken, last);
+        if (waits)
             m_buffer.waitHolding(id, stop,
                                  std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
         if (stop.stop_requested())
             break;
-        if (m_buffer.isWithdrawn(id)) {
+        // Deleting a message does not reach the copy that a thread holds between attempts.
+        const bool wasHeld = waits || message.sendAttempts > 0;
+        if (m_buffer.isWithdrawn(id) || (wasHeld && isDeleted(id, *reader))) {
             m_buffer.finish(id);
             taken.reset();
             continue;
@@ -154,6 +157,18 @@ bool DestinationQueue::mustWait(const QueueBuffer::Taken &taken, const Last &las
     const bool lapIsOver = taken.lap != last.lap && id < last.messageId;
     const std::lock_guard lock(m_mutex);
     return m_tried.erase(id) > 0 || id == last.messageId || lapIsOver;
+}
+
+// Returns false if the store cannot be read.
+bool DestinationQueue::isDeleted(MessageId id, MessageReader &reader) const
+{
+    const auto row = unlessOutOfMemory(
+        [&] { return m_buffer.readRow(id, QueueBuffer::pagesOf(reader)); });
+    if (!row || row->has_value())
+        return false;
+    // The row stays PENDING if the result of the last attempt could not be stored.
+    const auto pending = reader.pendingIds(m_options.channelId, id - 1, id, 1);
+    return pending && pending->empty();
 }
 
 // Reports the outcome to the buffer. Returns whether the thread keeps the message for a retry.

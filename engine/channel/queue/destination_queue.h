@@ -76,6 +76,7 @@ private:
     std::optional<QueueBuffer::Taken> next(int bucket, const QueueBuffer::ReadPage &read,
                                            std::stop_token stop);
     bool mustWait(const QueueBuffer::Taken &taken, const Last &last);
+    bool isDeleted(MessageId id, MessageReader &reader) const;
     bool hasToKeep(Outcome outcome, ConnectorMessage &message);
 
     const Options m_options;

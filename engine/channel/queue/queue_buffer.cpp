@@ -165,6 +165,19 @@ bool QueueBuffer::waitHolding(MessageId messageId, std::stop_token stop,
     return !isWithdrawn && !stop.stop_requested();
 }
 
+Result<std::optional<ConnectorMessage>> QueueBuffer::readRow(MessageId messageId,
+                                                             const ReadPage &read) const
+{
+    auto rows = read({.channelId = m_options.channelId,
+                      .metaDataId = m_options.metaDataId,
+                      .status = m_options.status,
+                      .after = messageId - 1,
+                      .upTo = messageId});
+    if (!rows)
+        return rows.error();
+    return rows->empty() ? std::nullopt : std::optional(std::move(rows->front()));
+}
+
 void QueueBuffer::invalidate()
 {
     {
@@ -313,7 +326,6 @@ void QueueBuffer::forgetAll()
         bucket = Bucket();
         bucket.lap = lap;
     }
-    m_withdrawn.clear();
     ++m_generation;
 }
 

@@ -88,8 +88,13 @@ public:
     /// message is withdrawn.
     bool waitHolding(MessageId messageId, std::stop_token stop, std::chrono::milliseconds duration);
 
+    /// Reads the stored row of an acquired message. Returns nothing if it has been deleted or has
+    /// left the queue. Fails with the error of `read`.
+    Result<std::optional<ConnectorMessage>> readRow(MessageId messageId,
+                                                    const ReadPage &read) const;
+
     /// Discards the buffered messages after an external change to the rows. Acquired messages stay
-    /// reserved.
+    /// reserved, and withdrawn ones stay withdrawn.
     void invalidate();
 
     /// Stops handing out a message that is about to be overwritten, and blocks until no thread

@@ -109,15 +109,9 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
 // next start.
 void SourceQueue::putBack(MessageId id, MessageReader &reader)
 {
-    ConnectorMessageQuery query;
-    query.channelId = m_parts.config.id;
-    query.metaDataId = sourceMetaDataId;
-    query.status = MessageStatus::Received;
-    query.after = id - 1;
-    query.upTo = id;
-    auto row = reader.connectorMessages(query);
-    if (row && !row->empty()) {
-        m_buffer.requeue(std::move(row->front()));
+    auto row = m_buffer.readRow(id, QueueBuffer::pagesOf(reader));
+    if (row && *row) {
+        m_buffer.requeue(std::move(**row));
         return;
     }
     m_buffer.finish(id);
