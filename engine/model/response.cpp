@@ -33,7 +33,8 @@ QByteArray Response::toStored() const
 Result<Response> Response::fromStored(const QByteArray &stored)
 {
     QJsonParseError parseError;
-    const QJsonDocument document = QJsonDocument::fromJson(stored, &parseError);
+    const QJsonDocument document = QJsonDocument::fromJson(escapeByteOrderMarks(stored),
+                                                           &parseError);
     const QJsonObject object = document.object();
     const auto status = statusFromName(object.value(QLatin1String("status")).toString());
     if (!document.isObject() || !status)

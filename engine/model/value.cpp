@@ -59,7 +59,7 @@ QString dateText(DateValue date)
 
 QJsonObject responseObject(const Response &response)
 {
-    return QJsonDocument::fromJson(response.toStored()).object();
+    return QJsonDocument::fromJson(escapeByteOrderMarks(response.toStored())).object();
 }
 
 // The tags of the stored form. A plain JSON string, number, boolean or null is a String, Double,
@@ -311,7 +311,7 @@ QByteArray mapToStored(const ValueMap &map)
 Result<ValueMap> mapFromStored(const QByteArray &stored)
 {
     QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(stored, &error);
+    const QJsonDocument document = QJsonDocument::fromJson(escapeByteOrderMarks(stored), &error);
     if (!document.isObject())
         return Error{ErrorCode::Corrupt,
                      u"A stored map can't be read: %1 at byte %2"_s.arg(error.errorString())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/json_text.h"
 
+#include "engine/text/byte_order_mark.h"
+
 #include <QLocale>
 
 #include <cmath>
@@ -88,6 +90,11 @@ void appendJsonNumber(QByteArray &out, double number)
         out += QByteArray::number(qint64(number));
     else
         out += QByteArray::number(number, 'g', QLocale::FloatingPointShortest);
+}
+
+QByteArray escapeByteOrderMarks(QByteArray json)
+{
+    return json.contains(byteOrderMark) ? json.replace(byteOrderMark, "\\ufeff") : json;
 }
 
 } // namespace millrace

@@ -18,4 +18,8 @@ void appendJsonString(QByteArray &out, QByteArrayView utf8);
 /// Appends `number`, which must be finite. Integers are written without a fraction.
 void appendJsonNumber(QByteArray &out, double number);
 
+/// Returns `json` with each U+FEFF written as an escape. QJsonDocument drops that character from
+/// the start of a string unless it is escaped.
+QByteArray escapeByteOrderMarks(QByteArray json);
+
 } // namespace millrace

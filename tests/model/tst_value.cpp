@@ -55,6 +55,7 @@ private Q_SLOTS:
     void plainJson();
     void survivesStoring_data();
     void survivesStoring();
+    void storedResponseKeepsByteOrderMark();
     void responseSurvivesStoring();
     void scriptObjectsAreStoredAsTheirText();
     void rejectsUnreadableInput();
@@ -126,11 +127,21 @@ void TestValue::survivesStoring_data()
     QTest::newRow("infinite") << Value(HUGE_VAL);
     QTest::newRow("text") << Value(u"a\"\\\u0001\u00e9\U0001f600"_s);
     QTest::newRow("empty text") << Value(QString());
+    QTest::newRow("byte order mark") << Value(u"\ufeffa"_s);
     QTest::newRow("text like a tag") << Value(u"{\"i\":5}"_s);
     QTest::newRow("bytes") << Value(QByteArray("\0\xff", 2));
     QTest::newRow("date") << Value(DateValue{1704206045067});
     QTest::newRow("list") << list();
     QTest::newRow("object") << Value(ValueObject{{u"a"_s, ValueList{u"x"_s}}, {u"b"_s, qint32(1)}});
+}
+
+void TestValue::storedResponseKeepsByteOrderMark()
+{
+    Response response;
+    response.message = "\xef\xbb\xbf<ok/>";
+    const Result<ValueMap> map = mapFromStored(mapToStored({{u"\ufeffkey"_s, response}}));
+    QVERIFY(map && map->contains(u"\ufeffkey"_s));
+    QCOMPARE(map->first().response()->message, response.message);
 }
 
 void TestValue::survivesStoring()
