@@ -35,7 +35,8 @@ duration=-max_total_time=$(((seconds + 1) / 2))
 # fuzz MAX_BYTES. tests/fuzz/fuzz_main.cpp enforces the limits; -timeout catches endless inputs.
 fuzz() {
     "build/fuzz/tests/fuzz_$name" "$duration" -max_len="$1" -timeout=30 -malloc_limit_mb=256 \
-        -entropic_scale_per_exec_time=1 -artifact_prefix="$run/" "$run/corpus" "$run/seeds"
+        -entropic_scale_per_exec_time=1 -purge_allocator_interval=-1 \
+        -artifact_prefix="$run/" "$run/corpus" "$run/seeds"
 }
 
 status=0

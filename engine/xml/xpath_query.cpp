@@ -99,6 +99,7 @@ libxml::Ptr<xmlXPathObject> evaluateXPathInSteps(const QByteArray &expression, x
         return nullptr;
 
     const libxml::Ptr<xmlXPathContext> context(q_check_ptr(xmlXPathNewContext(&document)));
+    xmlXPathContextSetCache(context.get(), 1, -1, 0); // Reuses intermediate results' memory.
     const libxml::BudgetWatch watch(*context);
     auto *const root = reinterpret_cast<xmlNode *>(&document);
     XPathNodes selected;

@@ -32,6 +32,13 @@ void freed(const volatile void *memory)
 
 } // namespace
 
+// Recording a stack for each allocation, and returning free pages to the system, would count
+// toward the time limit. Set ASAN_OPTIONS=malloc_context_size=30 to investigate a report.
+extern "C" const char *__asan_default_options()
+{
+    return "malloc_context_size=0:allocator_release_to_os_interval_ms=-1";
+}
+
 extern "C" int LLVMFuzzerInitialize(int *, char ***)
 {
     millrace::fuzz::run(QByteArray(2, '\0')); // Loads dictionaries and other static data.

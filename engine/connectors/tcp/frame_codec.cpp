@@ -48,6 +48,8 @@ HeaderMatch matchHeader(QByteArrayView bytes)
     std::string_view text(bytes.data(), size_t(bytes.size()));
     const std::string_view head = text.substr(0, size_t(maxHeaderPadding));
     text.remove_prefix(std::min(head.find_first_not_of(" \t\r\n\f\xef\xbb\xbf"), head.size()));
+    if (text.size() > 1 && text[1] != 'S' && text[1] != 'H') // Rules out most content cheaply.
+        return HeaderMatch::None;
     for (const char *each : {"MSH", "BHS", "FHS"}) {
         const std::string_view name(each);
         if (text.starts_with(name))
@@ -105,10 +107,9 @@ qsizetype FrameReader::settledSize() const
         return size;
     const qsizetype settled = size
         - std::max(partialMatch(m_buffer, m_format.end), partialMatch(m_buffer, m_format.start));
-    const qsizetype reach = std::min(size,
-                                     m_format.start.size() + maxHeaderPadding + headerNameSize);
-    const qsizetype undecided = findInnerFrame(m_format, m_buffer, size - reach,
-                                               HeaderMatch::Prefix);
+    const qsizetype reach = m_format.start.size() + maxHeaderPadding + headerNameSize;
+    const qsizetype undecided = findInnerFrame(
+        m_format, m_buffer, std::max(m_scanned, size - reach), HeaderMatch::Prefix);
     return undecided < 0 ? settled : std::min(settled, undecided);
 }
 

@@ -238,6 +238,8 @@ qsizetype Lexer::punctuatorEnd(qsizetype position) const
         "==",   "!=",  "<=",  ">=",  "&&",  "||",  "\?\?", "?.",  "++",  "--",  "+=",    "-=",
         "*=",   "/=",  "%=",  "&=",  "|=",  "^=",  "<<",   ">>",  "**",  "..",  "::",
     };
+    if (!QByteArrayView("=<>.*&|?+-:").contains(at(position + 1))) // Not a second character.
+        return position + 1;
     for (const char *punctuator : punctuators) {
         if (!startsWith(position, punctuator))
             continue;

@@ -23,7 +23,7 @@ struct Token
     bool is(const char *punctuatorOrName) const
     {
         return (kind == TokenKind::Punctuator || kind == TokenKind::Name)
-            && text == QByteArrayView(punctuatorOrName);
+            && *text.data() == *punctuatorOrName && text == QByteArrayView(punctuatorOrName);
     }
 };
 
@@ -65,7 +65,7 @@ private:
     }
     bool startsWith(qsizetype position, const char *text) const
     {
-        return m_source.sliced(position).startsWith(text);
+        return at(position) == *text && m_source.sliced(position).startsWith(text);
     }
     /// Returns the length of the white space or format character at `position`, or 0.
     qsizetype blankLength(qsizetype position, bool &isNewline);
