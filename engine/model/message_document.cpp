@@ -2,6 +2,8 @@
 #include "engine/model/message_document.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/byte_order_mark.h"
+#include "engine/text/json_text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -80,7 +82,8 @@ const DateRow dateRows[] = {
 QJsonObject exportedContent(const Content &content)
 {
     QJsonObject object{{u"dataType"_s, content.dataType}};
-    if (content.data.isValidUtf8())
+    // QString::fromUtf8() would drop a byte order mark.
+    if (content.data.isValidUtf8() && !content.data.startsWith(byteOrderMark))
         object.insert(u"text"_s, QString::fromUtf8(content.data));
     else
         object.insert(u"base64"_s, QString::fromLatin1(content.data.toBase64()));
@@ -97,7 +100,7 @@ Content contentFromJson(const QJsonObject &object)
 
 QJsonObject storedObject(const QByteArray &stored)
 {
-    return QJsonDocument::fromJson(stored).object();
+    return QJsonDocument::fromJson(escapeByteOrderMarks(stored)).object();
 }
 
 QByteArray objectText(const QJsonValue &value)
@@ -220,7 +223,8 @@ QByteArray messageToDocument(const MessageDocument &document)
 Result<MessageDocument> messageFromDocument(const QByteArray &line)
 {
     QJsonParseError parseError;
-    const QJsonObject object = QJsonDocument::fromJson(line, &parseError).object();
+    const QJsonObject object =
+        QJsonDocument::fromJson(escapeByteOrderMarks(line), &parseError).object();
     if (parseError.error != QJsonParseError::NoError)
         return Error{
             ErrorCode::Invalid,

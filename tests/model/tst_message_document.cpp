@@ -47,6 +47,7 @@ void TestMessageDocument::nothingIsLost()
         row.raw = Content{QByteArray("\xff\x00\x80", 3), u"RAW"_s};
         row.encoded = Content{"", u"HL7V2"_s};
         row.sent = Content{"<a>\r\n</a>", {}};
+        row.processedRaw = Content{"\xef\xbb\xbfMSH", {}};
         row.response = Response{MessageStatus::Error, "\xfe", u"s"_s, u"e"_s};
         row.responseDataType = u"XML"_s;
         row.sourceMap.insert(u"list"_s, ValueList{Value(qint32(1)), Value(2.5)});
@@ -77,6 +78,7 @@ void TestMessageDocument::nothingIsLost()
     QCOMPARE(source.sent->data, QByteArray("<a>\r\n</a>"));
     QVERIFY(source.encoded && source.encoded->data.isEmpty());
     QVERIFY(!source.transformed);
+    QCOMPARE(source.processedRaw->data, QByteArray("\xef\xbb\xbfMSH"));
     QCOMPARE(source.response->message, QByteArray("\xfe"));
     QCOMPARE(source.channelMap.value(u"long"_s).toText(), QString::number(qint64(1) << 60));
     QVERIFY(source.channelMap.value(u"int"_s).get<qint32>());
