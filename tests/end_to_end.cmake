@@ -9,6 +9,14 @@ function(add_end_to_end_test name label timeout script)
             --millrace $<TARGET_FILE:millrace> ${ARGN})
 endfunction()
 
+# Adds tests/interop/<name>.py. Its peers are Debian's Python modules, which need Debian's Python.
+find_program(MILLRACE_SYSTEM_PYTHON python3 HINTS /usr/bin REQUIRED)
+function(add_interop_test name)
+    millrace_add_test(interop_${name} LABEL rig TIMEOUT 900
+        COMMAND "${MILLRACE_SYSTEM_PYTHON}" "${PROJECT_SOURCE_DIR}/tests/interop/${name}.py"
+            --millrace $<TARGET_FILE:millrace> ${ARGN})
+endfunction()
+
 file(GLOB case_files CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_LIST_DIR}/cases"
     "${CMAKE_CURRENT_LIST_DIR}/cases/*/case.json")
 foreach(case_file IN LISTS case_files)

@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Tests the connectors against third-party peers, which it installs and starts on loopback:
+#
+#   packaging/interop.sh              every test in tests/interop
+#   packaging/interop.sh sftp smb     only these
+#
+# Builds the dev preset unless MILLRACE names a program. Ends with "N passed, N failed", and exits
+# non-zero if a test fails. Debian enables some of the servers as services when it installs them,
+# so prefer a container.
+set -euo pipefail
+[ -z "${MILLRACE:-}" ] || MILLRACE=$(realpath "$MILLRACE")
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. packaging/setup.sh
+
+mapfile -t known < <(grep -l '^# packages:' tests/interop/*.py | xargs basename -s .py)
+[ $# -gt 0 ] || set -- "${known[@]}"
+scripts=()
+for name in "$@"; do
+    if [[ " ${known[*]} " != *" $name "* ]]; then
+        echo "There is no test named $name. Choose from: ${known[*]}" >&2
+        exit 2
+    fi
+    scripts+=("tests/interop/$name.py")
+done
+
+read -ra packages <<<"$(sed -n 's/^# packages://p' "${scripts[@]}" | xargs)"
+install_packages python3 "${packages[@]}"
+if [ -z "${MILLRACE:-}" ]; then
+    install_packages "${build_packages[@]}" "${speed_packages[@]}"
+    install_quickjs
+    configure_and_build dev millrace
+    MILLRACE=$PWD/build/dev/app/millrace
+fi
+
+output=$(mktemp)
+trap 'rm -f "$output"' EXIT
+passed=0 failed=0
+for script in "${scripts[@]}"; do
+    say "$script"
+    status=0 before=$failed
+    /usr/bin/python3 "$script" --millrace "$MILLRACE" | tee "$output" || status=$?
+    if [[ $(tail -n 1 "$output") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
+        passed=$((passed + BASH_REMATCH[1])) failed=$((failed + BASH_REMATCH[2]))
+    else
+        status=1
+    fi
+    # A script that crashed has not counted that as a failure.
+    [ "$status" = 0 ] || [ "$failed" != "$before" ] || failed=$((failed + 1))
+done
+echo "$passed passed, $failed failed"
+[ "$failed" = 0 ]
