@@ -12,6 +12,7 @@ millrace_add_module(millrace_net
         http_authentication.cpp
         http_client.cpp
         http_content.cpp
+        mime.cpp
         smtp.cpp
         socket.cpp
 )
