@@ -108,6 +108,14 @@ PropertySpec charsetSpec()
         .help = SpecText::tr("The character set of the external data. DEFAULT_ENCODING is UTF-8.")};
 }
 
+ConnectorActionInfo testConnectionAction(const QByteArray &afterKey)
+{
+    return {.id = "test-connection",
+            .label = SpecText::tr("Test Connection"),
+            .help = SpecText::tr("Connects with these settings, without sending a message."),
+            .afterKey = afterKey};
+}
+
 std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
 {
     return {

@@ -6,6 +6,7 @@
 /// any thread.
 
 #include "engine/base/result.h"
+#include "engine/model/connector_action.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
@@ -32,6 +33,8 @@ std::vector<PropertySpec> pollConnectorSpecs();
 std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &defaults = {});
 /// Returns the spec of `<charsetEncoding>`.
 PropertySpec charsetSpec();
+/// Describes the Test Connection action, whose button follows the setting `afterKey`.
+ConnectorActionInfo testConnectionAction(const QByteArray &afterKey);
 
 /// Concatenates `lists`. Pass them in the order of the elements in a channel file.
 std::vector<PropertySpec> joinSpecs(std::initializer_list<std::vector<PropertySpec>> lists);

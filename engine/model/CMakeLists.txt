@@ -22,6 +22,7 @@ millrace_add_module(millrace_model
         message_status.cpp
         outline.cpp
         property_tree.cpp
+        property_values.cpp
         response.cpp
         script_elements.cpp
         script_text.cpp

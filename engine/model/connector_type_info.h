@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
+#include "engine/model/connector_action.h"
 #include "engine/model/property_spec.h"
 
 #include <functional>
@@ -10,6 +11,16 @@
 #include <vector>
 
 namespace millrace {
+
+/// An element of `<properties>` that exists only while a setting has certain values, such as
+/// `<schemeProperties>`. Several may share a path if their `class` attributes differ.
+struct OptionalElement
+{
+    QByteArray path;
+    QByteArray whenKey; ///< May lie inside the element.
+    std::vector<QByteArray> whenValues;
+    std::vector<std::pair<QByteArray, QByteArray>> attributes = {};
+};
 
 /// Describes a connector type. The UI builds its forms, icons and summaries from this alone, so it
 /// needs no code for any particular connector. A plain value that can be read from any thread.
@@ -24,6 +35,10 @@ struct ConnectorTypeInfo
     std::vector<PropertySpec> properties;
     /// The `class` attributes that OIE requires on elements inside `<properties>`, by path.
     std::map<QByteArray, QByteArray> elementClasses;
+    /// The elements that editors add and remove; see updateOptionalElements().
+    std::vector<OptionalElement> optionalElements = {};
+    /// The buttons of the form; see ConnectorType::addAction().
+    std::vector<ConnectorActionInfo> actions = {};
     /// The name of an icon in resources/icons.
     QString iconName = u"plug"_s;
 

@@ -15,7 +15,7 @@
 namespace millrace {
 
 /// The type of a setting, which determines its editor and its XML form. The list kinds (NameValues
-/// and later) have an empty default value.
+/// and later) have an empty default value, except for ChoiceSet.
 enum class PropertyKind {
     Text, ///< A single line.
     MultiLine, ///< Several lines, such as a template.
@@ -27,17 +27,37 @@ enum class PropertyKind {
     Port,
     HostName,
     Folder,
+    File, ///< The path of a local file.
     Duration, ///< In milliseconds.
     Encoding, ///< A charset name or DEFAULT_ENCODING.
     Channel, ///< A channel ID or "none".
+    /// Selects which of several elements exists. The values of `choices` are their names. The key
+    /// is the path of their parent plus a name that files do not contain. See propertyValue().
+    ElementChoice,
+    Hidden, ///< Has no field and may hold anything. A new connector gets the default.
     NameValues, ///< `<entry>` elements with a `<string>` name and a `<list>` of values.
     TextList, ///< `<string>` elements.
     NumberList, ///< `<int>` elements.
     WeekDays, ///< Excluded days: eight `<boolean>`s, one unused, then Sunday to Saturday.
     CronJobs, ///< Elements with a `<description>` and an `<expression>`.
+    StringMap, ///< `<entry>` elements with two `<string>`s.
+    Records, ///< PropertySpec::itemName elements with a child for each of PropertySpec::columns.
+    /// PropertySpec::itemName elements that each hold one of `choices`. The default value lists
+    /// them with commas.
+    ChoiceSet,
 };
 
-/// Whether a value is used as written or rendered as a Velocity template before each send.
+/// Returns whether a setting of this kind consists of child elements.
+constexpr bool isListKind(PropertyKind kind)
+{
+    return kind >= PropertyKind::NameValues;
+}
+
+/// The language of a MultiLine setting, for highlighting.
+enum class PropertySyntax { Plain, Sql, Xml };
+
+/// Whether a value is fixed while the connector runs, or is rendered as a Velocity template for
+/// each message or poll. See resolvesAtStart() for variables in Literal settings.
 enum class PropertyUse { Literal, Template };
 
 /// What a rendered template is used as. This determines which message data it accepts; see
@@ -66,6 +86,9 @@ enum class PropertyRank { Usual, Rare };
 enum class PropertyGroup {
     Automatic, ///< Derived from the property's parent element and kind.
     Content, ///< With the message template and its encoding.
+    Authentication,
+    Tls,
+    Response, ///< What a listener sends back.
 };
 
 #define MILLRACE_DECLARE_TR_NOOP(context)                                                          \
@@ -88,6 +111,15 @@ struct PropertyChoice
     QString label;
 };
 
+/// A column of a table setting.
+struct PropertyColumn
+{
+    QByteArray key; ///< An element name.
+    QString label;
+    PropertyKind kind = PropertyKind::Text; ///< Text, Password or Choice.
+    std::vector<PropertyChoice> choices = {}; ///< The first one is the default.
+};
+
 /// Describes one setting. Immutable once built, and then safe to use from any thread.
 struct PropertySpec
 {
@@ -107,6 +139,13 @@ struct PropertySpec
     PropertyRank rank = PropertyRank::Usual;
     PropertyGroup group = PropertyGroup::Automatic;
     TemplateTarget target = TemplateTarget::Undeclared; ///< Used only for templates.
+    PropertySyntax syntax = PropertySyntax::Plain;
+    /// If set, the setting is a Script while this flag is on; see effectiveSpecs().
+    QByteArray scriptWhenKey = {};
+    QByteArray itemName = {}; ///< The name of the child elements of Records and ChoiceSet.
+    /// For Records, the children of each item. A StringMap may have two, whose keys are unused. A
+    /// TextList may name itself and sibling lists, which are then edited as one table.
+    std::vector<PropertyColumn> columns = {};
 };
 
 /// Returns the target that `spec` declares, or else the one that its kind implies, if any.
@@ -118,6 +157,7 @@ inline TemplateTarget targetOf(const PropertySpec &spec)
     case PropertyKind::Number:
     case PropertyKind::Duration: return TemplateTarget::Number;
     case PropertyKind::Password: return TemplateTarget::Password;
+    case PropertyKind::File:
     case PropertyKind::Folder: return TemplateTarget::Folder;
     case PropertyKind::HostName: return TemplateTarget::Host;
     case PropertyKind::Port: return TemplateTarget::Port;

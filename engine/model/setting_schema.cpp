@@ -2,6 +2,7 @@
 #include "engine/model/setting_schema.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/property_values.h"
 
 #include <QRegularExpression>
 
@@ -58,6 +59,14 @@ bool requestsSecurity(const PropertyTree &element)
     }
     return !isDisabledPlugin(element)
         && (hasSecurityName(element) || std::ranges::any_of(element.children, requestsSecurity));
+}
+
+QByteArrayList choiceValues(const std::vector<PropertyChoice> &choices)
+{
+    QByteArrayList values;
+    for (const PropertyChoice &choice : choices)
+        values.append(choice.value);
+    return values;
 }
 
 } // namespace
@@ -242,6 +251,19 @@ SettingSchema &SettingSchema::properties(const std::vector<PropertySpec> &specs,
         case PropertyKind::NumberList: numbers({item}); continue;
         case PropertyKind::WeekDays: flags({item}); continue;
         case PropertyKind::CronJobs: texts({item + "/description", item + "/expression"}); continue;
+        case PropertyKind::Hidden: opaque({spec.key}); continue;
+        case PropertyKind::ElementChoice: continue;
+        case PropertyKind::ChoiceSet: choice(item, choiceValues(spec.choices)); continue;
+        case PropertyKind::Records:
+            for (const PropertyColumn &column : spec.columns) {
+                const QByteArray cell = item + '/' + column.key;
+                if (column.kind == PropertyKind::Choice)
+                    choice(cell, choiceValues(column.choices));
+                else
+                    texts({cell});
+            }
+            continue;
+        case PropertyKind::StringMap:
         case PropertyKind::NameValues: declare({item}, {.form = Form::Pair}); continue;
         case PropertyKind::Port:
         case PropertyKind::Number:
@@ -256,12 +278,20 @@ SettingSchema &SettingSchema::properties(const std::vector<PropertySpec> &specs,
         case PropertyKind::Choice:
             rule.form = Form::Choice;
             rule.letters = spec.choiceCase;
-            for (const PropertyChoice &offered : spec.choices)
-                rule.choices.append(offered.value);
+            rule.choices = choiceValues(spec.choices);
             break;
         default: break;
         }
         declare({spec.key}, isFreeText ? Rule{.form = Form::Text} : rule);
+    }
+    // Only the selected element takes effect, so any other one must be reported.
+    for (const PropertySpec &spec : specs) {
+        if (spec.kind != PropertyKind::ElementChoice)
+            continue;
+        for (const PropertyChoice &offered : spec.choices) {
+            if (offered.value != propertyValue(spec, values))
+                m_rules.erase(spec.key.left(spec.key.lastIndexOf('/') + 1) + offered.value);
+        }
     }
     return *this;
 }
@@ -281,7 +311,7 @@ bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
     const auto found = std::ranges::find(specs, spec.shownWhenKey, &PropertySpec::key);
     const PropertySpec *other = found == specs.end() ? nullptr : &*found;
     const QByteArray value =
-        properties.value(spec.shownWhenKey, other ? other->defaultValue : QByteArray()).trimmed();
+        (other ? propertyValue(*other, properties) : properties.value(spec.shownWhenKey)).trimmed();
     const auto matches = [&](const QByteArray &wanted) {
         return wanted.compare(value, other ? other->choiceCase : Qt::CaseSensitive) == 0;
     };

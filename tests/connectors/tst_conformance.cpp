@@ -5,6 +5,7 @@
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/model/credentials.h"
 #include "engine/model/message_json.h"
+#include "engine/model/property_values.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/connectors/faulty_peer.h"
 #include "tests/support/mllp_peer.h"
@@ -12,52 +13,44 @@
 #include "tests/support/test_main.h"
 
 #include <QJsonDocument>
+#include <QJsonObject>
 
 namespace tst_conformance {
 
 using namespace millrace;
 using namespace millrace::test;
 
-// What the suite cannot learn from a descriptor. Settings have the form "key=value", in which
-// @PORT@ is the peer's port, @DIR@ a temporary folder and @SECRET@ a password.
+// What the suite cannot learn from a descriptor; see conformance/README.md.
 struct Participant
 {
-    QByteArrayList settings = {}; // Make the connector work, with short timeouts.
-    QByteArrayList blocking = {}; // Make it wait forever for its peer, or run an endless script.
-    QByteArray request = {}; // For a listener, the bytes that deliver one message.
-};
+    explicit Participant(const QString &transportName)
+    {
+        QFile file(QFINDTESTDATA("conformance") + u'/' + transportName.toLower().replace(u' ', u'_')
+                   + u".json"_s);
+        if (!file.open(QIODevice::ReadOnly))
+            return;
+        const QJsonDocument json = QJsonDocument::fromJson(file.readAll());
+        const auto texts = [&json](const QString &name) {
+            QByteArrayList list;
+            for (const QString &text : json[name].toVariant().toStringList())
+                list.append(text.toUtf8());
+            return list;
+        };
+        isValid = json.isObject();
+        settings = texts(u"settings"_s);
+        blocking = texts(u"blocking"_s);
+        testedElsewhere = json[u"testedElsewhere"_s].toObject().keys();
+        request = json[u"request"_s].toString().toLatin1();
+        received = json[u"received"_s].toString(u"good"_s).toUtf8();
+    }
 
-const std::map<QString, Participant> &participants()
-{
-    static const QByteArray endless =
-        "script=globalMap.put('busy', true); for (;;) java.lang.Thread.sleep(50);";
-    static const std::map<QString, Participant> all = {
-        {u"Channel Reader"_s, {}},
-        {u"Channel Writer"_s, {}},
-        {u"File Reader"_s,
-         {.settings = {"host=@DIR@", "checkFileAge=false",
-                       "pollConnectorProperties/pollOnStart=true",
-                       "sourceConnectorProperties/responseVariable=d1",
-                       "errorResponseAction=MOVE"}}},
-        {u"File Writer"_s, {.settings = {"host=@DIR@", "outputPattern=out.txt", "template=x"}}},
-        {u"HTTP Sender"_s,
-         {.settings = {"host=http://me:@SECRET@@127.0.0.1:@PORT@/?api_key=@SECRET@",
-                       "socketTimeout=100", "proxyAddress=127.0.0.1", "proxyPort=@PORT@"},
-          .blocking = {"socketTimeout=0"}}},
-        {u"JavaScript Reader"_s,
-         {.settings = {"script=return;", "pollConnectorProperties/pollOnStart=true"},
-          .blocking = {endless}}},
-        {u"JavaScript Writer"_s, {.blocking = {endless}}},
-        {u"TCP Listener"_s,
-         {.settings = {"listenerConnectorProperties/host=127.0.0.1",
-                       "listenerConnectorProperties/port=@PORT@"},
-          .request = mllpFrame("good")}},
-        {u"TCP Sender"_s,
-         {.settings = {"remotePort=@PORT@", "responseTimeout=100"},
-          .blocking = {"responseTimeout=0"}}},
-    };
-    return all;
-}
+    bool isValid = false;
+    QByteArrayList settings;
+    QByteArrayList blocking;
+    QStringList testedElsewhere;
+    QByteArray request;
+    QByteArray received;
+};
 
 constexpr char secret[] = "marked-s3cret";
 
@@ -110,7 +103,7 @@ public:
     }
 
     bool isSource() const { return type.mode == ConnectorMode::Source; }
-    const Participant &participant() const { return participants().at(type.transportName); }
+    const Participant &participant() const { return m_participant; }
     ConnectorConfig &config()
     {
         return isSource() ? pipeline.config.source : pipeline.config.destinations.front();
@@ -125,10 +118,11 @@ public:
         config().properties.attributes = {{"class", type.propertiesClass}};
         apply(participant().settings);
         for (const PropertySpec &spec : type.properties) {
-            if (spec.kind == PropertyKind::Password || spec.kind == PropertyKind::NameValues) {
-                reveal(spec);
+            if (spec.kind != PropertyKind::Password && spec.kind != PropertyKind::NameValues
+                && spec.kind != PropertyKind::StringMap)
+                continue;
+            if (reveal(spec) || !isOptionalSetting(type, spec))
                 set(spec, secret);
-            }
         }
         for (const char *name : {"good", "bad"}) {
             QFile input(folder.filePath(QLatin1String(name)));
@@ -149,23 +143,36 @@ public:
     {
         if (spec.kind == PropertyKind::NameValues) {
             apply({spec.key + "/entry/string=X-Api-Key", spec.key + "/entry/list/string=" + text});
+        } else if (spec.kind == PropertyKind::StringMap) {
+            const QByteArray entry = spec.key + "/entry";
+            config().properties.set(entry, {});
+            config().properties.find(entry)->children = {{"string", {}, "X-Api-Key", {}},
+                                                         {"string", {}, expanded(text), {}}};
+        } else if (spec.kind == PropertyKind::TextList) {
+            apply({spec.key + "/string=" + text});
         } else {
-            config().properties.set(spec.key, expanded(text));
+            setPropertyValue(spec, config().properties, expanded(text));
         }
     }
 
-    // Turns on the settings that `spec` depends on. Returns false if the connector offers no way.
+    // Turns on the settings that `spec` depends on. Returns false if the connector offers no way,
+    // or if that would select another protocol or plugin than the participant's.
     bool reveal(const PropertySpec &spec)
     {
-        if (spec.shownWhenKey.isEmpty())
+        if (isShown(spec, type.properties, config().properties))
             return true;
+        if (std::ranges::count(type.optionalElements, spec.shownWhenKey, &OptionalElement::whenKey)
+            > 0)
+            return false;
         const auto other = std::ranges::find(type.properties, spec.shownWhenKey,
                                              &PropertySpec::key);
         for (const QByteArray &value : spec.shownWhenValues) {
             if (other->choices.empty()
                 || std::ranges::count(other->choices, value, &PropertyChoice::value) > 0) {
+                if (!reveal(*other))
+                    return false;
                 set(*other, value);
-                return reveal(*other);
+                return true;
             }
         }
         return false;
@@ -209,6 +216,8 @@ private:
             .replace("@PORT@", QByteArray::number(port))
             .replace("@DIR@", folder.path().toUtf8());
     }
+
+    const Participant m_participant{type.transportName};
 };
 
 class tst_Conformance : public QObject
@@ -258,8 +267,7 @@ private Q_SLOTS:
     {
         QFETCH_GLOBAL(int, index);
         const ConnectorType type = builtinConnectors().all()[size_t(index)];
-        QVERIFY2(participants().contains(type.transportName),
-                 "Add the connector to participants().");
+        QVERIFY2(Participant(type.transportName).isValid, "See conformance/README.md.");
         m_subject = std::make_unique<Subject>(type);
     }
 
@@ -271,6 +279,8 @@ private Q_SLOTS:
             if (spec.use != PropertyUse::Template)
                 continue;
             QVERIFY2(targetOf(spec) != TemplateTarget::Undeclared, spec.key.constData());
+            if (m_subject->participant().testedElsewhere.contains(QString::fromUtf8(spec.key)))
+                continue;
             const Attack attack = attackOn(targetOf(spec));
             m_subject->reset();
             if (!attack.values.isEmpty() && m_subject->reveal(spec))
@@ -295,7 +305,7 @@ private Q_SLOTS:
                 QVERIFY(client.sendRaw(subject.participant().request));
                 QVERIFY(subject.pipeline.waitForSends(++delivered));
                 QCOMPARE(subject.pipeline.load(delivered).connectorMessages.front().raw->data,
-                         QByteArray("good"));
+                         subject.participant().received);
                 continue;
             }
             peer.serve(subject.port);

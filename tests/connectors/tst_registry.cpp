@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
+#include "engine/model/property_values.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -69,13 +70,24 @@ private Q_SLOTS:
         QByteArrayList expected;
         collectLeaves(defaults, {}, expected);
         QByteArrayList keys;
-        for (const PropertySpec &spec : type->properties)
+        QByteArrayList requiredKeys;
+        for (const PropertySpec &spec : type->properties) {
             keys.append(spec.key);
-        QCOMPARE(keys, expected);
+            if (!isOptionalSetting(*type, spec))
+                requiredKeys.append(spec.key);
+        }
+        QCOMPARE(requiredKeys, expected);
+        for (const OptionalElement &element : type->optionalElements)
+            QVERIFY2(keys.contains(element.whenKey), element.path.constData());
+        for (const ConnectorActionInfo &action : type->actions)
+            QVERIFY2(keys.contains(action.afterKey), action.id.constData());
         QCOMPARE(keys.contains(type->payloadKey), type->mode == ConnectorMode::Destination);
 
         for (const PropertySpec &spec : type->properties) {
-            QCOMPARE(spec.defaultValue, defaults.value(spec.key));
+            if (requiredKeys.contains(spec.key))
+                QCOMPARE(spec.defaultValue, defaults.value(spec.key));
+            if (spec.kind == PropertyKind::Hidden)
+                continue;
             QVERIFY2(!spec.label.isEmpty() && !spec.label.endsWith(QLatin1Char(':')),
                      spec.key.constData());
             QVERIFY2(spec.help.endsWith(QLatin1Char('.')), spec.key.constData());

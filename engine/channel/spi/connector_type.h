@@ -12,6 +12,23 @@
 
 namespace millrace {
 
+/// The input of a connector action. Valid only during the call.
+struct ActionRequest
+{
+    /// Belongs to no running channel: use only config(), limits(), encode() and the channel's ID
+    /// and name.
+    ConnectorContext &context;
+    /// The properties of `context`. Variables of the shared maps are resolved, except in multi-line
+    /// settings. Those that need a message remain as written.
+    const PropertyTree &properties;
+    ActionAnswers answers = {}; ///< Each has at least one value, which the action must validate.
+    std::stop_token stop = {};
+};
+
+/// Runs an action on a background thread. It may block, but must return promptly when a stop is
+/// requested. Its error is shown to the user and must not contain a password.
+using ActionHandler = std::function<Result<ActionOutcome>(const ActionRequest &)>;
+
 /// A connector's complete descriptor: its description for the UI, plus the functions that the
 /// engine needs to create and validate it. They may be called from any thread.
 struct ConnectorType : ConnectorTypeInfo
@@ -30,6 +47,15 @@ struct ConnectorType : ConnectorTypeInfo
     SettingSchema otherSettings = {};
     /// Returns a warning for each setting that another one makes ineffective. May be null.
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
+    /// The implementations of `actions`, by ID.
+    std::map<QByteArray, ActionHandler> actionHandlers = {};
+
+    /// Offers an action in the form and on the command line.
+    void addAction(ConnectorActionInfo info, ActionHandler handler)
+    {
+        actionHandlers[info.id] = std::move(handler);
+        actions.push_back(std::move(info));
+    }
 };
 
 } // namespace millrace
