@@ -6,6 +6,7 @@ millrace_add_module(millrace_net
         millrace_model
     PRIVATE_DEPENDS
         PkgConfig::libcurl
+        PkgConfig::libssl
     SOURCES
         connection_pool.cpp
         curl_session.cpp
@@ -13,6 +14,8 @@ millrace_add_module(millrace_net
         http_client.cpp
         http_content.cpp
         mime.cpp
+        openssl_objects.cpp
         smtp.cpp
         socket.cpp
+        tls.cpp
 )

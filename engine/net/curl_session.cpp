@@ -75,6 +75,26 @@ void CurlTransfer::setList(CURLoption option, const QByteArrayList &items)
     set(option, list);
 }
 
+void CurlTransfer::setTls(const SharedTls &tls)
+{
+    if (!tls)
+        return;
+    m_session.m_tlsContexts.insert(tls);
+    set(CURLOPT_SSL_CTX_FUNCTION, &onTlsContext);
+    set(CURLOPT_SSL_CTX_DATA, tls.get());
+    set(CURLOPT_SSL_VERIFYHOST, tls->config().verifiesHostName ? 2L : 0L);
+    set(CURLOPT_CAINFO, static_cast<const char *>(nullptr));
+    // libcurl reuses a connection if its options match, regardless of the callback. A path that
+    // cannot exist keeps the connections of different contexts apart.
+    setText(CURLOPT_CAPATH, "/dev/null/" + QByteArray::number(quintptr(tls.get())));
+}
+
+CURLcode CurlTransfer::onTlsContext(CURL *, void *native, void *tls)
+{
+    const auto *context = static_cast<const TlsContext *>(tls);
+    return context->applyTo(static_cast<ssl_ctx_st *>(native)) ? CURLE_OK : CURLE_SSL_CERTPROBLEM;
+}
+
 int CurlTransfer::onConnected(void *self, char *, char *, int, int)
 {
     static_cast<CurlTransfer *>(self)->noteActivity();

@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/net/cancellation.h"
+#include "engine/net/tls.h"
 
 #include <QByteArrayList>
 
@@ -11,6 +12,7 @@
 #include <chrono>
 #include <exception>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace millrace {
@@ -32,6 +34,7 @@ private:
 
     CURLM *m_multi = nullptr;
     CURL *m_easy = nullptr;
+    std::set<SharedTls> m_tlsContexts; ///< Those that cached connections may have been made with.
 };
 
 /// One blocking, interruptible transfer, with the options that all protocols share. Certificates
@@ -58,6 +61,9 @@ public:
     void setText(CURLoption option, const QByteArray &text);
     /// Sets an option that takes a list of strings.
     void setList(CURLoption option, const QByteArrayList &items);
+    /// Uses a client's `tls` wherever the transfer uses TLS, which the URL and other options
+    /// decide. Does nothing if it is null.
+    void setTls(const SharedTls &tls);
     /// Limits how long the peer may be inactive once connected. Zero, the default, means no limit.
     void setIdleTimeout(std::chrono::milliseconds timeout) { m_idleTimeout = timeout; }
     /// Restarts the idle timeout. Body data does so automatically.
@@ -87,6 +93,7 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
 
+    static CURLcode onTlsContext(CURL *, void *native, void *tls);
     static int onConnected(void *self, char *, char *, int, int);
     static int onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
     void rejectNul(const QByteArray &text);

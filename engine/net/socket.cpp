@@ -276,6 +276,65 @@ std::optional<Socket> Socket::accept(const StopSignal &stop)
     return Socket(std::move(fd));
 }
 
+// The timeout covers all attempts, so a peer cannot extend it by sending single bytes.
+template<typename Attempt>
+SocketOutcome Socket::runTls(const Attempt &attempt, Timeout timeout, const StopSignal &stop)
+{
+    using Clock = std::chrono::steady_clock;
+    const Clock::time_point end = Clock::now() + timeout;
+    for (;;) {
+        short events = POLLIN;
+        switch (attempt()) {
+        case TlsSession::Step::Done: return SocketOutcome::Done;
+        case TlsSession::Step::Closed: return SocketOutcome::Closed;
+        case TlsSession::Step::Failed: return SocketOutcome::Failed;
+        case TlsSession::Step::WantsWrite: events = POLLOUT; break;
+        case TlsSession::Step::WantsRead: break;
+        }
+        if (timeout.count() > 0) {
+            timeout = std::chrono::ceil<Timeout>(end - Clock::now());
+            if (timeout.count() <= 0)
+                return SocketOutcome::TimedOut;
+        }
+        if (const SocketOutcome outcome = waitFor(events, timeout, stop);
+            outcome != SocketOutcome::Done)
+            return outcome;
+    }
+}
+
+Result<void> Socket::startTls(const SharedTls &tls, const QString &peerHost, Timeout timeout,
+                              const StopSignal &stop)
+{
+    if (!tls)
+        return {};
+    m_tls = std::make_unique<TlsSession>(*tls, m_fd.get(), peerHost);
+    const SocketOutcome outcome = runTls([this] { return m_tls->handshake(); }, timeout, stop);
+    if (outcome == SocketOutcome::Done)
+        return {};
+    if (outcome == SocketOutcome::TimedOut)
+        return Error{ErrorCode::Timeout, u"no TLS handshake within %1 ms"_s.arg(timeout.count())};
+    if (outcome == SocketOutcome::Stopped)
+        return Error{ErrorCode::Stopped, u"stopped while connecting"_s};
+    const Error error{outcome == SocketOutcome::Closed ? ErrorCode::NotFound : ErrorCode::Io,
+                      u"TLS handshake failed: "_s + errorText()};
+    finishSending(); // Lets the alert reach the peer.
+    return error;
+}
+
+Result<void> Socket::awaitTlsAcceptance(Timeout timeout, const StopSignal &stop)
+{
+    if (!m_tls)
+        return {};
+    switch (runTls([this] { return m_tls->checkAcceptance(); }, timeout, stop)) {
+    case SocketOutcome::Done:
+    case SocketOutcome::TimedOut: return {};
+    case SocketOutcome::Stopped: return Error{ErrorCode::Stopped, u"stopped while connecting"_s};
+    case SocketOutcome::Closed:
+    case SocketOutcome::Failed: break;
+    }
+    return Error{ErrorCode::Io, u"TLS handshake failed: "_s + errorText()};
+}
+
 SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout,
                               const StopSignal &stop)
 {
@@ -283,6 +342,8 @@ SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Time
     for (;;) {
         if (stop.isRaised())
             return SocketOutcome::Stopped;
+        if (m_tls)
+            return runTls([&] { return m_tls->read(buffer, received); }, timeout, stop);
         // Try recv() before poll(), because under load data is usually available.
         const ssize_t count = ::recv(m_fd.get(), buffer.data(), size_t(buffer.size()), 0);
         if (count > 0) {
@@ -303,6 +364,12 @@ SocketOutcome Socket::send(const QByteArray &bytes, Timeout stall, const StopSig
 {
     QByteArrayView rest = bytes;
     while (!rest.isEmpty()) {
+        if (m_tls) {
+            const SocketOutcome sent = runTls([&] { return m_tls->write(rest); }, stall, stop);
+            if (sent != SocketOutcome::Done)
+                return sent;
+            continue;
+        }
         const ssize_t count = ::send(m_fd.get(), rest.data(), size_t(rest.size()), MSG_NOSIGNAL);
         if (count >= 0) {
             rest = rest.sliced(count);
@@ -319,6 +386,24 @@ SocketOutcome Socket::send(const QByteArray &bytes, Timeout stall, const StopSig
 
 SocketOutcome Socket::discardInput()
 {
+    if (!m_tls)
+        return discardRawInput();
+    QByteArray buffer(4096, Qt::Uninitialized);
+    QByteArrayView received;
+    for (ssize_t discarded = 0; discarded < maxDiscardedBytes; discarded += received.size()) {
+        switch (m_tls->read(buffer, received)) {
+        case TlsSession::Step::Done: break;
+        case TlsSession::Step::WantsRead:
+        case TlsSession::Step::WantsWrite: return SocketOutcome::Done;
+        case TlsSession::Step::Closed: return SocketOutcome::Closed;
+        case TlsSession::Step::Failed: return SocketOutcome::Failed;
+        }
+    }
+    return SocketOutcome::TimedOut;
+}
+
+SocketOutcome Socket::discardRawInput()
+{
     char bytes[4096];
     for (ssize_t discarded = 0; discarded < maxDiscardedBytes;) {
         const ssize_t count = ::recv(m_fd.get(), bytes, sizeof bytes, MSG_DONTWAIT);
@@ -334,9 +419,12 @@ SocketOutcome Socket::discardInput()
 
 void Socket::finishSending()
 {
+    if (m_tls)
+        m_tls->close();
     // Closing with unread data sends a reset, which can discard the last reply.
     ::shutdown(m_fd.get(), SHUT_WR);
-    discardInput();
+    if (discardInput() == SocketOutcome::Failed && m_tls)
+        discardRawInput();
 }
 
 void Socket::finishReceiving()
@@ -362,7 +450,7 @@ SocketAddress Socket::peerAddress() const
 
 QString Socket::errorText() const
 {
-    return systemText(m_error);
+    return m_tls && !m_tls->errorText().isEmpty() ? m_tls->errorText() : systemText(m_error);
 }
 
 } // namespace millrace

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/net/tls.h"
 
 #include <QByteArray>
 #include <QString>
 
 #include <atomic>
 #include <chrono>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -62,8 +64,8 @@ struct SocketAddress
 /// Socket::errorText().
 enum class SocketOutcome { Done, TimedOut, Stopped, Closed, Failed };
 
-/// A TCP socket with blocking calls that a timeout or a StopSignal can interrupt. Use it from one
-/// thread at a time.
+/// A TCP socket, optionally with TLS, whose blocking calls a timeout or a StopSignal can interrupt.
+/// Use it from one thread at a time.
 class Socket
 {
 public:
@@ -80,6 +82,15 @@ public:
 
     /// Waits for a connection. Returns nothing if `stop` is raised or accepting fails.
     std::optional<Socket> accept(const StopSignal &stop);
+    /// Performs a handshake within `timeout`, after which all data is encrypted. Does nothing if
+    /// `tls` is null. A client passes the host that it connected to. Fails with Timeout, Stopped,
+    /// NotFound (the peer just disconnected, as port monitors do) or Io.
+    Result<void> startTls(const SharedTls &tls, const QString &peerHost, Timeout timeout,
+                          const StopSignal &stop);
+    /// In TLS 1.3, a server rejects a client certificate only after the client's handshake has
+    /// ended (RFC 8446, appendix E.1.2). A client that expects no reply calls this to wait for that
+    /// decision. Silence for `timeout` counts as acceptance. Fails with Stopped or Io.
+    Result<void> awaitTlsAcceptance(Timeout timeout, const StopSignal &stop);
     /// Waits for at least one byte and reads into `buffer`, up to its size. `received` views the
     /// bytes read and is empty unless the outcome is Done. `stop` takes precedence over data.
     SocketOutcome receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout,
@@ -97,15 +108,19 @@ public:
 
     SocketAddress localAddress() const;
     SocketAddress peerAddress() const;
-    /// Returns the system's message for the last failure.
+    /// Returns the reason for the last failure.
     QString errorText() const;
 
 private:
     explicit Socket(FileDescriptor fd) : m_fd(std::move(fd)) {}
     SocketOutcome waitFor(short events, Timeout timeout, const StopSignal &stop);
     SocketOutcome failed();
+    SocketOutcome discardRawInput();
+    template<typename Attempt>
+    SocketOutcome runTls(const Attempt &attempt, Timeout timeout, const StopSignal &stop);
 
     FileDescriptor m_fd;
+    std::unique_ptr<TlsSession> m_tls; ///< Null for plain TCP.
     int m_error = 0;
 };
 

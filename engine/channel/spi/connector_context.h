@@ -5,6 +5,7 @@
 #include "engine/channel/spi/dispatch_result.h"
 #include "engine/channel/spi/outgoing_message.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/model/certificate.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
 #include "engine/text/charset.h"
@@ -20,6 +21,9 @@ struct ConnectorLimits
     qint64 maxFrameBytes = 128 << 20;
     /// Fails for a local file that connectors must neither read nor write. Thread-safe.
     std::function<Result<void>(const QByteArray &path)> checkPath = &allowAnyPath;
+    /// Returns an entry of the workspace's certificate store, or fails with NotFound. Thread-safe.
+    /// Null if there is no workspace.
+    std::function<Result<CertificateBundle>(const QString &alias)> findCertificate = {};
 
     /// The default of checkPath.
     static Result<void> allowAnyPath(const QByteArray &) { return {}; }

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The TLS settings that all network connectors share. OIE has none of its own, so they are kept in
+/// `<pluginProperties>`, in the formats of the SSL plugins; see docs/tls.md. Thread-safe.
+
+#include "engine/channel/spi/connector_type.h"
+#include "engine/net/tls.h"
+
+#include <set>
+
+namespace millrace {
+
+/// Adds the TLS properties and their checks to an otherwise complete descriptor, for a connector
+/// that can have `roles`. The connector must then use loadTls().
+void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles);
+
+/// Returns whether the settings require TLS. The connector must then never use plain text.
+bool isTlsEnabled(const PropertyTree &properties);
+/// Returns whether TLS is enabled and starts as soon as an FTP connection is made.
+bool wantsImplicitFtps(const PropertyTree &properties);
+/// Returns whether TLS is enabled and is negotiated with SMTP's STARTTLS.
+bool wantsStartTls(const PropertyTree &properties);
+
+/// Loads the certificates that `properties` refer to. Returns null if TLS is not enabled. Fails
+/// with NotFound, Io or Invalid. This reads files, so do not call it from a constructor.
+Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits &limits,
+                          TlsRole role);
+/// Calls loadTls() with the settings of a connector that is starting.
+Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role);
+
+/// Reads a PEM, DER, PKCS #12 or JKS file that a setting names. Fails with Io or Invalid.
+Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
+                                       const KeyStoreAccess &access);
+
+} // namespace millrace
