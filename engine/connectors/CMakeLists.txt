@@ -2,7 +2,9 @@
 millrace_add_module(millrace_connector_support
     DEPENDS
         millrace_channel
+        millrace_net
     SOURCES
+        name_values.cpp
         shared_properties.cpp
 )
 

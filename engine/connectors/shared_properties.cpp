@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
 
+#include <QUrl>
+
 #include <limits>
 
 namespace millrace {
@@ -88,6 +90,15 @@ QString fixedText(const PropertyTree &properties, QByteArrayView key, const QStr
 quint16 fixedPort(const PropertyTree &properties, QByteArrayView key)
 {
     return quint16(numberIn(properties.value(key), 1, 65535).value_or(0));
+}
+
+ExternalResource urlResource(const PropertyTree &properties, const QByteArray &key)
+{
+    const QUrl url(properties.trimmed(key));
+    if (url.authority().contains(QLatin1Char('$')))
+        return {ExternalResource::Kind::Connects, key};
+    const int port = url.port(url.scheme() == QLatin1String("https") ? 443 : 80);
+    return {ExternalResource::Kind::Connects, key, url.host(), quint16(port)};
 }
 
 std::vector<PropertySpec> joinSpecs(std::initializer_list<std::vector<PropertySpec>> lists)

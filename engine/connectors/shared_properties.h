@@ -6,6 +6,7 @@
 /// any thread.
 
 #include "engine/base/result.h"
+#include "engine/channel/spi/external_resource.h"
 #include "engine/model/connector_action.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
@@ -57,6 +58,9 @@ QString fixedText(const PropertyTree &properties, QByteArrayView key,
                   const QString &defaultValue = {});
 /// Returns the property as a port, or 0 if it is not a literal port number.
 quint16 fixedPort(const PropertyTree &properties, QByteArrayView key);
+
+/// Returns the server of the HTTP or HTTPS URL at `key`, as far as it does not vary by message.
+ExternalResource urlResource(const PropertyTree &properties, const QByteArray &key);
 
 /// Returns "host:port" from two properties, for ConnectorTypeInfo::summary.
 QString hostAndPort(const PropertyTree &properties, QByteArrayView hostKey, QByteArrayView portKey);

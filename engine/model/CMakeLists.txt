@@ -20,6 +20,7 @@ millrace_add_module(millrace_model
         message_document.cpp
         message_json.cpp
         message_status.cpp
+        multi_map.cpp
         outline.cpp
         property_tree.cpp
         property_values.cpp

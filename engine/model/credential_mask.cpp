@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/credentials.h"
+#include "engine/model/multi_map.h"
 
 #include <QRegularExpression>
 #include <QStringList>
@@ -23,6 +24,8 @@ using TextRewriter = std::function<QString(const QString &key, QString text)>;
 // Rewrites each text in `value`. The items of a list share its key.
 Value withTextsRewritten(const QString &key, const Value &value, const TextRewriter &rewrite)
 {
+    if (const MultiMap *map = MultiMap::in(value))
+        return MultiMap::fromEntries(map->kind(), withTextsRewritten(key, map->entries(), rewrite));
     if (const ValueList *list = value.list()) {
         ValueList items;
         for (const Value &item : *list)

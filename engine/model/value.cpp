@@ -2,6 +2,7 @@
 #include "engine/model/value.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/text/json_text.h"
 
@@ -65,7 +66,7 @@ QJsonObject responseObject(const Response &response)
 // The tags of the stored form. A plain JSON string, number, boolean or null is a String, Double,
 // Boolean or null.
 const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"),
-    tagList("a"), tagObject("o"), tagNumber("n");
+    tagList("a"), tagObject("o"), tagNumber("n"), tagHeaders("h"), tagParameters("p");
 
 void appendTagged(QByteArray &out, const Value &value);
 
@@ -79,6 +80,11 @@ void appendObjectOfOne(QByteArray &out, QLatin1String tag, const AppendContent &
 
 void appendTagged(QByteArray &out, const Value &value)
 {
+    if (const MultiMap *map = MultiMap::in(value)) {
+        appendObjectOfOne(out, map->kind() == MultiMap::Kind::Headers ? tagHeaders : tagParameters,
+                          [&] { appendTagged(out, map->entries()); });
+        return;
+    }
     const auto verbatim = [&out](QLatin1String tag, const QByteArray &json) {
         appendObjectOfOne(out, tag, [&] { out += json; });
     };
@@ -162,6 +168,10 @@ Value fromTagged(const QJsonValue &json)
             if (response)
                 return *response;
         }
+        if (tag == tagHeaders)
+            return MultiMap::fromEntries(MultiMap::Kind::Headers, fromTagged(content));
+        if (tag == tagParameters)
+            return MultiMap::fromEntries(MultiMap::Kind::Parameters, fromTagged(content));
         if (tag == tagObject) {
             ValueObject members;
             const QJsonObject stored = content.toObject();
@@ -325,6 +335,8 @@ Result<ValueMap> mapFromStored(const QByteArray &stored)
 
 QJsonValue valueToPlainJson(const Value &value)
 {
+    if (const MultiMap *map = MultiMap::in(value))
+        return valueToPlainJson(map->entries());
     if (const Response *response = value.response())
         return responseObject(*response);
     if (const ValueList *list = value.list()) {

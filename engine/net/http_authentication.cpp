@@ -2,9 +2,10 @@
 #include "engine/net/http_authentication.h"
 
 #include "engine/base/literals.h"
+#include "engine/net/mime.h"
 
+#include <QByteArrayList>
 #include <QCryptographicHash>
-#include <QHash>
 #include <QRegularExpression>
 
 namespace millrace {
@@ -12,45 +13,69 @@ namespace millrace {
 namespace {
 
 // Returns the parameters of the WWW-Authenticate challenge for `scheme`.
-std::optional<QHash<QByteArray, QByteArray>> challenge(const HttpHeaders &headers,
-                                                       QByteArrayView scheme)
+std::optional<AuthenticationParameters> challenge(const HttpHeaders &headers, QByteArrayView scheme)
 {
-    // One header can list several challenges, each a scheme followed by name=value parameters.
-    static const QRegularExpression item(
-        uR"re(([\w-]+)(\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s,"]*)))?)re"_s);
-    static const QRegularExpression escape(uR"(\\(.))"_s);
     for (const auto &[name, value] : headers) {
         if (name.compare("WWW-Authenticate", Qt::CaseInsensitive) != 0)
             continue;
-        const QString text = QString::fromUtf8(value);
-        std::optional<QHash<QByteArray, QByteArray>> parameters;
-        for (auto matches = item.globalMatch(text); matches.hasNext();) {
-            const QRegularExpressionMatch match = matches.next();
-            const QByteArray token = match.captured(1).toLower().toLatin1();
-            const bool hasValue = match.capturedLength(2) > 0;
-            if (!parameters) {
-                if (!hasValue && token.compare(scheme, Qt::CaseInsensitive) == 0)
-                    parameters.emplace();
-            } else if (hasValue) {
-                const QString content = match.captured(3).replace(escape, u"\\1"_s)
-                    + match.captured(4);
-                parameters->insert(token, content.toUtf8());
-            } else if (QStringView(text).sliced(match.capturedEnd()).startsWith(u' ')) {
-                break; // The next challenge's parameters follow.
-            }
-        }
-        if (parameters)
+        if (auto parameters = authenticationParameters(value, scheme))
             return parameters;
     }
     return std::nullopt;
 }
 
-QByteArray quoted(QByteArray text)
+} // namespace
+
+std::optional<AuthenticationParameters> authenticationParameters(const QByteArray &header,
+                                                                 QByteArrayView scheme)
 {
-    return '"' + text.replace('\\', "\\\\").replace('"', "\\\"") + '"';
+    // One header can list several challenges, each a scheme followed by name=value parameters.
+    static const QRegularExpression item(
+        uR"re(([\w-]+)(\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s,"]*)))?)re"_s);
+    static const QRegularExpression escape(uR"(\\(.))"_s);
+    const QString text = QString::fromUtf8(header);
+    std::optional<AuthenticationParameters> parameters;
+    for (auto matches = item.globalMatch(text); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        const QByteArray token = match.captured(1).toLower().toLatin1();
+        const bool hasValue = match.capturedLength(2) > 0;
+        if (!parameters) {
+            if (!hasValue && token.compare(scheme, Qt::CaseInsensitive) == 0)
+                parameters.emplace();
+        } else if (hasValue) {
+            const QString content = match.captured(3).replace(escape, u"\\1"_s) + match.captured(4);
+            parameters->insert(token, content.toUtf8());
+        } else if (QStringView(text).sliced(match.capturedEnd()).startsWith(u' ')) {
+            break; // The next challenge's parameters follow.
+        }
+    }
+    return parameters;
 }
 
-} // namespace
+std::optional<QByteArray> digestResponse(const AuthenticationParameters &parameters,
+                                         const QByteArray &password, const QByteArray &method,
+                                         const QByteArray &body)
+{
+    const QByteArray name = parameters.value("algorithm", "MD5").toUpper();
+    const bool isSession = name.endsWith("-SESS");
+    const QByteArray base = isSession ? name.chopped(5) : name;
+    if (base != "MD5" && base != "SHA-256")
+        return std::nullopt;
+    const auto algorithm = base == "MD5" ? QCryptographicHash::Md5 : QCryptographicHash::Sha256;
+    const auto hash = [algorithm](const QByteArrayList &parts) {
+        return QCryptographicHash::hash(parts.join(':'), algorithm).toHex();
+    };
+    const QByteArray nonce = parameters.value("nonce"), clientNonce = parameters.value("cnonce");
+    const QByteArray qop = parameters.value("qop"), uri = parameters.value("uri");
+    QByteArray secret = hash({parameters.value("username"), parameters.value("realm"), password});
+    if (isSession)
+        secret = hash({secret, nonce, clientNonce});
+    const QByteArray target = qop == "auth-int" ? hash({method, uri, hash({body})})
+                                                : hash({method, uri});
+    if (qop.isEmpty())
+        return hash({secret, nonce, target});
+    return hash({secret, nonce, parameters.value("nc"), clientNonce, qop, target});
+}
 
 QByteArray basicAuthorization(const HttpCredentials &credentials)
 {
@@ -65,46 +90,43 @@ bool hasChallenge(const HttpHeaders &headers, const char *scheme)
 std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers,
                                               const HttpCredentials &credentials,
                                               const QByteArray &method, const QByteArray &uri,
-                                              const QByteArray &clientNonce)
+                                              const QByteArray &clientNonce, const QByteArray &body)
 {
-    const auto asked = challenge(headers, "Digest");
-    if (!asked || asked->value("nonce").isEmpty())
+    std::optional<AuthenticationParameters> parameters = challenge(headers, "Digest");
+    if (!parameters || parameters->value("nonce").isEmpty())
         return std::nullopt;
-    const QByteArray name = asked->value("algorithm", "MD5").toUpper();
-    const bool isSession = name.endsWith("-SESS");
-    const QByteArray base = isSession ? name.chopped(5) : name;
-    if (base != "MD5" && base != "SHA-256")
+    parameters->insert("username", credentials.userName);
+    parameters->insert("realm", parameters->value("realm"));
+    parameters->insert("uri", uri);
+    // OIE's listener names several algorithms in one challenge.
+    const QByteArray algorithm = parameters->take("algorithm").split(',').value(0);
+    if (!algorithm.isEmpty())
+        parameters->insert("algorithm", algorithm);
+    if (parameters->contains("qop")) {
+        const QByteArrayList offered = parameters->value("qop").toLower().replace(' ', "").split(
+            ',');
+        const QByteArray qop = offered.contains("auth") ? "auth" : "auth-int";
+        if (!offered.contains(qop))
+            return std::nullopt;
+        parameters->insert("qop", qop);
+        parameters->insert("nc", "00000001");
+    }
+    if (parameters->contains("qop") || algorithm.toLower().endsWith("-sess"))
+        parameters->insert("cnonce", clientNonce);
+    const auto response = digestResponse(*parameters, credentials.password, method, body);
+    if (!response)
         return std::nullopt;
-    const auto hash = [&base](const QByteArray &text) {
-        return QCryptographicHash::hash(
-                   text, base == "MD5" ? QCryptographicHash::Md5 : QCryptographicHash::Sha256)
-            .toHex();
-    };
-    const QByteArrayList offered = asked->value("qop").toLower().replace(' ', "").split(',');
-    const bool hasQop = asked->contains("qop");
-    if (hasQop && !offered.contains("auth"))
-        return std::nullopt;
+    parameters->insert("response", *response);
 
-    const QByteArray realm = asked->value("realm"), nonce = asked->value("nonce");
-    QByteArray secret = hash(credentials.userName + ':' + realm + ':' + credentials.password);
-    if (isSession)
-        secret = hash(secret + ':' + nonce + ':' + clientNonce);
-    const QByteArray target = hash(method + ':' + uri);
-    const QByteArray count = "00000001";
-    const QByteArray answer = hasQop
-        ? hash(secret + ':' + nonce + ':' + count + ':' + clientNonce + ":auth:" + target)
-        : hash(secret + ':' + nonce + ':' + target);
-    QByteArray out = "Digest username=" + quoted(credentials.userName) + ", realm=" + quoted(realm)
-        + ", nonce=" + quoted(nonce) + ", uri=" + quoted(uri) + ", response=\"" + answer + '"';
-    if (asked->contains("algorithm"))
-        out += ", algorithm=" + asked->value("algorithm");
-    if (hasQop)
-        out += ", qop=auth, nc=" + count;
-    if (hasQop || isSession)
-        out += ", cnonce=" + quoted(clientNonce);
-    if (asked->contains("opaque"))
-        out += ", opaque=" + quoted(asked->value("opaque"));
-    return out;
+    QByteArrayList items;
+    for (const char *key : {"username", "realm", "nonce", "uri", "response", "algorithm", "qop",
+                            "nc", "cnonce", "opaque"}) {
+        const QByteArray name = key, value = parameters->value(name);
+        const bool isToken = name == "algorithm" || name == "qop" || name == "nc";
+        if (parameters->contains(name))
+            items.append(QByteArray(name + '=' + (isToken ? value : mimeQuoted(value))));
+    }
+    return QByteArray("Digest " + items.join(QByteArray(", ")));
 }
 
 } // namespace millrace

@@ -9,10 +9,24 @@
 #include "engine/net/http_client.h"
 
 #include <QByteArray>
+#include <QHash>
 
 #include <optional>
 
 namespace millrace {
+
+/// The unquoted parameters of a challenge or of credentials. Names are in lower case.
+using AuthenticationParameters = QHash<QByteArray, QByteArray>;
+
+/// Returns the parameters of `scheme` in a WWW-Authenticate or Authorization `header`, if it is
+/// there.
+std::optional<AuthenticationParameters> authenticationParameters(const QByteArray &header,
+                                                                 QByteArrayView scheme);
+/// Computes the `response` that belongs to the other `parameters` of Digest credentials. Returns
+/// nothing for an unknown algorithm. `body` counts only for the quality of protection "auth-int".
+std::optional<QByteArray> digestResponse(const AuthenticationParameters &parameters,
+                                         const QByteArray &password, const QByteArray &method,
+                                         const QByteArray &body);
 
 /// Returns the Authorization header value for Basic.
 QByteArray basicAuthorization(const HttpCredentials &credentials);
@@ -23,6 +37,7 @@ bool hasChallenge(const HttpHeaders &headers, const char *scheme);
 std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers,
                                               const HttpCredentials &credentials,
                                               const QByteArray &method, const QByteArray &uri,
-                                              const QByteArray &clientNonce);
+                                              const QByteArray &clientNonce,
+                                              const QByteArray &body = {});
 
 } // namespace millrace

@@ -56,6 +56,8 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
         transfer.set(CURLOPT_SSL_VERIFYPEER, 0L);
         transfer.set(CURLOPT_SSL_VERIFYHOST, 0L);
     }
+    if (request.keepsCookies)
+        transfer.set(CURLOPT_COOKIEFILE, ""); // Enables cookies without reading a file.
     const QByteArray &method = request.method;
     if (method == "HEAD") {
         transfer.set(CURLOPT_NOBODY, 1L);
@@ -140,9 +142,9 @@ std::optional<QByteArray> answerChallenge(const HttpRequest &request, const Http
 {
     // An unsupported Digest variant must not fall back to Basic, which reveals the password.
     if (request.authentication != HttpAuthentication::Basic && hasChallenge(headers, "Digest")) {
-        return digestAuthorization(headers, request.credentials, request.method,
-                                   requestTarget(request.url),
-                                   QUuid::createUuid().toByteArray(QUuid::Id128));
+        return digestAuthorization(
+            headers, request.credentials, request.method, requestTarget(request.url),
+            QUuid::createUuid().toByteArray(QUuid::Id128), request.body.value_or(QByteArray()));
     }
     if (request.authentication != HttpAuthentication::Digest && hasChallenge(headers, "Basic"))
         return basicAuthorization(request.credentials);

@@ -57,6 +57,7 @@ struct HttpRequest
     HttpCredentials credentials;
     HttpRedirects redirects = HttpRedirects::None;
     int maxRedirects = 50; ///< The request fails after this many, even if it is 0.
+    bool keepsCookies = false; ///< From then on, the client stores and returns cookies (RFC 6265).
     QByteArray proxy; ///< "host:port", or empty to connect directly.
     bool verifiesCertificate = true;
     std::chrono::milliseconds connectTimeout{0};

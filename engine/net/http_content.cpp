@@ -2,15 +2,18 @@
 #include "engine/net/http_content.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/property_tree.h"
+#include "engine/text/deflate.h"
 
-#include <QUrl>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cctype>
 
 namespace millrace {
 
 namespace {
 
-constexpr int maxMultipartDepth = 20;
+constexpr qsizetype maxFormFields = 10000;
 
 // Splits at semicolons outside quotes.
 QByteArrayList splitParameters(const QByteArray &text)
@@ -27,145 +30,20 @@ QByteArrayList splitParameters(const QByteArray &text)
     return parts;
 }
 
-void appendElement(QByteArray &out, const QByteArray &name, const QByteArray &text)
+// Follows XML 1.0, appendix F, except that valid UTF-8 outranks a declaration, which is often
+// wrong.
+QByteArray structuredTextToUtf8(const QByteArray &body)
 {
-    out += '<' + name + '>' + escapePropertyText(text) + "</" + name + '>';
+    if (body.startsWith("\xfe\xff") || body.startsWith("\xff\xfe"))
+        return Charset::named(u"UTF-16"_s).value().toUtf8(body);
+    if (body.isValidUtf8())
+        return body;
+    static const QRegularExpression declaration(uR"(^<\?xml[^>]+encoding\s*=\s*["']([\w.:-]+))"_s);
+    const QString start = QString::fromLatin1(body.left(200));
+    const QString name = declaration.match(start).captured(1);
+    const std::optional<Charset> declared = name.isEmpty() ? std::nullopt : Charset::find(name);
+    return declared ? declared->toUtf8(body) : headerTextToUtf8(body);
 }
-
-// Replaces the characters of a header name that are invalid in an XML name.
-QByteArray elementName(QByteArray name)
-{
-    for (char &c : name) {
-        if (!(isalnum(uchar(c)) || c == '-' || c == '_' || c == '.'))
-            c = '_';
-    }
-    return name.isEmpty() || !(isalpha(uchar(name[0])) || name[0] == '_') ? '_' + name : name;
-}
-
-struct Part
-{
-    HttpHeaders headers;
-    QByteArray body;
-};
-
-// Returns the parts between the boundaries, starting with the preamble.
-QByteArrayList splitAtBoundary(const QByteArray &body, const QByteArray &boundary)
-{
-    const QByteArray delimiter = "--" + boundary;
-    QByteArrayList pieces;
-    qsizetype start = 0;
-    for (qsizetype at = body.indexOf(delimiter); at >= 0; at = body.indexOf(delimiter, at + 1)) {
-        if (at > 0 && body[at - 1] != '\n')
-            continue;
-        // The preceding line break is part of the boundary.
-        qsizetype end = at > start && at > 0 ? at - 1 : at;
-        if (end > start && body[end - 1] == '\r')
-            --end;
-        pieces << body.mid(start, std::max<qsizetype>(0, end - start));
-        start = at + delimiter.size();
-        if (body.mid(start, 2) == "--")
-            return pieces;
-        start = body.indexOf('\n', start) + 1;
-        if (start == 0)
-            return pieces;
-    }
-    return pieces << body.mid(start);
-}
-
-QByteArray fromQuotedPrintable(const QByteArray &text)
-{
-    QByteArray out;
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        if (text[i] != '=') {
-            out += text[i];
-        } else if (text.mid(i + 1, 2) == "\r\n") {
-            i += 2;
-        } else if (text.mid(i + 1, 1) == "\n") {
-            i += 1;
-        } else {
-            out += QByteArray::fromHex(text.mid(i + 1, 2));
-            i += 2;
-        }
-    }
-    return out;
-}
-
-Part readPart(const QByteArray &text)
-{
-    Part part;
-    qsizetype at = 0;
-    while (at < text.size()) {
-        qsizetype end = text.indexOf('\n', at);
-        end = end < 0 ? text.size() : end;
-        const QByteArray line = text.mid(at, end - at);
-        at = std::min(end + 1, text.size());
-        if (line.trimmed().isEmpty())
-            break;
-        if ((line[0] == ' ' || line[0] == '\t') && !part.headers.empty())
-            part.headers.back().second += ' ' + line.trimmed();
-        else if (const qsizetype colon = line.indexOf(':'); colon > 0)
-            part.headers.emplace_back(line.left(colon).trimmed(), line.mid(colon + 1).trimmed());
-    }
-    part.body = text.mid(at);
-    const QByteArray encoding = headerValue(part.headers, "Content-Transfer-Encoding").toLower();
-    if (encoding == "base64")
-        part.body = QByteArray::fromBase64(part.body);
-    else if (encoding == "quoted-printable")
-        part.body = fromQuotedPrintable(part.body);
-    return part;
-}
-
-class ContentWriter
-{
-public:
-    ContentWriter(QByteArray &out, const Charset &charset, const BinaryMimeTypes &binary,
-                  bool parseMultipart)
-        : m_out(out), m_charset(charset), m_binary(binary), m_parseMultipart(parseMultipart)
-    {}
-
-    void write(const QByteArray &element, const QByteArray &body, const HttpContentType &type,
-               int depth)
-    {
-        const QByteArray boundary = type.parameters.value("boundary");
-        if (m_parseMultipart && type.mimeType.startsWith("multipart/") && !boundary.isEmpty()
-            && depth < maxMultipartDepth) {
-            m_out += '<' + element + '>';
-            writeMultipart(body, boundary, depth);
-        } else if (m_binary.contains(type.mimeType)) {
-            m_out += '<' + element + " encoding=\"Base64\">" + body.toBase64();
-        } else {
-            m_out += '<' + element + '>' + escapePropertyText(type.charset(m_charset).toUtf8(body));
-        }
-        m_out += "</" + element + '>';
-    }
-
-private:
-    void writeMultipart(const QByteArray &body, const QByteArray &boundary, int depth)
-    {
-        m_out += "<Multipart boundary=\"" + escapePropertyText(boundary) + "\">";
-        const QByteArrayList pieces = splitAtBoundary(body, boundary);
-        if (!pieces.isEmpty() && !pieces[0].trimmed().isEmpty())
-            appendElement(m_out, "Preamble", pieces[0]);
-        for (qsizetype i = 1; i < pieces.size(); ++i) {
-            const Part part = readPart(pieces[i]);
-            m_out += "<Part><Headers>";
-            for (const auto &[name, value] : part.headers)
-                appendElement(m_out, elementName(name), value);
-            m_out += "</Headers>";
-            const QByteArray type = headerValue(part.headers, "Content-Type");
-            write("Content", part.body,
-                  HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type),
-                  depth + 1);
-            m_out += "</Part>";
-        }
-        m_out += "</Multipart>";
-    }
-
-    QByteArray &m_out;
-    const Charset &m_charset;
-    const BinaryMimeTypes &m_binary;
-    const bool m_parseMultipart;
-};
 
 } // namespace
 
@@ -185,6 +63,12 @@ HttpContentType HttpContentType::parse(const QByteArray &text)
     return type;
 }
 
+HttpContentType HttpContentType::of(const HttpHeaders &headers)
+{
+    const QByteArray text = headerValue(headers, "Content-Type");
+    return parse(text.isEmpty() ? QByteArray("text/plain") : text);
+}
+
 Charset HttpContentType::charset(const Charset &defaultValue) const
 {
     const QByteArray name = parameters.value("charset");
@@ -201,8 +85,7 @@ Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
         const Result<JavaRegex> pattern = JavaRegex::compile(u"(?i)"_s + text);
         if (!pattern)
             return Error{ErrorCode::Invalid,
-                         u"responseBinaryMimeTypes is not a valid regular expression: "_s
-                             + pattern.error().message};
+                         u"not a valid regular expression: "_s + pattern.error().message};
         types.m_pattern = *pattern;
     } else {
         for (const QByteArray &start : text.toUtf8().toLower().split(',')) {
@@ -235,38 +118,93 @@ QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset)
     return out;
 }
 
-std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
-                                                const QByteArray &contentType,
-                                                const QByteArray &partName,
-                                                const QByteArray &boundary)
+Result<HttpHeaders> decodedForm(QByteArray form, const Charset &charset)
 {
-    const QByteArray body = "--" + boundary + "\r\nContent-Disposition: form-data; name=\""
-        + partName + "\"; filename=\"" + partName + "\"\r\nContent-Type: " + contentType
-        + "\r\nContent-Transfer-Encoding: binary\r\n\r\n" + content + "\r\n--" + boundary
-        + "--\r\n";
-    return {body, "multipart/form-data; boundary=" + boundary};
+    HttpHeaders parameters;
+    if (form.isEmpty())
+        return parameters;
+    if (form.count('&') >= maxFormFields)
+        return Error{ErrorCode::Invalid, u"there are more than %1 parameters"_s.arg(maxFormFields)};
+    for (const QByteArray &field : form.replace('+', ' ').split('&')) {
+        if (field.isEmpty())
+            continue;
+        const qsizetype equals = field.contains('=') ? field.indexOf('=') : field.size();
+        const std::optional<QByteArray> name = percentDecoded(field.left(equals));
+        const std::optional<QByteArray> value = percentDecoded(field.mid(equals + 1));
+        if (!name || !value)
+            return Error{ErrorCode::Invalid, u"a parameter has a malformed % escape"_s};
+        const auto &added = parameters.emplace_back(charset.toUtf8(*name), charset.toUtf8(*value));
+        if (!added.first.isValidUtf8() || !added.second.isValidUtf8())
+            return Error{ErrorCode::Invalid, u"a parameter is not valid UTF-8"_s};
+    }
+    return parameters;
 }
 
-QByteArray responseXml(const HttpResponse &response, const Charset &charset,
-                       const BinaryMimeTypes &binary, const ResponseXmlOptions &options)
+std::optional<QByteArray> percentDecoded(const QByteArray &text)
 {
-    QByteArray out = "<HttpResponse>";
-    if (options.includeMetadata) {
-        appendElement(out, "Status", response.statusLine);
-        out += "<Header>";
-        for (const auto &[name, value] : response.headers) {
-            out += "<Field>";
-            appendElement(out, "Name", name);
-            appendElement(out, "Value", value);
-            out += "</Field>";
-        }
-        out += "</Header>";
+    for (qsizetype at = text.indexOf('%'); at >= 0; at = text.indexOf('%', at + 1)) {
+        if (at + 2 >= text.size() || !std::isxdigit(uchar(text[at + 1]))
+            || !std::isxdigit(uchar(text[at + 2])))
+            return std::nullopt;
     }
-    const QByteArray type = headerValue(response.headers, "Content-Type");
-    ContentWriter writer(out, charset, binary, options.parseMultipart);
-    writer.write("Body", response.body,
-                 HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type), 0);
-    return out + "</HttpResponse>";
+    return QByteArray::fromPercentEncoding(text);
+}
+
+QByteArray withQuery(const QByteArray &url, const QByteArray &query)
+{
+    if (query.isEmpty())
+        return url;
+    const qsizetype end = url.indexOf('#') < 0 ? url.size() : url.indexOf('#');
+    const QByteArray address = url.left(end);
+    const char *const joint = !address.contains('?')     ? "?"
+        : address.endsWith('?') || address.endsWith('&') ? ""
+                                                         : "&";
+    return address + joint + query + url.mid(end);
+}
+
+QByteArray headerTextToUtf8(const QByteArray &text)
+{
+    return text.isValidUtf8() ? text : QString::fromLatin1(text).toUtf8();
+}
+
+Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type)
+{
+    if (const QByteArray name = type.parameters.value("charset"); !name.isEmpty()) {
+        const Result<Charset> charset = Charset::named(QString::fromLatin1(name));
+        if (!charset)
+            return Error{ErrorCode::Invalid, u"the content type names an unknown charset"_s};
+        return charset->toUtf8(body);
+    }
+    if (type.mimeType.endsWith("json") || type.mimeType.endsWith("xml"))
+        return structuredTextToUtf8(body);
+    return QString::fromLatin1(body.constData(), body.size()).toUtf8();
+}
+
+Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes)
+{
+    QByteArray content;
+    while (!data.isEmpty()) { // There may be several members (RFC 1952, section 2.2).
+        const InflateResult member = inflateBytes(data, DeflateFormat::Gzip,
+                                                  maxBytes - content.size());
+        if (member.status == InflateResult::Status::TooLarge)
+            return Error{ErrorCode::Exhausted,
+                         u"the decompressed body exceeds the limit of %1 bytes"_s.arg(maxBytes)};
+        if (member.status != InflateResult::Status::Complete)
+            return Error{ErrorCode::Invalid, u"the body is not valid gzip data"_s};
+        content += member.data;
+        data = data.sliced(member.consumed);
+    }
+    return content;
+}
+
+bool acceptsGzip(const HttpHeaders &headers)
+{
+    for (const QByteArray &item : headerValue(headers, "Accept-Encoding").split(',')) {
+        const HttpContentType coding = HttpContentType::parse(item); // The syntax is the same.
+        if (coding.mimeType == "gzip")
+            return coding.parameters.value("q", "1").toDouble() > 0;
+    }
+    return false;
 }
 
 } // namespace millrace

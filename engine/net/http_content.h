@@ -2,8 +2,7 @@
 #pragma once
 
 /// \file
-/// Encodes and decodes HTTP bodies. Parsing is lenient: malformed input gives partial results, not
-/// errors. The functions can be called from any thread.
+/// Encodes and decodes HTTP bodies. The functions can be called from any thread.
 
 #include "engine/net/http_client.h"
 #include "engine/text/charset.h"
@@ -12,7 +11,7 @@
 #include <QByteArray>
 #include <QHash>
 
-#include <functional>
+#include <optional>
 
 namespace millrace {
 
@@ -22,6 +21,8 @@ struct HttpContentType
     QByteArray mimeType; ///< In lower case.
     QHash<QByteArray, QByteArray> parameters; ///< Names are in lower case.
     static HttpContentType parse(const QByteArray &text);
+    /// Returns the type in `headers`, or text/plain if there is none.
+    static HttpContentType of(const HttpHeaders &headers);
     /// Returns the charset parameter, or `defaultValue` if it is missing or unknown.
     Charset charset(const Charset &defaultValue) const;
 };
@@ -30,6 +31,9 @@ struct HttpContentType
 class BinaryMimeTypes
 {
 public:
+    static constexpr char defaultPattern[] =
+        "application/.*(?<!json|xml)$|image/.*|video/.*|audio/.*";
+
     /// Parses a regular expression or a comma-separated list of prefixes. Fails with Invalid for a
     /// malformed expression.
     static Result<BinaryMimeTypes> from(const QString &text, bool isRegex);
@@ -42,20 +46,23 @@ private:
 
 /// Encodes `parameters` as application/x-www-form-urlencoded in `charset`.
 QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset);
-/// Returns a multipart/form-data body with `content` as its only part, and its content type.
-std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
-                                                const QByteArray &contentType,
-                                                const QByteArray &partName,
-                                                const QByteArray &boundary);
+/// Parses a query or a form into UTF-8. Fails with Invalid for a malformed escape, malformed UTF-8
+/// or more than 10,000 parameters.
+Result<HttpHeaders> decodedForm(QByteArray form, const Charset &charset);
+/// Replaces the % escapes of `text`. Returns nothing if one is malformed.
+std::optional<QByteArray> percentDecoded(const QByteArray &text);
+/// Appends the encoded `query` to the one that `url` may already have.
+QByteArray withQuery(const QByteArray &url, const QByteArray &query);
 
-/// Selects what responseXml() includes. Metadata is the status line and headers.
-struct ResponseXmlOptions
-{
-    bool parseMultipart = true;
-    bool includeMetadata = false;
-};
-/// Converts `response` to OIE's `<HttpResponse>` XML. `charset` applies to text that declares none.
-QByteArray responseXml(const HttpResponse &response, const Charset &charset,
-                       const BinaryMimeTypes &binary, const ResponseXmlOptions &options);
+/// Decodes text from a header, which peers write in UTF-8 or ISO-8859-1.
+QByteArray headerTextToUtf8(const QByteArray &text);
+/// Decodes the body of a request by the charset of `type`. Without one, the encoding of JSON and
+/// XML is detected, and other text is ISO-8859-1. Fails with Invalid for an unknown charset.
+Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type);
+
+/// Decompresses all of `data`. Fails with Invalid, or with Exhausted beyond `maxBytes`.
+Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes);
+/// Returns whether the `headers` of a request allow a response that is compressed with gzip.
+bool acceptsGzip(const HttpHeaders &headers);
 
 } // namespace millrace

@@ -115,7 +115,7 @@ private Q_SLOTS:
                  u"HTTP/1.1 200 OK"_s);
         QVERIFY(m_message.connectorMap.value(u"responseHeaders"_s)
                     .toText()
-                    .contains(QLatin1String("\"Content-Length\":[\"4\"]")));
+                    .contains(QLatin1String("content-length=[4]")));
     }
 
     void methods_data()
@@ -290,13 +290,13 @@ private Q_SLOTS:
                                    QByteArray("\0\xff", 2));
         });
         use(peer.url());
-        QCOMPARE(send("application/pdf").message, QByteArray("AP8="));
-        QCOMPARE(send("image/png; x=y").message, QByteArray("AP8="));
+        QCOMPARE(send("application/pdf").message, QByteArray("AP8=\r\n"));
+        QCOMPARE(send("image/png; x=y").message, QByteArray("AP8=\r\n"));
         QCOMPARE(send("application/fhir+json").message, QByteArray("\0\xff", 2));
         QCOMPARE(send("text/plain").message, QByteArray("\0\xff", 2));
         use(peer.url(),
             {"responseBinaryMimeTypesRegex=false", "responseBinaryMimeTypes=text/, image/gif"});
-        QCOMPARE(send("text/plain").message, QByteArray("AP8="));
+        QCOMPARE(send("text/plain").message, QByteArray("AP8=\r\n"));
         QCOMPARE(send("image/png").message, QByteArray("\0\xff", 2));
     }
 
@@ -311,30 +311,31 @@ private Q_SLOTS:
             }
             return HttpPeer::reply("200 OK", {"Content-Type: text/plain", "X-A: <1>"}, "a<b>&c");
         });
+        const auto unindented = [this] {
+            return send().message.replace("    ", "").replace('\n', "");
+        };
         use(peer.url(), {"responseXmlBody=true"});
         QCOMPARE(send().message,
-                 QByteArray("<HttpResponse><Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
+                 QByteArray("<HttpResponse>\n"
+                            "    <Body multipart=\"no\">a&lt;b&gt;&amp;c</Body>\n"
+                            "</HttpResponse>\n"));
         use(peer.url(), {"responseXmlBody=true", "responseIncludeMetadata=true"});
-        QCOMPARE(
-            send().message,
-            QByteArray("<HttpResponse><Status>HTTP/1.1 200 "
-                       "OK</Status><Header><Field><Name>Content-Type</Name><Value>text/plain</"
-                       "Value></Field>"
-                       "<Field><Name>X-A</Name><Value>&lt;1&gt;</Value></"
-                       "Field><Field><Name>Content-Length</Name><Value>6</Value></Field></Header>"
-                       "<Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
+        QCOMPARE(unindented(),
+                 QByteArray("<HttpResponse><Status>HTTP/1.1 200 OK</Status><Header>"
+                            "<Field><Name>Content-Type</Name><Value>text/plain</Value></Field>"
+                            "<Field><Name>X-A</Name><Value>&lt;1&gt;</Value></Field>"
+                            "<Field><Name>Content-Length</Name><Value>6</Value></Field></Header>"
+                            "<Body multipart=\"no\">a&lt;b&gt;&amp;c</Body></HttpResponse>"));
         use(peer.url("/multi"), {"responseXmlBody=true"});
         QCOMPARE(
-            send().message,
-            QByteArray(
-                "<HttpResponse><Body><Multipart boundary=\"b "
-                "b\"><Part><Headers><Content-Type>text/plain</Content-Type></Headers><Content>one</"
-                "Content></Part>"
-                "<Part><Headers><Content-Type>image/png</"
-                "Content-Type><Content-Transfer-Encoding>base64</Content-Transfer-Encoding></"
-                "Headers>"
-                "<Content "
-                "encoding=\"Base64\">AP8=</Content></Part></Multipart></Body></HttpResponse>"));
+            unindented(),
+            QByteArray("<HttpResponse><Body boundary=\"b b\" multipart=\"yes\">"
+                       "<Part><Headers><Content-Type>text/plain</Content-Type></Headers>"
+                       "<Content multipart=\"no\">one</Content></Part>"
+                       "<Part><Headers><Content-Type>image/png</Content-Type>"
+                       "<Content-Transfer-Encoding>base64</Content-Transfer-Encoding></Headers>"
+                       "<Content encoding=\"Base64\" multipart=\"no\">AP8=&#13;</Content></Part>"
+                       "</Body></HttpResponse>"));
     }
 
     void chunkedResponses()

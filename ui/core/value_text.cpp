@@ -2,6 +2,7 @@
 #include "ui/core/value_text.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/text.h"
@@ -10,6 +11,8 @@ namespace millrace::ui {
 
 QString valueTypeLabel(const Value &value)
 {
+    if (const MultiMap *map = MultiMap::in(value))
+        return map->kind() == MultiMap::Kind::Headers ? u"Headers"_s : u"Parameters"_s;
     struct Names
     {
         QString operator()(std::monostate) const { return u"null"_s; }

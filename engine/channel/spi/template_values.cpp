@@ -2,6 +2,7 @@
 #include "engine/channel/spi/template_values.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
 
@@ -113,6 +114,42 @@ private:
     std::shared_ptr<const Response> m_response;
 };
 
+class MultiMapObject final : public TemplateObject
+{
+public:
+    explicit MultiMapObject(const MultiMap &map)
+        : m_map(map), m_noun(map.kind() == MultiMap::Kind::Headers ? "Header" : "Parameter")
+    {}
+    QByteArray className() const override
+    {
+        return "com.mirth.connect.userutil.Message" + m_noun + 's';
+    }
+    QByteArray text() const override { return m_map.text().toUtf8(); }
+
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        if (method == "getKeys" && arguments.empty())
+            return TemplateCall::done(toTemplateValue(Value(m_map.names())));
+        if (arguments.size() != 1)
+            return {};
+        const Value values = m_map.values(QString::fromUtf8(arguments.front().text()));
+        const QByteArray getter = "get" + m_noun;
+        if (method == "contains")
+            return TemplateCall::done(TemplateValue(!values.isNull()));
+        if (method == QByteArray(getter + "List"))
+            return TemplateCall::done(toTemplateValue(values));
+        if (method != getter && method != "get")
+            return {};
+        const ValueList *list = values.list();
+        return TemplateCall::done(
+            toTemplateValue(list && !list->empty() ? list->front() : Value()));
+    }
+
+private:
+    const MultiMap m_map;
+    const QByteArray m_noun;
+};
+
 TemplateValue toTemplateList(const ValueList &values, TemplateList::Kind kind)
 {
     auto list = std::make_shared<TemplateList>();
@@ -156,6 +193,8 @@ struct ToTemplate
         if (const auto *record = dynamic_cast<const ScriptRecord *>(v.get()))
             return toTemplateMap(**record->members().get<std::shared_ptr<const ValueObject>>(),
                                  TemplateMap::Kind::JavaScript);
+        if (const auto *map = dynamic_cast<const MultiMap *>(v.get()))
+            return std::shared_ptr<TemplateObject>(std::make_shared<MultiMapObject>(*map));
         return v->text();
     }
     TemplateValue operator()(const auto &plain) const { return plain; }

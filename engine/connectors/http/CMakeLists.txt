@@ -6,4 +6,5 @@ millrace_add_module(millrace_connector_http
     SOURCES
         http_request_builder.cpp
         http_sender.cpp
+        http_xml.cpp
 )

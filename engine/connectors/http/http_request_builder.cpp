@@ -3,7 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/connectors/base64_text.h"
-#include "engine/script/script_array.h"
+#include "engine/connectors/name_values.h"
+#include "engine/net/mime.h"
 #include "engine/text/deflate.h"
 
 #include <QUuid>
@@ -16,52 +17,6 @@ namespace {
 
 constexpr qint64 defaultTimeout = 30000;
 
-// Reads <entry><string>name</string><list><string>value</string>...</list></entry>. Files older
-// than 3.2 have no <list>.
-HttpHeaders pairsOf(const PropertyTree *map)
-{
-    HttpHeaders pairs;
-    for (const PropertyTree &entry : map ? map->children : std::vector<PropertyTree>()) {
-        if (entry.children.size() != 2)
-            continue;
-        const PropertyTree &values = entry.children[1];
-        if (values.children.empty() && values.name != "list")
-            pairs.emplace_back(entry.children[0].text, values.text);
-        for (const PropertyTree &value : values.children)
-            pairs.emplace_back(entry.children[0].text, value.text);
-    }
-    return pairs;
-}
-
-const ValueObject *objectOf(const Value &value)
-{
-    if (const auto *object = value.get<std::shared_ptr<const ValueObject>>())
-        return object->get();
-    const auto *script = value.get<std::shared_ptr<const ScriptObject>>();
-    const auto *record = script ? dynamic_cast<const ScriptRecord *>(script->get()) : nullptr;
-    return record ? objectOf(record->members()) : nullptr;
-}
-
-const ValueList *listOf(const Value &value)
-{
-    const auto *script = value.get<std::shared_ptr<const ScriptObject>>();
-    const auto *array = script ? dynamic_cast<const ScriptArray *>(script->get()) : nullptr;
-    return array ? array->items().list() : value.list();
-}
-
-// Reads a map of names to values or lists of values. As in OIE, any other value counts as empty.
-HttpHeaders pairsOf(const Value &value)
-{
-    HttpHeaders pairs;
-    const ValueObject *object = objectOf(value);
-    for (const auto &[name, item] : object ? *object : ValueObject()) {
-        const ValueList *values = listOf(item);
-        for (const Value &each : values ? *values : ValueList{item})
-            pairs.emplace_back(name.toUtf8(), each.toText().toUtf8());
-    }
-    return pairs;
-}
-
 HttpAuthentication authenticationOf(const PropertyTree &properties)
 {
     if (!properties.flag("useAuthentication", false))
@@ -72,27 +27,6 @@ HttpAuthentication authenticationOf(const PropertyTree &properties)
     return properties.flag("usePreemptiveAuthentication", false)
         ? HttpAuthentication::PreemptiveBasic
         : HttpAuthentication::Basic;
-}
-
-HttpHeaders tableOf(const ConnectorContext &context, const OutgoingMessage &message,
-                    QByteArrayView useVariable, QByteArrayView variableName, QByteArrayView table)
-{
-    if (message.properties->flag(useVariable, false))
-        return pairsOf(
-            context.variable(*message.message, message.properties->trimmed(variableName)));
-    return pairsOf(message.properties->find(table));
-}
-
-QByteArray withQuery(const QByteArray &url, const QByteArray &query)
-{
-    if (query.isEmpty())
-        return url;
-    const qsizetype end = url.indexOf('#') < 0 ? url.size() : url.indexOf('#');
-    const QByteArray address = url.left(end);
-    const char *const joint = !address.contains('?')     ? "?"
-        : address.endsWith('?') || address.endsWith('&') ? ""
-                                                         : "&";
-    return address + joint + query + url.mid(end);
 }
 
 // Sets the body and Content-Type if the method has a body. Fails with Invalid.
@@ -129,9 +63,17 @@ Result<void> addBody(HttpRequest &request, const ConnectorContext &context,
         if (contentType.contains('\r') || contentType.contains('\n'))
             return Error{ErrorCode::Invalid, u"the content type contains a line break"_s};
         const QByteArray id = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
-        auto [body, multipartType] = multipartBody(*request.body, contentType, id + ".tmp", id);
-        request.body = std::move(body);
-        contentType = std::move(multipartType);
+        const QByteArray name = mimeQuoted(id + ".tmp");
+        MimePart part{.body = *request.body};
+        part.headers.emplace_back("Content-Disposition",
+                                  "form-data; name=" + name + "; filename=" + name);
+        part.headers.emplace_back("Content-Type", contentType);
+        part.headers.emplace_back("Content-Transfer-Encoding", "binary");
+        const Result<QByteArray> body = writeMultipart({part}, id);
+        if (!body)
+            return body.error();
+        request.body = *body;
+        contentType = "multipart/form-data; boundary=" + id;
     }
     const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
     if (encoding == "gzip" || encoding == "x-gzip")
@@ -169,6 +111,7 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     request.idleTimeout = request.connectTimeout;
     request.maxResponseBytes = context.limits().maxFrameBytes;
     request.redirects = HttpRedirects::Safe;
+    request.keepsCookies = true;
     request.authentication = authenticationOf(properties);
     request.credentials = {properties.value("username"), properties.value("password")};
     if (properties.flag("useProxyServer", false))
@@ -184,18 +127,13 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     if (charsetName == "DEFAULT_ENCODING")
         charsetName = "UTF-8";
 
-    request.headers = tableOf(context, message, "useHeadersVariable", "headersVariable", "headers");
-    // Values from a variable bypass the checks of templates.
-    const bool isFromVariable = properties.flag("useHeadersVariable", false);
-    const auto isForbidden = [](char c) { return (uchar(c) < ' ' && c != '\t') || c == '\x7f'; };
-    for (const auto &header : request.headers) {
-        if (!isHttpToken(header.first))
-            return Error{ErrorCode::Invalid, u"a header name is empty or has invalid characters"_s};
-        if (isFromVariable && std::ranges::any_of(header.second.trimmed(), isForbidden))
-            return Error{ErrorCode::Invalid, u"a header value contains a control character"_s};
-    }
-    const HttpHeaders parameters = tableOf(context, message, "useParametersVariable",
-                                           "parametersVariable", "parameters");
+    Result<HttpHeaders> headers = outgoingHeaders(
+        context, message, {"headers", "useHeadersVariable", "headersVariable"});
+    if (!headers)
+        return headers.error();
+    request.headers = std::move(*headers);
+    const HttpHeaders parameters = nameValues(
+        context, message, {"parameters", "useParametersVariable", "parametersVariable"});
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {

@@ -3,19 +3,18 @@
 
 #include "engine/base/literals.h"
 #include "engine/connectors/http/http_request_builder.h"
+#include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/model/credentials.h"
-
-#include <QUrl>
+#include "engine/model/multi_map.h"
+#include "engine/net/mime.h"
 
 #include <algorithm>
 
 namespace millrace {
 
 namespace {
-
-constexpr char defaultBinaryMimeTypes[] = "application/.*(?<!json|xml)$|image/.*|video/.*|audio/.*";
 
 const std::vector<PropertyChoice> &methods()
 {
@@ -35,7 +34,8 @@ QString displayedUrl(const PropertyTree &properties)
 Result<BinaryMimeTypes> binaryMimeTypes(const PropertyTree &properties)
 {
     return BinaryMimeTypes::from(
-        properties.trimmed("responseBinaryMimeTypes", QString::fromLatin1(defaultBinaryMimeTypes)),
+        properties.trimmed("responseBinaryMimeTypes",
+                           QString::fromLatin1(BinaryMimeTypes::defaultPattern)),
         properties.flag("responseBinaryMimeTypesRegex", true));
 }
 
@@ -165,7 +165,7 @@ std::vector<PropertySpec> responseSpecs()
          .rank = PropertyRank::Rare},
         {.key = "responseBinaryMimeTypes",
          .kind = PropertyKind::Text,
-         .defaultValue = defaultBinaryMimeTypes,
+         .defaultValue = BinaryMimeTypes::defaultPattern,
          .label = SpecText::tr("Binary MIME types"),
          .help = SpecText::tr("Responses of these types are encoded as Base64."),
          .use = PropertyUse::Template,
@@ -306,11 +306,7 @@ std::vector<ExternalResource> HttpSender::externalResources(const PropertyTree &
         return {{ExternalResource::Kind::Connects, "proxyAddress",
                  fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")},
                 {ExternalResource::Kind::Connects, "host"}};
-    const QUrl url(properties.trimmed("host"));
-    if (url.host().contains(QLatin1Char('$')) || url.authority().contains(QLatin1Char('$')))
-        return {{ExternalResource::Kind::Connects, "host"}};
-    const int port = url.port(url.scheme() == QLatin1String("https") ? 443 : 80);
-    return {{ExternalResource::Kind::Connects, "host", url.host(), quint16(port)}};
+    return {urlResource(properties, "host")};
 }
 
 Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContext &context)
@@ -329,7 +325,8 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
     if (!context.config().properties.value("responseBinaryMimeTypes").contains("${")) {
         if (const Result<BinaryMimeTypes> binary = binaryMimeTypes(context.config().properties);
             !binary)
-            return binary.error();
+            return Error{ErrorCode::Invalid,
+                         u"responseBinaryMimeTypes is "_s + binary.error().message};
     }
     return std::unique_ptr<DestinationConnector>(std::make_unique<HttpSender>(context));
 }
@@ -352,11 +349,11 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     context().connectionChanged(ConnectionState::Sending, endpoint());
     std::unique_ptr<HttpClient> client = m_clients.take();
     const Result<HttpResponse> answer = client->send(std::move(*request), {.token = stop});
+    m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
     if (!answer && answer.error().code == ErrorCode::Stopped)
         return failure(MessageStatus::Queued, u"the channel was halted"_s);
     if (!answer)
         return failure(MessageStatus::Queued, answer.error().message);
-    m_clients.put(std::move(client));
     context().connectionChanged(ConnectionState::Idle, endpoint());
     return responseOf(*answer, message);
 }
@@ -364,37 +361,25 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const
 {
     const PropertyTree &properties = *message.properties;
-    ValueObject headers;
-    for (const auto &[name, value] : answer.headers) {
-        const QString key = QString::fromUtf8(name);
-        auto known = std::find_if(headers.begin(), headers.end(), [&key](const auto &header) {
-            return header.first.compare(key, Qt::CaseInsensitive) == 0;
-        });
-        if (known == headers.end())
-            known = headers.insert(headers.end(), {key, ValueList()});
-        ValueList values = *known->second.list();
-        values.emplace_back(QString::fromUtf8(value));
-        known->second = std::move(values);
-    }
     ValueMap &map = message.message->connectorMap;
     map.insert(u"responseStatusCode"_s, qint32(answer.statusCode));
     map.insert(u"responseStatusLine"_s, QString::fromUtf8(answer.statusLine));
-    map.insert(u"responseHeaders"_s, std::move(headers));
+    map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
 
     const Result<std::optional<Charset>> configured = httpCharset(properties);
     const Charset defaultValue = configured && *configured ? **configured
                                                            : Charset::named({}).value();
     const Result<BinaryMimeTypes> binary = binaryMimeTypes(properties);
-    const HttpContentType type = HttpContentType::parse(
-        headerValue(answer.headers, "Content-Type"));
+    const HttpContentType type = HttpContentType::of(answer.headers);
     Response response;
     if (properties.flag("responseXmlBody", false)) {
         response.message = responseXml(
-            answer, defaultValue, binary ? *binary : BinaryMimeTypes(),
-            {.parseMultipart = properties.flag("responseParseMultipart", true),
-             .includeMetadata = properties.flag("responseIncludeMetadata", false)});
+            answer, defaultValue,
+            {.binaryTypes = binary ? *binary : BinaryMimeTypes(),
+             .parsesMultipart = properties.flag("responseParseMultipart", true),
+             .includesMetadata = properties.flag("responseIncludeMetadata", false)});
     } else if (binary && binary->contains(type.mimeType)) {
-        response.message = answer.body.toBase64();
+        response.message = mimeBase64(answer.body);
     } else {
         response.message = type.charset(defaultValue).toUtf8(answer.body);
     }

@@ -594,6 +594,7 @@ Object.assign(kit, {
     isXml,
     text,
     javaTag,
+    multiMapKind: Symbol('multiMapKind'),
     JavaThrowable,
     javaClassOf,
     javaException,

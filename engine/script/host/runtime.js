@@ -200,6 +200,8 @@ for (const [part, names] of lazyNames) {
 const kindOf = (value) => {
     if (value.isJavaMap === true)
         return 'JavaMap';
+    if (typeof value[kit.multiMapKind] === 'string')
+        return value[kit.multiMapKind];
     if (value instanceof JavaList)
         return 'JavaList';
     if (value instanceof JavaBytes)

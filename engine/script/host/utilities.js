@@ -170,52 +170,50 @@ const HTTPUtil = Object.freeze({
     },
 });
 
-// The headers or parameters of an HTTP message: names without regard to case, several values each.
+// The headers or parameters of an HTTP message, with several values per name. In a variable map it
+// becomes the MultiMap of engine/model/multi_map.h.
 class MultiMap {
-    #values = new Map();
-    constructor(map) {
+    #lists = new Map();
+    #keyOf;
+    constructor(map, keyOf) {
+        this.#keyOf = keyOf;
         if (map === null || map === undefined)
             return;
-        for (const entry of typeof map.entrySet === 'function'
-                 ? map.entrySet()
-                 : Object.entries(map).map(([k, v]) => ({getKey: () => k, getValue: () => v}))) {
-            const value = entry.getValue();
-            const isList = typeof value !== 'string' && value !== null && typeof value === 'object'
+        const entries = typeof map.entrySet === 'function'
+            ? Array.from(map.entrySet(), (entry) => [entry.getKey(), entry.getValue()])
+            : Object.entries(map);
+        for (const [name, value] of entries) {
+            const isList = value !== null && typeof value === 'object'
                 && typeof value[Symbol.iterator] === 'function' && !native.isJava(value);
-            this.#values.set(
-                String(entry.getKey()).toLowerCase(),
-                {name: String(entry.getKey()), list: isList ? Array.from(value) : [value]});
+            this.#lists.set(keyOf(name), Array.from(isList ? value : [value], text));
         }
     }
-    first(name) {
-        const found = this.#values.get(String(name).toLowerCase());
-        return found && found.list.length ? text(found.list[0]) : null;
-    }
+    get(name) { return this.list(name)?.get(0) ?? null; }
     list(name) {
-        const found = this.#values.get(String(name).toLowerCase());
-        return found ? listOf(found.list.map(text)) : null;
+        const found = this.#lists.get(this.#keyOf(name));
+        return found?.length ? listOf(found) : null;
     }
-    contains(name) { return this.#values.has(String(name).toLowerCase()); }
-    keys() { return listOf(Array.from(this.#values.values(), (entry) => text(entry.name))); }
+    contains(name) { return this.#lists.has(this.#keyOf(name)); }
+    getKeys() { return listOf(Array.from(this.#lists.keys(), text)); }
+    get keys() { return this.getKeys(); }
+    flat() { return Array.from(this.#lists).flat(); }
     toString() {
-        return '{'
-            + Array
-                  .from(this.#values.values(),
-                        (entry) => entry.name + '=[' + entry.list.join(', ') + ']')
-                  .join(', ')
-            + '}';
+        const groups = Array.from(this.#lists, ([name, list]) => `${name}=[${list.join(', ')}]`);
+        return '{' + groups.join(', ') + '}';
     }
 }
 class MessageHeaders extends MultiMap {
-    getHeader(name) { return this.first(name); }
+    constructor(map) { super(map, (name) => String(name).toLowerCase()); }
+    getHeader(name) { return this.get(name); }
     getHeaderList(name) { return this.list(name); }
-    getKeys() { return this.keys(); }
 }
 class MessageParameters extends MultiMap {
-    getParameter(name) { return this.first(name); }
+    constructor(map) { super(map, String); }
+    getParameter(name) { return this.get(name); }
     getParameterList(name) { return this.list(name); }
-    getKeys() { return this.keys(); }
 }
+kit.define(MessageHeaders.prototype, {[kit.multiMapKind]: 'Headers'});
+kit.define(MessageParameters.prototype, {[kit.multiMapKind]: 'Parameters'});
 
 // A number whose last digit carries the sign: { A … I are 0 to 9, } J … R are -0 to -9.
 const NCPDPUtil = Object.freeze({

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
@@ -92,6 +93,14 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         return listToArray(host, *array->items().list());
     if (const auto *record = dynamic_cast<const ScriptRecord *>(&object))
         return valueToScript(host, record->members());
+    if (const auto *map = dynamic_cast<const MultiMap *>(&object)) {
+        const js::Owned entries(context, valueToScript(host, map->entries()));
+        if (entries.isException())
+            return JS_EXCEPTION;
+        JSValueConst arguments[] = {entries};
+        const bool isHeaders = map->kind() == MultiMap::Kind::Headers;
+        return construct(context, isHeaders ? "MessageHeaders" : "MessageParameters", 1, arguments);
+    }
     const JSValue xml = e4x::xmlFromScriptObject(context, object);
     if (!JS_IsUndefined(xml))
         return xml;
@@ -211,6 +220,10 @@ private:
             return convertNumber(value);
         if (kind == QLatin1String("JavaMap"))
             return convertJavaMap(value);
+        if (kind == QLatin1String("Headers"))
+            return convertMultiMap(value, MultiMap::Kind::Headers);
+        if (kind == QLatin1String("Parameters"))
+            return convertMultiMap(value, MultiMap::Kind::Parameters);
         if (kind == QLatin1String("JavaBytes"))
             return convertBytes(value, depth);
         if (kind == QLatin1String("JavaArray"))
@@ -254,6 +267,12 @@ private:
         for (size_t i = 0; i + 1 < list->list()->size(); i += 2)
             object.emplace_back((*list->list())[i].toText(), (*list->list())[i + 1]);
         return Value(std::move(object));
+    }
+
+    std::optional<Value> convertMultiMap(JSValueConst value, MultiMap::Kind kind)
+    {
+        const std::optional<Value> entries = convertJavaMap(value);
+        return entries ? std::optional(MultiMap::fromEntries(kind, *entries)) : std::nullopt;
     }
 
     std::optional<Value> convertDate(JSValueConst value)

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/http/http_xml.h"
+
+#include "engine/base/literals.h"
+#include "engine/net/mime.h"
+#include "engine/xml/xml_escaping.h"
+
+#include <QByteArrayList>
+#include <QRegularExpression>
+
+#include <functional>
+
+namespace millrace {
+
+namespace {
+
+// Each level of nesting holds a copy of the body, and each part adds markup.
+constexpr int maxMultipartDepth = 5;
+constexpr size_t maxPartCount = 10000;
+
+constexpr XmlEscaper contentEscaper("&<>", XmlEscaper::Range::HexadecimalControls);
+
+QByteArray elementName(const QByteArray &name)
+{
+    static const QRegularExpression forbidden(uR"(^(?=[0-9.-]|$)|[^\p{L}0-9_.-]|[\xaa\xb5\xba])"_s);
+    return QString::fromUtf8(name).replace(forbidden, u"_"_s).toUtf8();
+}
+
+// Writes a document with four spaces of indentation per level.
+class HttpXmlWriter
+{
+public:
+    using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpContentType &)>;
+
+    HttpXmlWriter(const HttpXmlOptions &options, Decoder decode)
+        : m_options(options), m_decode(std::move(decode))
+    {}
+
+    void open(const QByteArray &name, const QByteArray &attributes = {})
+    {
+        indented() += '<' + name + attributes + ">\n";
+        m_open.append(name);
+    }
+
+    void close()
+    {
+        const QByteArray name = m_open.takeLast();
+        indented() += "</" + name + ">\n";
+    }
+
+    void leaf(const QByteArray &name, const QByteArray &text, const QByteArray &attributes = {})
+    {
+        indented() += '<' + name + attributes + (text.isEmpty() ? "/>\n" : ">");
+        if (text.isEmpty())
+            return;
+        m_xml += contentEscaper.escaped(text).replace("&#xd;", "&#13;"); // As OIE writes it.
+        m_xml += "</" + name + ">\n";
+    }
+
+    void table(const QByteArray &name, const HttpHeaders &pairs)
+    {
+        if (pairs.empty())
+            return leaf(name, {});
+        open(name);
+        for (const auto &[key, value] : pairs)
+            leaf(elementName(key), headerTextToUtf8(value));
+        close();
+    }
+
+    Result<void> content(const QByteArray &name, const HttpHeaders &headers, const QByteArray &body,
+                         int depth = 0)
+    {
+        const HttpContentType type = HttpContentType::of(headers);
+        if (m_options.parsesMultipart && type.mimeType.startsWith("multipart/"))
+            return multipart(name, body, type.parameters.value("boundary"), depth);
+        if (m_options.binaryTypes.contains(type.mimeType)) {
+            leaf(name, mimeBase64(body), R"( encoding="Base64" multipart="no")");
+            return {};
+        }
+        const Result<QByteArray> text = m_decode(body, type);
+        if (!text)
+            return text.error();
+        leaf(name, *text, R"( multipart="no")");
+        return {};
+    }
+
+    const QByteArray &xml() const { return m_xml; }
+
+private:
+    QByteArray &indented() { return m_xml.append(4 * m_open.size(), ' '); }
+
+    Result<void> multipart(const QByteArray &name, const QByteArray &body,
+                           const QByteArray &boundary, int depth)
+    {
+        Result<MimeMultipart> parsed = readMultipart(body, boundary);
+        if (!parsed)
+            return parsed.error();
+        m_partCount += parsed->parts.size();
+        if (depth >= maxMultipartDepth || m_partCount > maxPartCount)
+            return Error{ErrorCode::Invalid, u"the multipart body has too many parts or levels"_s};
+        open(name, " boundary=\"" + xmlAttributeEscaper.escaped(boundary) + "\" multipart=\"yes\"");
+        if (!parsed->preamble.trimmed().isEmpty())
+            leaf("Preamble", headerTextToUtf8(parsed->preamble.replace("\r\n", "\n")));
+        for (const MimePart &part : parsed->parts) {
+            open("Part");
+            table("Headers", part.headers);
+            if (Result<void> written = content("Content", part.headers, part.body, depth + 1);
+                !written)
+                return written;
+            close();
+        }
+        close();
+        return {};
+    }
+
+    const HttpXmlOptions &m_options;
+    const Decoder m_decode;
+    QByteArray m_xml;
+    QByteArrayList m_open;
+    size_t m_partCount = 0;
+};
+
+} // namespace
+
+Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
+                              const QByteArray &body, const HttpXmlOptions &options)
+{
+    HttpXmlWriter writer(options, requestTextToUtf8);
+    writer.open("HttpRequest");
+    if (options.includesMetadata) {
+        writer.leaf("RemoteAddress", request.peer.host.toUtf8());
+        writer.leaf("RequestUrl", request.origin + request.path);
+        writer.leaf("Method", request.method);
+        writer.leaf("RequestPath", request.query); // Despite its name, as in OIE.
+        writer.leaf("RequestContextPath", request.path);
+        if (!parameters.empty())
+            writer.table("Parameters", parameters);
+        writer.table("Header", request.headers);
+    }
+    if (const Result<void> written = writer.content("Content", request.headers, body); !written)
+        return written.error();
+    writer.close();
+    return writer.xml();
+}
+
+QByteArray responseXml(const HttpResponse &response, const Charset &charset, HttpXmlOptions options)
+{
+    HttpXmlWriter writer(options, [&charset](const QByteArray &body, const HttpContentType &type) {
+        return Result<QByteArray>(type.charset(charset).toUtf8(body));
+    });
+    writer.open("HttpResponse");
+    if (options.includesMetadata) {
+        writer.leaf("Status", headerTextToUtf8(response.statusLine));
+        writer.open("Header");
+        for (const auto &[name, value] : response.headers) {
+            writer.open("Field");
+            writer.leaf("Name", headerTextToUtf8(name));
+            writer.leaf("Value", headerTextToUtf8(value));
+            writer.close();
+        }
+        writer.close();
+    }
+    if (!writer.content("Body", response.headers, response.body)) {
+        // The server has accepted the message, so failing would only send it again.
+        options.parsesMultipart = false;
+        return responseXml(response, charset, options);
+    }
+    writer.close();
+    return writer.xml();
+}
+
+} // namespace millrace

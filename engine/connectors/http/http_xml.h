@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Writes OIE's XML forms of HTTP requests and responses. The functions can be called from any
+/// thread.
+
+#include "engine/net/http_content.h"
+#include "engine/net/http_exchange.h"
+
+namespace millrace {
+
+/// Selects what the XML includes.
+struct HttpXmlOptions
+{
+    BinaryMimeTypes binaryTypes = {}; ///< Written as Base64.
+    bool parsesMultipart = true;
+    bool includesMetadata = false; ///< The request or status line, the parameters and the headers.
+};
+
+/// Returns an `<HttpRequest>` document. Characters that XML forbids in the name of a parameter or
+/// header become "_". Fails with Invalid for a malformed multipart body or an unknown charset.
+Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
+                              const QByteArray &body, const HttpXmlOptions &options);
+
+/// Returns an `<HttpResponse>` document. `charset` applies to text that declares none. A malformed
+/// multipart body is included unparsed.
+QByteArray responseXml(const HttpResponse &response, const Charset &charset,
+                       HttpXmlOptions options);
+
+} // namespace millrace

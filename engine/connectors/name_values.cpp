@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/name_values.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/multi_map.h"
+#include "engine/script/script_array.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+const ValueObject *membersOfMap(const Value &value)
+{
+    if (const auto *object = value.get<std::shared_ptr<const ValueObject>>())
+        return object->get();
+    if (const MultiMap *map = MultiMap::in(value))
+        return membersOfMap(map->entries());
+    const auto *script = value.get<std::shared_ptr<const ScriptObject>>();
+    const auto *record = script ? dynamic_cast<const ScriptRecord *>(script->get()) : nullptr;
+    return record ? membersOfMap(record->members()) : nullptr;
+}
+
+const ValueList *itemsOfList(const Value &value)
+{
+    const auto *script = value.get<std::shared_ptr<const ScriptObject>>();
+    const auto *array = script ? dynamic_cast<const ScriptArray *>(script->get()) : nullptr;
+    return array ? array->items().list() : value.list();
+}
+
+} // namespace
+
+HttpHeaders nameValues(const PropertyTree *table)
+{
+    HttpHeaders pairs;
+    if (!table)
+        return pairs;
+    for (const PropertyTree &entry : table->children) {
+        if (entry.children.size() != 2)
+            continue;
+        const PropertyTree &values = entry.children[1];
+        if (values.children.empty() && values.name != "list" && values.name != "null")
+            pairs.emplace_back(entry.children[0].text, values.text);
+        for (const PropertyTree &value : values.children)
+            pairs.emplace_back(entry.children[0].text, value.text);
+    }
+    return pairs;
+}
+
+HttpHeaders nameValues(const Value &map)
+{
+    HttpHeaders pairs;
+    const ValueObject *members = membersOfMap(map);
+    if (!members)
+        return pairs;
+    for (const auto &[name, member] : *members) {
+        const ValueList *items = itemsOfList(member);
+        for (const Value &item : items ? *items : ValueList(1, member)) {
+            if (!item.isNull())
+                pairs.emplace_back(name.toUtf8(), item.toText().toUtf8());
+        }
+    }
+    return pairs;
+}
+
+HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &message,
+                       const TableKeys &keys)
+{
+    const PropertyTree &properties = *message.properties;
+    if (properties.flag(keys.usesVariable, false))
+        return nameValues(context.variable(*message.message, properties.trimmed(keys.variable)));
+    return nameValues(properties.find(keys.table));
+}
+
+Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const OutgoingMessage &message,
+                                    const TableKeys &keys)
+{
+    HttpHeaders headers = nameValues(context, message, keys);
+    // Values from a variable bypass the checks of templates.
+    const bool isFromVariable = message.properties->flag(keys.usesVariable, false);
+    const auto isForbidden = [](char c) { return (uchar(c) < ' ' && c != '\t') || c == '\x7f'; };
+    for (const auto &header : headers) {
+        if (!isHttpToken(header.first))
+            return Error{ErrorCode::Invalid, u"a header name is empty or has invalid characters"_s};
+        if (isFromVariable && std::ranges::any_of(header.second.trimmed(), isForbidden))
+            return Error{ErrorCode::Invalid, u"a header value contains a control character"_s};
+    }
+    return headers;
+}
+
+} // namespace millrace
