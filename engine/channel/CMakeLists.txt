@@ -22,6 +22,7 @@ millrace_add_module(millrace_channel
         channel_tasks.cpp
         content_removal.cpp
         counted_attempt.cpp
+        deferred_connector.cpp
         destination.cpp
         destination_chain.cpp
         destination_processor.cpp
@@ -42,6 +43,7 @@ millrace_add_module(millrace_channel
         script_contexts.cpp
         script_data_types.cpp
         script_splitter.cpp
+        setting_variables.cpp
         source_switch.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp

@@ -3,8 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/deferred_connector.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 
@@ -210,10 +212,11 @@ private:
     }
 
     // Validates a connector's properties and compiles its scripts into `context`.
-    void compileProperties(ChannelConnectorContext &context, const ConnectorType &type,
+    void compileProperties(ChannelConnectorContext &context, const ConnectorType &declared,
                            const std::optional<Error> &factoryError, CodeContext codeContext)
     {
         const ConnectorConfig &config = context.config();
+        const ConnectorType type = typeForValidation(declared, config.properties);
         const QString where = u"%1 (%2)"_s.arg(describeConnector(config), config.transportName);
         if (factoryError)
             m_report.connector(config, type, where, *factoryError);
@@ -221,9 +224,12 @@ private:
         for (const PropertySpec &spec : type.properties) {
             if (spec.kind != PropertyKind::Script)
                 continue;
+            const QString text = isShown(spec, type.properties, config.properties)
+                ? config.properties.string(spec.key)
+                : QString();
             const ScriptId script = compile(
                 {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
-                describeConnector(config), config.properties.string(spec.key), codeContext);
+                describeConnector(config), text, codeContext);
             context.addScript(spec.key, script);
         }
     }
@@ -246,7 +252,7 @@ private:
         if (!type)
             return;
         ChannelConnectorContext &context = addContext(config);
-        auto connector = type->createSource(context);
+        auto connector = createOrDeferSource(*type, context);
         if (connector)
             m_parts.source = std::move(*connector);
         compileProperties(context, *type,
@@ -361,7 +367,7 @@ private:
         if (!type)
             return {};
         ChannelConnectorContext &context = addContext(config);
-        auto connector = type->createDestination(context);
+        auto connector = createOrDeferDestination(*type, context);
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);

@@ -16,6 +16,20 @@ Channel &ChannelConnectorContext::channel() const
     return *m_channel;
 }
 
+std::unique_ptr<ChannelConnectorContext> ChannelConnectorContext::withProperties(
+    PropertyTree properties) const
+{
+    ChannelConfig owner;
+    owner.id = channelId();
+    owner.name = channelName();
+    ConnectorConfig changed = config();
+    changed.properties = std::move(properties);
+    auto copy = std::make_unique<ChannelConnectorContext>(owner, std::move(changed), limits());
+    copy->m_channel = m_channel;
+    copy->m_scripts = m_scripts;
+    return copy;
+}
+
 Result<DispatchResult> ChannelConnectorContext::dispatch(RawMessage payload)
 {
     return channel().dispatchPayload(std::move(payload), Channel::Admission::Normal);

@@ -5,6 +5,7 @@
 #include "engine/script/script_pool.h"
 
 #include <map>
+#include <memory>
 
 namespace millrace {
 
@@ -22,6 +23,8 @@ public:
     void addScript(const QByteArray &key, ScriptId script) { m_scripts[key] = script; }
     /// Sets the channel, which owns this context from then on.
     void attach(Channel &channel) { m_channel = &channel; }
+    /// Returns a context for the same connector, channel and scripts, but with other properties.
+    std::unique_ptr<ChannelConnectorContext> withProperties(PropertyTree properties) const;
 
     Result<DispatchResult> dispatch(RawMessage payload) override;
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,

@@ -7,7 +7,35 @@
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/destination_processor.h"
 
+#include <algorithm>
+
 namespace millrace {
+
+namespace {
+
+// A setting may be a table, such as the attachments of a mail.
+bool refersToAttachments(const PropertyTree &setting)
+{
+    return hasAttachmentTokens(setting.text)
+        || std::ranges::any_of(setting.children, refersToAttachments);
+}
+
+Result<void> reattachInSetting(PropertyTree &setting, Reattacher &reattacher, Reattach mode)
+{
+    for (PropertyTree &child : setting.children) {
+        if (const Result<void> done = reattachInSetting(child, reattacher, mode); !done)
+            return done;
+    }
+    if (!hasAttachmentTokens(setting.text))
+        return {};
+    auto content = reattacher.replaceTokens(setting.text, mode);
+    if (!content)
+        return content.error();
+    setting.text = std::move(*content);
+    return {};
+}
+
+} // namespace
 
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
                          Compiled compiled)
@@ -105,16 +133,16 @@ Result<std::optional<PropertyTree>> Destination::withAttachments(
     std::optional<PropertyTree> replaced;
     Reattacher reattacher(parts, message);
     for (const QByteArray &path : m_properties.contentKeys()) {
-        const QByteArray text = properties.value(path);
-        if (!hasAttachmentTokens(text))
+        const PropertyTree *setting = properties.find(path);
+        if (!setting || !refersToAttachments(*setting))
             continue;
-        auto content = reattacher.replaceTokens(
-            text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
-        if (!content)
-            return content.error();
         if (!replaced)
             replaced = properties;
-        replaced->set(path, *content);
+        const Result<void> done = reattachInSetting(
+            *replaced->find(path), reattacher,
+            m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
+        if (!done)
+            return done.error();
     }
     return replaced;
 }

@@ -5,6 +5,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/credentials.h"
+#include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
 
 #include <algorithm>
@@ -97,7 +98,7 @@ QByteArray urlOrigin(const QByteArray &url)
 OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type)
     : m_configured(std::move(configured)), m_type(std::move(type))
 {
-    for (const PropertySpec &spec : m_type.properties) {
+    for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
         const bool isTemplate = spec.use == PropertyUse::Template;
         if (!element || (!isTemplate && spec.kind != PropertyKind::Password))

@@ -24,7 +24,7 @@ std::vector<PropertySpec> effectiveSpecs(std::vector<PropertySpec> specs,
 bool resolvesAtStart(const PropertySpec &spec);
 /// Returns whether `text` contains something like `${name}` or `$name`.
 bool hasVariable(const QByteArray &text);
-/// Returns the specs of a connector as validation and forms see them: effectiveSpecs(), with every
+/// Returns the specs of a connector as forms see them: effectiveSpecs(), with every
 /// setting that accepts variables marked as a Template.
 std::vector<PropertySpec> editableSpecs(const ConnectorTypeInfo &type,
                                         const PropertyTree &properties);

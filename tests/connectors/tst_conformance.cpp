@@ -25,8 +25,8 @@ struct Participant
 {
     explicit Participant(const QString &transportName)
     {
-        QFile file(QFINDTESTDATA("conformance") + u'/' + transportName.toLower().replace(u' ', u'_')
-                   + u".json"_s);
+        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/connectors/conformance/")
+                   + transportName.toLower().replace(u' ', u'_') + u".json"_s);
         if (!file.open(QIODevice::ReadOnly))
             return;
         const QJsonDocument json = QJsonDocument::fromJson(file.readAll());

@@ -6,6 +6,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/model/property_values.h"
 #include "engine/script/name_uses.h"
 #include "engine/script/step_generator.h"
 
@@ -200,8 +201,10 @@ private:
                      connector.responseTransformer->steps, ElementList::Steps);
         if (const ConnectorType *type = m_services.connectors.find(connector.transportName,
                                                                    connector.mode)) {
-            for (const PropertySpec &spec : type->properties) {
-                if (spec.kind != PropertyKind::Script)
+            for (const PropertySpec &spec :
+                 effectiveSpecs(type->properties, connector.properties)) {
+                if (spec.kind != PropertyKind::Script
+                    || !isShown(spec, type->properties, connector.properties))
                     continue;
                 collectWords(connector.properties.value(spec.key));
                 script({connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
@@ -256,7 +259,10 @@ private:
         for (const ConnectorConfig *connector : runningConnectors(m_config)) {
             const ConnectorType *type = m_services.connectors.find(connector->transportName,
                                                                    connector->mode);
-            for (const PropertySpec &spec : type ? type->properties : std::vector<PropertySpec>()) {
+            if (!type)
+                continue;
+            for (const PropertySpec &spec :
+                 effectiveSpecs(type->properties, connector->properties)) {
                 const PropertyTree *property = spec.use == PropertyUse::Template
                     ? connector->properties.find(spec.key)
                     : nullptr;

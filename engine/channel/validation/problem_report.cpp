@@ -25,7 +25,7 @@ bool hasDefaultWhenEmpty(const PropertySpec &spec)
 {
     using enum PropertyKind;
     return spec.kind != Text && spec.kind != MultiLine && spec.kind != HostName
-        && spec.kind != Folder && spec.kind != Channel;
+        && spec.kind != Folder && spec.kind != File && spec.kind != Channel;
 }
 
 // Returns the first template parse error in a property or its children.

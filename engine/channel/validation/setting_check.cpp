@@ -2,6 +2,7 @@
 #include "engine/channel/validation/setting_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/setting_schema.h"
@@ -158,7 +159,7 @@ public:
     void properties(const ConnectorConfig &config, const ConnectorType &type)
     {
         SettingSchema schema = type.otherSettings;
-        schema.properties(type.properties, config.properties);
+        schema.properties(typeForValidation(type, config.properties).properties, config.properties);
         std::vector<SettingProblem> problems = schema.check(config.properties);
         if (type.overriddenSettings) {
             for (const SettingProblem &problem : type.overriddenSettings(config.properties))

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/deferred_connector.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/setting_variables.h"
+#include "engine/channel/validation/problem_report.h"
+#include "engine/model/property_values.h"
+
+#include <mutex>
+
+namespace millrace {
+
+namespace {
+
+// Repeats the validation that the variables prevented at deployment.
+Result<void> checkResolvedSettings(ConnectorType type, const ConnectorConfig &config,
+                                   const std::optional<Error> &factoryError)
+{
+    const QString where = u"After resolving variables"_s;
+    type.properties = effectiveSpecs(std::move(type.properties), config.properties);
+    ProblemReport report;
+    if (factoryError)
+        report.connector(config, type, where, *factoryError);
+    report.properties(config, type, where);
+    const std::vector<ChannelProblem> problems = report.take();
+    if (const ChannelProblem *first = firstError(problems))
+        return Error{ErrorCode::Invalid, first->sentence()};
+    type.otherSettings.properties(type.properties, config.properties);
+    for (const SettingProblem &problem : type.otherSettings.check(config.properties)) {
+        if (problem.severity == ProblemSeverity::Error) {
+            return Error{ErrorCode::Invalid,
+                         u"%1, %2: %3"_s.arg(where, QString::fromUtf8(problem.path), problem.text)};
+        }
+    }
+    return {};
+}
+
+template<typename Base>
+class DeferredConnector : public Base
+{
+public:
+    using Factory = std::function<Result<std::unique_ptr<Base>>(ConnectorContext &)>;
+
+    DeferredConnector(const ConnectorType &type, Factory factory, ChannelConnectorContext &original)
+        : Base(original), m_type(type), m_factory(std::move(factory)), m_original(original),
+          m_keys(startVariableKeys(type, original.config().properties))
+    {}
+
+    // Finds errors in the settings without variables, so that these still prevent deployment.
+    Result<void> checkFixedSettings() const
+    {
+        PropertyTree trial = this->properties();
+        for (const PropertySpec &spec : m_type.properties) {
+            if (m_keys.contains(spec.key) && !isListKind(spec.kind))
+                trial.set(spec.key,
+                          spec.defaultValue.isEmpty() ? QByteArray("1") : spec.defaultValue);
+        }
+        const auto trialContext = m_original.withProperties(trial);
+        const auto created = m_factory(*trialContext);
+        if (created)
+            return {};
+        const QByteArray key = created.error().message.section(u' ', 0, 0).toUtf8();
+        if (trial.find(key) && !m_keys.contains(key))
+            return created.error();
+        return {};
+    }
+
+    Result<void> start() override
+    {
+        const Result<std::shared_ptr<Instance>> instance = resolve();
+        if (!instance)
+            return instance.error();
+        return (*instance)->connector->start();
+    }
+
+    void stop() override
+    {
+        if (const auto instance = current())
+            instance->connector->stop();
+    }
+
+    void halt() override
+    {
+        if (const auto instance = current())
+            instance->connector->halt();
+    }
+
+    QString endpoint() const override
+    {
+        const auto instance = current();
+        return instance ? instance->connector->endpoint() : QString();
+    }
+
+protected:
+    struct Instance
+    {
+        std::unique_ptr<ChannelConnectorContext> resolvedContext;
+        std::unique_ptr<Base> connector;
+    };
+
+    const QByteArrayList &variableKeys() const { return m_keys; }
+
+    std::shared_ptr<Instance> current() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_instance;
+    }
+
+    // Returns a connector for the present values. The current one must not be running.
+    Result<std::shared_ptr<Instance>> resolve()
+    {
+        PropertyTree resolved = this->properties();
+        const ScriptMaps maps = m_original.sharedMaps();
+        for (const PropertySpec &spec : m_type.properties) {
+            if (!m_keys.contains(spec.key))
+                continue;
+            if (const Result<void> done = resolveSetting(spec, resolved, m_original, maps); !done)
+                return done.error();
+        }
+        // A stopped connector may remember work, such as a file that it could not delete.
+        const std::shared_ptr<Instance> previous = current();
+        if (previous && previous->resolvedContext->config().properties == resolved)
+            return previous;
+
+        const auto instance = std::make_shared<Instance>();
+        instance->resolvedContext = m_original.withProperties(std::move(resolved));
+        auto created = m_factory(*instance->resolvedContext);
+        const Result<void> checked = checkResolvedSettings(
+            m_type, instance->resolvedContext->config(),
+            created ? std::nullopt : std::optional<Error>(created.error()));
+        if (!checked)
+            return checked.error();
+        instance->connector = std::move(*created);
+        const std::lock_guard lock(m_mutex);
+        m_instance = instance;
+        return instance;
+    }
+
+private:
+    const ConnectorType m_type;
+    const Factory m_factory;
+    const ChannelConnectorContext &m_original;
+    const QByteArrayList m_keys;
+    mutable std::mutex m_mutex; // Guards m_instance.
+    std::shared_ptr<Instance> m_instance;
+};
+
+class DeferredSource final : public DeferredConnector<SourceConnector>
+{
+public:
+    using DeferredConnector::DeferredConnector;
+
+    Delivery respondToRecovered(const Response &response, const ConnectorMessage &message,
+                                std::stop_token halted) override
+    {
+        const auto instance = resolve();
+        if (!instance)
+            return {false, instance.error().message};
+        return (*instance)->connector->respondToRecovered(response, message, halted);
+    }
+
+    void interrupt() override
+    {
+        if (const auto instance = current())
+            instance->connector->interrupt();
+    }
+
+    int connectionCount() const override
+    {
+        const auto instance = current();
+        return instance ? instance->connector->connectionCount() : -1;
+    }
+};
+
+class DeferredDestination final : public DeferredConnector<DestinationConnector>
+{
+public:
+    using DeferredConnector::DeferredConnector;
+
+    Response send(const OutgoingMessage &message, std::stop_token halted) override
+    {
+        const auto instance = current();
+        assert(instance && "A destination sends only after it has been started.");
+        // The values are inserted here, so that passwords among them are never stored.
+        PropertyTree merged = *message.properties;
+        for (const QByteArray &key : variableKeys()) {
+            if (PropertyTree *element = merged.find(key))
+                *element = *instance->resolvedContext->config().properties.find(key);
+        }
+        OutgoingMessage resolved = message;
+        resolved.properties = &merged;
+        return instance->connector->send(resolved, halted);
+    }
+};
+
+template<typename Proxy, typename Base>
+Result<std::unique_ptr<Base>> createOrDefer(const ConnectorType &type,
+                                            const typename Proxy::Factory &factory,
+                                            ChannelConnectorContext &context)
+{
+    if (startVariableKeys(type, context.config().properties).isEmpty())
+        return factory(context);
+    auto proxy = std::make_unique<Proxy>(type, factory, context);
+    if (const Result<void> checked = proxy->checkFixedSettings(); !checked)
+        return checked.error();
+    return std::unique_ptr<Base>(std::move(proxy));
+}
+
+} // namespace
+
+Result<std::unique_ptr<SourceConnector>> createOrDeferSource(const ConnectorType &type,
+                                                             ChannelConnectorContext &context)
+{
+    return createOrDefer<DeferredSource, SourceConnector>(type, type.createSource, context);
+}
+
+Result<std::unique_ptr<DestinationConnector>> createOrDeferDestination(
+    const ConnectorType &type, ChannelConnectorContext &context)
+{
+    return createOrDefer<DeferredDestination, DestinationConnector>(type, type.createDestination,
+                                                                    context);
+}
+
+} // namespace millrace

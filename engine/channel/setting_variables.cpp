@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/setting_variables.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/property_values.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+bool containsVariable(const PropertyTree &element)
+{
+    return hasVariable(element.text) || std::ranges::any_of(element.children, containsVariable);
+}
+
+void resolveElement(PropertyTree &element, const TemplateScope &scope, QByteArrayList &missing)
+{
+    for (PropertyTree &child : element.children)
+        resolveElement(child, scope, missing);
+    if (!hasVariable(element.text))
+        return;
+    const TemplateText text(element.text);
+    QByteArrayList unset = text.variables();
+    const qsizetype setCount = unset.removeIf([&scope](const QByteArray &name) {
+        return !scope.maps.shared(QString::fromUtf8(name)).isNull();
+    });
+    // A password such as "pa$word##1" is not a template, and rendering would shorten it.
+    if (setCount == 0 && !unset.isEmpty() && !element.text.contains('{'))
+        return;
+    element.text = text.render(scope);
+    for (const QByteArray &name : std::as_const(unset)) {
+        if (element.text.contains(QByteArray("${" + name)))
+            missing.append(name);
+    }
+}
+
+} // namespace
+
+QByteArrayList startVariableKeys(const ConnectorTypeInfo &type, const PropertyTree &properties)
+{
+    QByteArrayList keys;
+    for (const PropertySpec &spec : type.properties) {
+        const PropertyTree *element = properties.find(spec.key);
+        if (element && resolvesAtStart(spec) && containsVariable(*element)
+            && isShown(spec, type.properties, properties))
+            keys.append(spec.key);
+    }
+    return keys;
+}
+
+ConnectorType typeForValidation(ConnectorType type, const PropertyTree &properties)
+{
+    const QByteArrayList keys = startVariableKeys(type, properties);
+    type.properties = effectiveSpecs(std::move(type.properties), properties);
+    for (PropertySpec &spec : type.properties) {
+        if (keys.contains(spec.key))
+            spec.use = PropertyUse::Template;
+    }
+    return type;
+}
+
+Result<void> resolveSetting(const PropertySpec &spec, PropertyTree &properties,
+                            const ConnectorContext &context, const ScriptMaps &maps)
+{
+    ConnectorMessage blank;
+    blank.channelId = context.channelId();
+    blank.channelName = context.channelName();
+    QByteArrayList missing;
+    if (PropertyTree *element = properties.find(spec.key))
+        resolveElement(*element, {&blank, maps}, missing);
+    if (missing.isEmpty())
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"%1: the variable \"%2\" is not set in the configuration map or a global map."_s.arg(
+            spec.label, QString::fromUtf8(missing.first()))};
+}
+
+} // namespace millrace

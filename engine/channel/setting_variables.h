@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Resolves variables in connector settings without a message. The functions can be called from any
+/// thread.
+
+#include "engine/channel/spi/connector_type.h"
+
+namespace millrace {
+
+/// Returns the keys of the settings in use whose variables are resolved when the connector starts.
+QByteArrayList startVariableKeys(const ConnectorTypeInfo &type, const PropertyTree &properties);
+
+/// Returns `type` with its effectiveSpecs(), and with the settings of startVariableKeys() marked as
+/// templates, whose values validation does not judge.
+ConnectorType typeForValidation(ConnectorType type, const PropertyTree &properties);
+
+/// Resolves the setting `spec` in `properties` with `maps` and the channel of `context`. Fails with
+/// Invalid if a `${variable}` is not set. It then remains as written, but the others are resolved.
+Result<void> resolveSetting(const PropertySpec &spec, PropertyTree &properties,
+                            const ConnectorContext &context, const ScriptMaps &maps);
+
+} // namespace millrace
