@@ -14,10 +14,12 @@ millrace_add_module(millrace_app AUTOMOC
         CLI11::CLI11
         Qt6Keychain::Qt6Keychain
     SOURCES
+        action_request.cpp
         application.cpp
         command_line.cpp
         commands/about.cpp
         commands/channel_control.cpp
+        commands/connector_action.cpp
         commands/console.cpp
         commands/events.cpp
         commands/import.cpp

@@ -225,6 +225,11 @@ void CommandParser::addChannelCommands()
         .option("--destination", "N", "Stop only this destination; it must have a queue");
     add("pause", "Stop a channel's source connector").channel();
     add("halt", "Stop a channel, interrupting its messages").channel();
+    add("connector-action", "List or run a connector's actions, such as test-connection",
+        {" [ACTION [ANSWER...]]", 0, std::numeric_limits<int>::max()})
+        .channel()
+        .option("--connector", "N", "The connector; the source is 0 (required)")
+        .flag("--save", "Save the settings that the action fills in");
     add("readdress", "List the queues that still use a former address")
         .channel()
         .option("--destination", "N", "Send this destination's queue to its current address");

@@ -105,6 +105,12 @@ std::map<QString, RequestMembers> membersByCommand()
         add(command, {channel});
     for (const char *command : {"start", "stop", "readdress"})
         add(command, {channel, {"destination", int32}});
+    add("connector-action",
+        {channel,
+         {"connector", int32, required},
+         {"action", text},
+         {"answers", nonEmptyListOf(text)},
+         {"save", flag}});
     add("send",
         {channel,
          {"content", isBase64Text, required},

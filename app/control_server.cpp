@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/control_server.h"
 
+#include "app/action_request.h"
 #include "app/control_protocol.h"
 #include "app/control_request.h"
 #include "app/message_selection.h"
@@ -184,6 +185,11 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                 names.append(name);
             reply(successResponse(QJsonObject{{u"threads"_s, names}}));
         });
+    } else if (command == QLatin1String("connector-action")) {
+        answerActionRequest(this, m_services.channels, request,
+                            [reply](const Result<QString> &text) {
+                                reply(text ? successResponse(*text) : errorResponse(text.error()));
+                            });
     } else if (command == QLatin1String("send")) {
         send(request, reply);
     } else if (command == QLatin1String("import")) {

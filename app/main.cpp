@@ -40,6 +40,7 @@ Command findCommand(const QString &name)
         {u"stop"_s, commands::lifecycle},
         {u"pause"_s, commands::lifecycle},
         {u"halt"_s, commands::lifecycle},
+        {u"connector-action"_s, commands::connectorAction},
         {u"readdress"_s, commands::readdress},
         {u"redeploy"_s, commands::redeploy},
         {u"events"_s, commands::events},

@@ -21,6 +21,7 @@ ExitCode reprocess(const CommandLine &line);
 ExitCode deleteMessages(const CommandLine &line);
 ExitCode exportMessages(const CommandLine &line);
 ExitCode importMessages(const CommandLine &line);
+ExitCode connectorAction(const CommandLine &line);
 ExitCode readdress(const CommandLine &line);
 ExitCode clearStatistics(const CommandLine &line);
 ExitCode prune(const CommandLine &line);

@@ -5,6 +5,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_problem.h"
 #include "engine/model/channel_state.h"
+#include "engine/model/connector_action.h"
 #include "engine/model/import_review.h"
 
 #include <QFuture>
@@ -56,6 +57,11 @@ public:
     /// Connects to the peer of each destination and returns a warning for each unreachable one.
     virtual QFuture<std::vector<ChannelProblem>> checkDestinations(
         const ChannelConfig &channel) = 0;
+    /// Runs an action such as Test Connection for a channel, which need not be saved and is not
+    /// changed. Canceling the future interrupts it. Fails with NotFound if the connector does not
+    /// offer the action, or with the action's own error.
+    virtual QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,
+                                                              const ActionCall &call) = 0;
     /// Suggests a listener port: the lowest one from `first` that is free on the engine's loopback
     /// interface, or 65535 if there is none. The port is not reserved.
     virtual QFuture<int> findFreePort(int first) = 0;

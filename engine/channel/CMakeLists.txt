@@ -20,6 +20,7 @@ millrace_add_module(millrace_channel
         channel_builder.cpp
         channel_connector_context.cpp
         channel_tasks.cpp
+        connector_actions.cpp
         content_removal.cpp
         counted_attempt.cpp
         deferred_connector.cpp

@@ -8,6 +8,7 @@
 /// An action keeps no state. If it needs a decision, it returns a question, and the client runs it
 /// again with the answer appended to the earlier ones.
 
+#include "engine/base/ids.h"
 #include "engine/model/property_tree.h"
 
 #include <QStringList>
@@ -53,6 +54,14 @@ struct ActionQuestion
 
 /// For each question so far, the values of the chosen options. Headings are not included.
 using ActionAnswers = std::vector<QStringList>;
+
+/// Asks for one run of an action.
+struct ActionCall
+{
+    MetaDataId connector = 0;
+    QByteArray action = {}; ///< A ConnectorActionInfo::id.
+    ActionAnswers answers = {};
+};
 
 /// A new value for a setting.
 struct SettingChange

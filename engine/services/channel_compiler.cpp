@@ -106,6 +106,14 @@ std::vector<ChannelReview> ChannelCompiler::review(const std::vector<ChannelId> 
     return reviews;
 }
 
+ScriptMaps ChannelCompiler::workspaceMaps() const
+{
+    ScriptMaps maps;
+    maps.global = &m_services.globalMap;
+    maps.configuration = m_services.configurationMap.current();
+    return maps;
+}
+
 SharedCode ChannelCompiler::sharedCode(const ChannelConfig &config) const
 {
     const ChannelServices services = servicesFor(config);

@@ -48,6 +48,8 @@ public:
     /// Returns what each of these channels uses, omitting those that need no review.
     std::vector<ChannelReview> review(const std::vector<ChannelId> &ids) const;
 
+    /// Returns the global map and the current configuration map.
+    ScriptMaps workspaceMaps() const;
     /// Returns the shared code that the channel would be compiled with now.
     SharedCode sharedCode(const ChannelConfig &config) const;
     /// Returns a counter that increases whenever shared code may have changed.

@@ -506,6 +506,11 @@ std::vector<ChannelId> ChannelDeployer::activeIds() const
     return ids;
 }
 
+SharedMap *ChannelDeployer::globalChannelMap(const ChannelId &id) const
+{
+    return isDeployed(id) ? &workerFor(id).globalChannelMap : nullptr;
+}
+
 std::vector<SharedMapState> ChannelDeployer::globalChannelMaps() const
 {
     std::vector<SharedMapState> maps;

@@ -26,6 +26,7 @@ class DeploymentRegistry;
 class EventBus;
 class GlobalScripts;
 class MessageStore;
+class SharedMap;
 
 /// Runs the lifecycle tasks of individual channels, from deployment to removal.
 ///
@@ -96,6 +97,8 @@ public:
     std::vector<ChannelId> activeIds() const;
     /// Returns the non-empty global channel maps of deployed channels.
     std::vector<SharedMapState> globalChannelMaps() const;
+    /// Returns the map of a deployed channel, which lives as long as this object, or else null.
+    SharedMap *globalChannelMap(const ChannelId &id) const;
 
 private:
     struct Worker;

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/connector_actions.h"
 #include "engine/net/socket.h"
 #include "engine/services/channel_compiler.h"
 #include "engine/services/channel_deployer.h"
@@ -136,6 +137,22 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkDestinations(
         return millrace::checkDestinations(channel, m_connectors, m_runner.shutdownToken());
     };
     return m_runner.run(work, {});
+}
+
+QFuture<Result<ActionOutcome>> LocalChannelService::runConnectorAction(const ChannelConfig &channel,
+                                                                       const ActionCall &call)
+{
+    const auto work = [this, channel, call](std::stop_token stop) {
+        const ThreadName name(u"Connector Action Thread"_s);
+        ScriptMaps maps = m_compiler.workspaceMaps();
+        maps.globalChannel = m_deployer.globalChannelMap(channel.id);
+        return millrace::runConnectorAction(channel, call, m_connectors, maps, stop);
+    };
+    return m_runner.runCancelable({u"Run connector action"_s,
+                                   {{u"channelId"_s, channel.id},
+                                    {u"connector"_s, QString::number(call.connector)},
+                                    {u"action"_s, QString::fromUtf8(call.action)}}},
+                                  work);
 }
 
 QFuture<int> LocalChannelService::findFreePort(int first)

@@ -9,6 +9,7 @@
 #include "engine/services/event_log.h"
 #include "engine/services/message_jobs.h"
 
+#include <chrono>
 #include <type_traits>
 
 namespace millrace {
@@ -59,6 +60,29 @@ public:
             record(audit, outcome);
             return outcome;
         });
+    }
+
+    /// Like runAudited(), with a stop token that canceling the future or shutDown() triggers.
+    template<typename Work, typename T = std::invoke_result_t<Work, std::stop_token>>
+    QFuture<T> runCancelable(const Audit &audit, Work work)
+    {
+        const SharedPromise<T> promise;
+        const auto task = [this, audit, work, promise] {
+            std::stop_source stop;
+            T outcome = noThread();
+            const std::future<void> running = m_pool.run([&] { outcome = work(stop.get_token()); });
+            // Without an event loop, a QPromise reveals its cancellation only when asked.
+            constexpr std::chrono::milliseconds interval(50);
+            while (running.valid() && running.wait_for(interval) != std::future_status::ready) {
+                if (promise.isCanceled() || m_shutdown.stop_requested())
+                    stop.request_stop();
+            }
+            record(audit, outcome);
+            promise(std::move(outcome));
+        };
+        if (!m_pool.run(task).valid())
+            promise(noThread());
+        return promise.future();
     }
 
     /// Runs `work` after all earlier changes with the same `key`, and logs its outcome.
