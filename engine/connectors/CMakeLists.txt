@@ -6,6 +6,8 @@ millrace_add_module(millrace_connector_support
     SOURCES
         name_values.cpp
         shared_properties.cpp
+        tls_plugins.cpp
+        tls_properties.cpp
 )
 
 millrace_add_module(millrace_connectors

@@ -13,7 +13,8 @@
 namespace millrace {
 
 /// Adds the TLS properties and their checks to an otherwise complete descriptor, for a connector
-/// that can have `roles`. The connector must then use loadTls().
+/// that can have `roles`. If it has both, its `serverMode` setting selects one. The connector must
+/// then use loadTls().
 void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles);
 
 /// Returns whether the settings require TLS. The connector must then never use plain text.
@@ -27,7 +28,8 @@ bool wantsStartTls(const PropertyTree &properties);
 /// with NotFound, Io or Invalid. This reads files, so do not call it from a constructor.
 Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits &limits,
                           TlsRole role);
-/// Calls loadTls() with the settings of a connector that is starting.
+/// Calls loadTls() with the settings of a connector that is starting, and logs a warning if its
+/// certificate is about to expire.
 Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role);
 
 /// Reads a PEM, DER, PKCS #12 or JKS file that a setting names. Fails with Io or Invalid.

@@ -14,6 +14,9 @@ struct CertificateBundle
     /// If there is a key, its certificate comes first and is followed by the issuers.
     QByteArray certificates = {};
     QByteArray privateKey = {};
+    /// What trusting the bundle means: all certificates of its file, except those that are there
+    /// only as the issuers of a key's certificate.
+    QByteArray trusted = {};
 };
 
 /// What is needed to open a certificate file or key store.
@@ -23,6 +26,18 @@ struct KeyStoreAccess
     QString keyPassword = {}; ///< If the key has a password of its own.
     QString entry = {}; ///< The name of the key to use, if the file has several.
 };
+
+/// A request to add a file to the workspace's certificate store.
+struct CertificateImport
+{
+    QString alias;
+    QByteArray content; ///< PEM, DER, PKCS #12 or JKS.
+    KeyStoreAccess access = {};
+    bool replaces = false; ///< Whether an entry with this alias may be overwritten.
+};
+
+/// The size limit of a certificate file or key store.
+inline constexpr qint64 maxKeyStoreBytes = 4 << 20;
 
 /// Describes an entry of the workspace's certificate store. It never contains the private key.
 struct CertificateInfo
@@ -39,7 +54,7 @@ struct CertificateInfo
     QDateTime validFrom = {}; ///< The start of the period in which all certificates are valid.
     QDateTime validUntil = {};
     bool hasPrivateKey = false;
-    QByteArray pem = {}; ///< All certificates of the entry.
+    QByteArray pem = {}; ///< See CertificateBundle::certificates.
 
     /// Returns the state of the entry at `time`.
     Validity validityAt(const QDateTime &time) const

@@ -8,11 +8,13 @@ millrace_add_module(millrace_net
         PkgConfig::libcurl
         PkgConfig::libssl
     SOURCES
+        certificates.cpp
         connection_pool.cpp
         curl_session.cpp
         http_authentication.cpp
         http_client.cpp
         http_content.cpp
+        key_store.cpp
         mime.cpp
         openssl_objects.cpp
         smtp.cpp

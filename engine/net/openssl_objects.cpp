@@ -10,6 +10,21 @@
 
 namespace millrace::openssl {
 
+namespace {
+
+template<typename Write>
+QByteArray capturedOutput(const Write &write)
+{
+    const Owned<BIO> output(BIO_new(BIO_s_mem()));
+    if (!output || !write(output.get()))
+        return {};
+    char *bytes = nullptr;
+    const long size = BIO_get_mem_data(output.get(), &bytes);
+    return {bytes, size};
+}
+
+} // namespace
+
 QString takeReason()
 {
     const char *reason = ERR_reason_error_string(ERR_peek_error());
@@ -45,6 +60,26 @@ Result<Owned<EVP_PKEY>> readPrivateKey(const QByteArray &pem, const QByteArray &
     if (!key)
         return Error{ErrorCode::Invalid, u"the password is wrong or the private key is damaged"_s};
     return key;
+}
+
+QByteArray toPem(const X509 *certificate)
+{
+    return capturedOutput(
+        [&](BIO *output) { return certificate && PEM_write_bio_X509(output, certificate); });
+}
+
+QByteArray toPem(const EVP_PKEY *key)
+{
+    return capturedOutput([&](BIO *output) {
+        return key && PEM_write_bio_PrivateKey(output, key, nullptr, nullptr, 0, nullptr, nullptr);
+    });
+}
+
+QString toText(const X509_NAME *name)
+{
+    return QString::fromUtf8(capturedOutput([&](BIO *output) {
+        return X509_NAME_print_ex(output, name, 0, XN_FLAG_RFC2253 & ~ASN1_STRFLGS_ESC_MSB) >= 0;
+    }));
 }
 
 bool isIpAddress(const QByteArray &host)

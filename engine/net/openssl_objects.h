@@ -9,6 +9,7 @@
 #include <QByteArray>
 
 #include <openssl/pkcs12.h>
+#include <openssl/provider.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
@@ -23,9 +24,16 @@ struct Deleter
     void operator()(BIO *object) const { BIO_free(object); }
     void operator()(EVP_PKEY *object) const { EVP_PKEY_free(object); }
     void operator()(GENERAL_NAMES *object) const { GENERAL_NAMES_free(object); }
+    void operator()(OSSL_LIB_CTX *object) const { OSSL_LIB_CTX_free(object); }
+    void operator()(OSSL_PROVIDER *object) const { OSSL_PROVIDER_unload(object); }
     void operator()(PKCS12 *object) const { PKCS12_free(object); }
     void operator()(PKCS8_PRIV_KEY_INFO *object) const { PKCS8_PRIV_KEY_INFO_free(object); }
     void operator()(SSL_CTX *object) const { SSL_CTX_free(object); }
+    void operator()(STACK_OF(PKCS7) * list) const { sk_PKCS7_pop_free(list, PKCS7_free); }
+    void operator()(STACK_OF(PKCS12_SAFEBAG) * list) const
+    {
+        sk_PKCS12_SAFEBAG_pop_free(list, PKCS12_SAFEBAG_free);
+    }
     void operator()(X509 *object) const { X509_free(object); }
     void operator()(X509_EXTENSION *object) const { X509_EXTENSION_free(object); }
     void operator()(X509_SIG *object) const { X509_SIG_free(object); }
@@ -44,6 +52,11 @@ Error takeError(const QString &what);
 Result<Certificates> readCertificates(const QByteArray &pem);
 /// Parses the first private key in `pem`. Fails with Invalid.
 Result<Owned<EVP_PKEY>> readPrivateKey(const QByteArray &pem, const QByteArray &password = {});
+/// These return unencrypted PEM, or an empty array for null.
+QByteArray toPem(const X509 *certificate);
+QByteArray toPem(const EVP_PKEY *key);
+/// Formats a distinguished name as in RFC 4514.
+QString toText(const X509_NAME *name);
 /// Returns whether `host` is an IPv4 or IPv6 address.
 bool isIpAddress(const QByteArray &host);
 

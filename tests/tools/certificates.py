@@ -23,7 +23,7 @@ class Certificate:
 
     def install(self, millrace, data):
         """Imports it into the workspace in the folder `data`, with its name as the alias."""
-        subprocess.run([millrace, "certificates", "import", self.name, self.pem, "--data", str(data)],
+        subprocess.run([millrace, "import-certificate", "--alias", self.name, self.pem, "--data-dir", str(data)],
                        check=True, stdout=subprocess.DEVNULL)
 
     def pkcs12(self, password, *options):

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/tls_properties.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/connectors/tls_plugins.h"
+#include "engine/net/certificates.h"
+#include "engine/net/key_store.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// A plugin counts as enabled unless it clearly says otherwise.
+const PropertyTree *enabledTlsElement(const TlsPlugin &plugin, const PropertyTree &properties)
+{
+    const PropertyTree *element = properties.find(plugin.path);
+    if (!element || !element->child(plugin.switchKey))
+        return element;
+    const auto enables = [&](const PropertyTree &child) {
+        return child.name == plugin.switchKey && child.text.trimmed() != "false";
+    };
+    return std::ranges::any_of(element->children, enables) ? element : nullptr;
+}
+
+bool isTlsOptionOff(const PropertyTree *option)
+{
+    static const QByteArrayList off{"", "false", "disabled"};
+    return !option || (option->children.empty() && off.contains(option->text.trimmed().toLower()));
+}
+
+bool checksTlsPeers(const TlsConfig &config, TlsRole role)
+{
+    return role == TlsRole::Client || config.clientAuthentication != ClientAuthentication::None;
+}
+
+std::optional<SettingProblem> firstMalformedTlsSetting(const TlsPlugin &plugin,
+                                                       const PropertyTree &element)
+{
+    if (!element.flag(plugin.switchKey, false))
+        return SettingProblem{ProblemSeverity::Error, plugin.switchKey,
+                              u"it must be true or false."_s};
+    SettingSchema schema = plugin.otherSettings;
+    schema.opaque(plugin.unsupported).properties(plugin.specs, element);
+    QByteArrayList unsupported = plugin.unsupported;
+    for (const SettingProblem &problem : schema.check(element)) {
+        if (problem.severity == ProblemSeverity::Error)
+            return problem;
+        unsupported << problem.path; // An unknown setting may be meant to keep peers out.
+    }
+    for (const QByteArray &key : std::as_const(unsupported)) {
+        if (!isTlsOptionOff(element.find(key))) {
+            return SettingProblem{
+                ProblemSeverity::Error, key,
+                u"this TLS setting is not supported. To run without it, disable it in the channel file."_s};
+        }
+    }
+    return std::nullopt;
+}
+
+TlsRequest readTlsElement(const TlsPlugin &plugin, const PropertyTree &element, TlsRole role)
+{
+    TlsRequest request;
+    if (const auto problem = firstMalformedTlsSetting(plugin, element)) {
+        request.problems.push_back(*problem);
+        return request;
+    }
+    request = plugin.read(element, role);
+    const TlsConfig &config = request.config;
+    const auto warn = [&](const QString &text) {
+        request.problems.push_back({ProblemSeverity::Warning, plugin.switchKey, text});
+    };
+    if (role == TlsRole::Server && request.identity.isEmpty())
+        request.problems.push_back({ProblemSeverity::Error, request.identity.key,
+                                    u"a TLS server needs a local certificate."_s});
+    else if (!checksTlsPeers(config, role))
+        request.trusted.clear();
+    else if (!config.verifiesPeer)
+        warn(u"the peer's certificate is not verified, so anyone can pose as the peer."_s);
+    else if (role == TlsRole::Client && !config.verifiesHostName)
+        warn(u"the host name is not verified, so any trusted certificate is accepted."_s);
+    else if (role == TlsRole::Server && config.trustsSystemAuthorities)
+        warn(u"any client with a certificate from a public authority is accepted."_s);
+    if (!config.verifiesPeer)
+        request.trusted.clear();
+    return request;
+}
+
+// Returns nothing if TLS is off. The paths of the problems are relative to `properties`.
+std::optional<TlsRequest> readTlsRequest(const PropertyTree &properties, TlsRole role)
+{
+    std::optional<TlsRequest> request;
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        const PropertyTree *element = enabledTlsElement(plugin, properties);
+        if (!element)
+            continue;
+        if (request)
+            request->problems.assign(
+                1,
+                {ProblemSeverity::Error, plugin.switchKey,
+                 u"TLS is enabled twice. Turn one of the two settings off."_s});
+        else
+            request = readTlsElement(plugin, *element, role);
+        for (SettingProblem &problem : request->problems)
+            problem.path = plugin.path + '/' + problem.path;
+    }
+    return request;
+}
+
+Result<CertificateBundle> loadCertificateSource(const CertificateSource &source,
+                                                const ConnectorLimits &limits)
+{
+    if (source.isEmpty())
+        return CertificateBundle();
+    if (source.alias.isEmpty())
+        return readKeyStore(limits, source.path, source.access);
+    if (!limits.findCertificate)
+        return Error{ErrorCode::NotFound, u"there is no certificate store"_s};
+    return limits.findCertificate(source.alias);
+}
+
+bool tlsSettingApplies(const QByteArray &key, const ConnectorType &type,
+                       const std::set<TlsRole> &roles)
+{
+    if (key == "clientAuthentication" || key == "mutualTlsEnabled")
+        return roles.contains(TlsRole::Server);
+    if (key == "hostnameVerificationEnabled" || key == "verifyHostname")
+        return roles.contains(TlsRole::Client);
+    return key != "implicitFTPS" || type.propertiesClass.contains(".file.");
+}
+
+} // namespace
+
+void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
+{
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        const QByteArray prefix = plugin.path + '/';
+        for (PropertySpec spec : plugin.specs) {
+            if (!tlsSettingApplies(spec.key, type, roles))
+                spec.kind = PropertyKind::Hidden;
+            spec.key.prepend(prefix);
+            if (!spec.shownWhenKey.isEmpty())
+                spec.shownWhenKey.prepend(prefix);
+            spec.group = PropertyGroup::Tls;
+            type.properties.push_back(std::move(spec));
+        }
+        type.optionalElements.push_back({plugin.path, prefix + plugin.specs.front().key, {"true"}});
+        type.otherSettings.opaque({plugin.path}); // Checked below, and only if it is enabled.
+    }
+    type.overriddenSettings = [others = type.overriddenSettings, roles,
+                               mode = type.mode](const PropertyTree &properties) {
+        const bool isServer = roles.size() == 1
+            ? roles.contains(TlsRole::Server)
+            : properties.flag("serverMode", mode == ConnectorMode::Source);
+        std::vector<SettingProblem> problems = others ? others(properties)
+                                                      : std::vector<SettingProblem>();
+        if (const auto request = readTlsRequest(properties,
+                                                isServer ? TlsRole::Server : TlsRole::Client))
+            problems.insert(problems.end(), request->problems.begin(), request->problems.end());
+        return problems;
+    };
+}
+
+bool isTlsEnabled(const PropertyTree &properties)
+{
+    return std::ranges::any_of(tlsPlugins(), [&](const TlsPlugin &plugin) {
+        return enabledTlsElement(plugin, properties) != nullptr;
+    });
+}
+
+bool wantsImplicitFtps(const PropertyTree &properties)
+{
+    const PropertyTree *element = enabledTlsElement(tlsPlugins().front(), properties);
+    return element && element->flag("implicitFTPS", true);
+}
+
+bool wantsStartTls(const PropertyTree &properties)
+{
+    const PropertyTree *element = enabledTlsElement(tlsPlugins().front(), properties);
+    return element && element->flag("useSTARTTLS", false);
+}
+
+Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits &limits,
+                          TlsRole role)
+{
+    std::optional<TlsRequest> request = readTlsRequest(properties, role);
+    if (!request)
+        return SharedTls();
+    const auto errorAt = [](const QByteArray &key, const Error &error) {
+        return Error{error.code,
+                     u"TLS setting %1: %2"_s.arg(QString::fromUtf8(key), error.message)};
+    };
+    for (const SettingProblem &problem : request->problems) {
+        if (problem.severity == ProblemSeverity::Error)
+            return errorAt(problem.path, {ErrorCode::Invalid, problem.text});
+    }
+    const Result<CertificateBundle> identity = loadCertificateSource(request->identity, limits);
+    if (!identity)
+        return errorAt(request->identity.key, identity.error());
+    request->config.identity = *identity;
+    for (const CertificateSource &source : request->trusted) {
+        const Result<CertificateBundle> bundle = loadCertificateSource(source, limits);
+        if (!bundle)
+            return errorAt(source.key, bundle.error());
+        request->config.trustedCertificates += bundle->trusted;
+    }
+    return TlsContext::create(request->config, role);
+}
+
+Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
+{
+    Result<SharedTls> tls = loadTls(context.config().properties, context.limits(), role);
+    if (!tls || !*tls)
+        return tls;
+    const Result<CertificateInfo> local = describeCertificates({}, (*tls)->config().identity);
+    const QString warning = local ? expiryWarning(*local, QDateTime::currentDateTimeUtc())
+                                  : QString();
+    if (!warning.isEmpty()) {
+        Log::warning("connector", warning,
+                     {{"channel", context.channelName()},
+                      {"connector", QString::number(context.config().metaDataId)},
+                      {"validUntil", local->validUntil.toString(Qt::ISODate)}});
+    }
+    return tls;
+}
+
+Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
+                                       const KeyStoreAccess &access)
+{
+    if (const Result<void> allowed = limits.checkPath(QFile::encodeName(path)); !allowed)
+        return allowed.error();
+    if (!QFileInfo(path).isFile()) // Opening a pipe would block.
+        return Error{ErrorCode::Io, u"there is no file %1"_s.arg(path)};
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, u"cannot read %1: %2"_s.arg(path, file.errorString())};
+    Result<CertificateBundle> bundle = parseKeyStore(file.read(maxKeyStoreBytes + 1), access);
+    if (!bundle)
+        return Error{bundle.error().code, u"%1: %2"_s.arg(path, bundle.error().message)};
+    return bundle;
+}
+
+} // namespace millrace

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Creates and inspects X.509 certificates (RFC 5280). Thread-safe.
+
+#include "engine/base/result.h"
+#include "engine/model/certificate.h"
+
+namespace millrace {
+
+/// Returns a new RSA key and a self-signed certificate for `hosts`, which servers and clients can
+/// use for a year from `now`. Fails with Invalid unless each host is a DNS name or an IP address.
+Result<CertificateBundle> createSelfSignedCertificate(const QStringList &hosts,
+                                                      const QDateTime &now);
+
+/// Describes `bundle` under the name `alias`. Fails with Invalid if it has no valid certificate.
+Result<CertificateInfo> describeCertificates(const QString &alias, const CertificateBundle &bundle);
+
+/// Returns the title of a warning, such as "Certificate expires soon", or an empty string if
+/// `certificate` needs no attention at `time`.
+QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time);
+
+} // namespace millrace
