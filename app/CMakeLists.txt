@@ -18,6 +18,7 @@ millrace_add_module(millrace_app AUTOMOC
         application.cpp
         command_line.cpp
         commands/about.cpp
+        commands/certificates.cpp
         commands/channel_control.cpp
         commands/connector_action.cpp
         commands/console.cpp

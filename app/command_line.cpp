@@ -54,6 +54,7 @@ struct OptionBuilder
             .option("--key-file", "FILE", "The workspace key, if it is kept outside that folder");
     }
     OptionBuilder channel() const { return option("--channel", "NAME", "The channel (required)"); }
+    OptionBuilder alias() const { return option("--alias", "NAME", "The certificate (required)"); }
 
     OptionBuilder destinations() const
     {
@@ -161,6 +162,7 @@ private:
     void addChannelCommands();
     void addMessageCommands();
     void addWorkspaceCommands();
+    void addCertificateCommands();
     QString selectedCommand() const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
@@ -185,6 +187,7 @@ CommandParser::CommandParser()
     addChannelCommands();
     addMessageCommands();
     addWorkspaceCommands();
+    addCertificateCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
 
@@ -303,6 +306,21 @@ void CommandParser::addWorkspaceCommands()
         .option("--set", "NAME=VALUE", "Change a setting (repeatable)");
 }
 
+void CommandParser::addCertificateCommands()
+{
+    add("certificates", "Print the certificate store, one JSON object per line");
+    add("import-certificate", "Import PEM files, or a DER, PKCS #12 or JKS file", fileList)
+        .alias()
+        .option("--password-file", "FILE", "The password, then any key password on a second line")
+        .option("--key-name", "NAME", "The private key to import, if there are several")
+        .flag("--replace", "Replace the certificate that has this alias");
+    add("create-certificate", "Create a self-signed certificate for development")
+        .alias()
+        .option("--host", "NAME", "A host name or address instead of localhost (repeatable)");
+    add("export-certificate", "Print a certificate as PEM, without its key").alias();
+    add("remove-certificate", "Remove a certificate and its key").alias();
+}
+
 QString CommandParser::selectedCommand() const
 {
     const std::vector<CLI::App *> selected = m_app.get_subcommands();
@@ -348,6 +366,8 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
     }
     if (app->get_option_no_throw("--channel") && line.value(u"--channel"_s).isEmpty())
         return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
+    if (app->get_option_no_throw("--alias") && line.value(u"--alias"_s).isEmpty())
+        return usageError(u"%1 needs --alias NAME"_s.arg(line.command));
     if (line.command == u"help" && !line.files.isEmpty() && !m_commands.contains(line.files[0]))
         return usageError(u"unknown command \"%1\""_s.arg(line.files[0]));
     return {};

@@ -118,6 +118,16 @@ std::map<QString, RequestMembers> membersByCommand()
          {"destinations", connectors}});
     add("import", {{"xml", isBase64Text, required}, {"accept", nonEmptyListOf(name)}});
     add("alert", {{"verb", verb, required}, {"name", text, required}});
+    add("import-certificate",
+        {{"alias", name, required},
+         {"files", nonEmptyListOf(isBase64Text), required},
+         {"password", text},
+         {"keyPassword", text},
+         {"entry", text},
+         {"replace", flag}});
+    add("create-certificate",
+        {{"alias", name, required}, {"hosts", nonEmptyListOf(name), required}});
+    add("remove-certificate", {{"alias", name, required}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

@@ -220,6 +220,8 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
         replyWhenDone(changeSettings(m_services.configuration,
                                      request.value(QLatin1String("values")).toObject()),
                       reply);
+    } else if (command.endsWith(QLatin1String("-certificate"))) {
+        replyWhenDone(changeCertificates(m_services.configuration, request), reply);
     } else if (command == QLatin1String("record-event")) {
         const QJsonObject given = request.value(QLatin1String("attributes")).toObject();
         QMap<QString, QString> attributes;

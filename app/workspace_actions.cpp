@@ -59,6 +59,27 @@ QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
     return configurationService.saveWorkspaceSettings(settings);
 }
 
+QFuture<Result<void>> changeCertificates(ConfigurationService &configurationService,
+                                         const QJsonObject &request)
+{
+    const auto text = [&request](const char *key) {
+        return request.value(QLatin1String(key)).toString();
+    };
+    if (text("command") == u"remove-certificate")
+        return configurationService.removeCertificate(text("alias"));
+    if (text("command") == u"create-certificate")
+        return configurationService.createCertificate(
+            text("alias"), request.value("hosts"_L1).toVariant().toStringList());
+    QByteArrayList files;
+    for (const QString &file : request.value("files"_L1).toVariant().toStringList())
+        files << QByteArray::fromBase64(file.toLatin1());
+    return configurationService.importCertificate(
+        {.alias = text("alias"),
+         .files = files,
+         .access = {text("password"), text("keyPassword"), text("entry")},
+         .replaces = request.value("replace"_L1).toBool()});
+}
+
 QJsonObject settingsJson(const WorkspaceSettings &settings)
 {
     QJsonObject values;

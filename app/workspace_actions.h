@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Changes to alerts and settings, shared by the control server and by commands that open the
+/// Changes to the configuration, shared by the control server and by commands that open the
 /// workspace themselves. Main thread only.
 
 #include "engine/api/channel_service.h"
@@ -19,6 +19,9 @@ QFuture<Result<void>> changeAlert(ConfigurationService &configurationService,
 /// nothing, if a name or value is not valid.
 QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
                                      const QJsonObject &values);
+/// Applies the control request "import-certificate", "create-certificate" or "remove-certificate".
+QFuture<Result<void>> changeCertificates(ConfigurationService &configurationService,
+                                         const QJsonObject &request);
 
 /// These return the output of `millrace settings`, `alerts` and `events`.
 QJsonObject settingsJson(const WorkspaceSettings &settings);

@@ -14,19 +14,6 @@ namespace millrace::commands {
 
 namespace {
 
-// Sends the change to the running engine or, if there is none, opens the workspace and applies it.
-ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request,
-                         const std::function<QFuture<Result<void>>(Engine &)> &change)
-{
-    if (const auto asked = sendControlRequest(line.dataDir, request))
-        return *asked ? ExitCode::Done : failed(asked->error());
-    auto engine = openWorkspace(line, EngineOptions::Access::Run);
-    if (!engine)
-        return failed(engine.error());
-    const auto changed = change(**engine).result();
-    return changed ? ExitCode::Done : failed(changed.error());
-}
-
 void printJson(const QJsonObject &object)
 {
     printOut(QJsonDocument(object).toJson(QJsonDocument::Compact));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/open_workspace.h"
 
+#include "app/commands/console.h"
 #include "app/control_protocol.h"
 #include "app/desktop_keyring.h"
 #include "app/workspace_actions.h"
@@ -33,6 +34,18 @@ Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOpt
         return *asked ? Result<void>() : Result<void>(asked->error());
     };
     return Engine::open(options);
+}
+
+ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request,
+                         const std::function<QFuture<Result<void>>(Engine &)> &change)
+{
+    if (const auto asked = sendControlRequest(line.dataDir, request))
+        return *asked ? ExitCode::Done : failed(asked->error());
+    auto engine = openWorkspace(line, EngineOptions::Access::Run);
+    if (!engine)
+        return failed(engine.error());
+    const auto changed = change(**engine).result();
+    return changed ? ExitCode::Done : failed(changed.error());
 }
 
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name)

@@ -7,6 +7,9 @@
 #include "app/command_line.h"
 #include "engine/services/engine.h"
 
+#include <QJsonObject>
+
+#include <functional>
 #include <memory>
 
 namespace millrace::commands {
@@ -17,6 +20,10 @@ EngineOptions workspaceOptions(const CommandLine &line);
 /// that gives Busy. Other errors are those of Engine::open().
 Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line,
                                               EngineOptions::Access access);
+/// Sends `request` to the running engine or, if there is none, opens the workspace and applies
+/// `change`. Prints any error.
+ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request,
+                         const std::function<QFuture<Result<void>>(Engine &)> &change);
 /// Returns the ID of the channel called `name`. Fails with NotFound.
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name);
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/alert.h"
+#include "engine/model/certificate.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
 #include "engine/model/workspace.h"
@@ -37,6 +38,16 @@ public:
 
     virtual ConfigurationMap configurationMap() const = 0;
     virtual QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) = 0;
+
+    /// Returns the certificate store, sorted by alias. Connectors read it when they start.
+    virtual std::vector<CertificateInfo> certificates() const = 0;
+    /// Fails with Invalid if the file cannot be read or the alias is in use.
+    virtual QFuture<Result<void>> importCertificate(const CertificateImport &request) = 0;
+    /// Adds a self-signed certificate for development. Fails with Invalid for a bad alias or host.
+    virtual QFuture<Result<void>> createCertificate(const QString &alias,
+                                                    const QStringList &hosts) = 0;
+    /// Removes an entry and its private key.
+    virtual QFuture<Result<void>> removeCertificate(const QString &alias) = 0;
 
     /// Returns all alerts, sorted by name.
     virtual std::vector<Alert> alerts() const = 0;

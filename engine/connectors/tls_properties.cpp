@@ -218,13 +218,10 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
     if (!tls || !*tls)
         return tls;
     const Result<CertificateInfo> local = describeCertificates({}, (*tls)->config().identity);
-    const QString warning = local ? expiryWarning(*local, QDateTime::currentDateTimeUtc())
-                                  : QString();
-    if (!warning.isEmpty()) {
-        Log::warning("connector", warning,
+    if (local && local->validityAt(QDateTime::currentDateTimeUtc()) != CertificateInfo::Validity::Valid) {
+        Log::warning("connector", u"The local certificate is not valid now, or expires soon"_s,
                      {{"channel", context.channelName()},
-                      {"connector", QString::number(context.config().metaDataId)},
-                      {"validUntil", local->validUntil.toString(Qt::ISODate)}});
+                      {"connector", QString::number(context.config().metaDataId)}});
     }
     return tls;
 }

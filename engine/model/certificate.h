@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
+#include <QByteArrayList>
 #include <QDateTime>
 #include <QString>
 #include <QStringList>
@@ -31,7 +31,7 @@ struct KeyStoreAccess
 struct CertificateImport
 {
     QString alias;
-    QByteArray content; ///< PEM, DER, PKCS #12 or JKS.
+    QByteArrayList files; ///< Any number in PEM format, or one in DER, PKCS #12 or JKS.
     KeyStoreAccess access = {};
     bool replaces = false; ///< Whether an entry with this alias may be overwritten.
 };

@@ -134,15 +134,4 @@ Result<CertificateInfo> describeCertificates(const QString &alias, const Certifi
     return info;
 }
 
-QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time)
-{
-    switch (certificate.validityAt(time)) {
-    case CertificateInfo::Validity::ExpiresSoon: return u"Certificate expires soon"_s;
-    case CertificateInfo::Validity::Expired: return u"Certificate expired"_s;
-    case CertificateInfo::Validity::NotYetValid: return u"Certificate not yet valid"_s;
-    case CertificateInfo::Validity::Valid: break;
-    }
-    return {};
-}
-
 } // namespace millrace

@@ -17,8 +17,4 @@ Result<CertificateBundle> createSelfSignedCertificate(const QStringList &hosts,
 /// Describes `bundle` under the name `alias`. Fails with Invalid if it has no valid certificate.
 Result<CertificateInfo> describeCertificates(const QString &alias, const CertificateBundle &bundle);
 
-/// Returns the title of a warning, such as "Certificate expires soon", or an empty string if
-/// `certificate` needs no attention at `time`.
-QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time);
-
 } // namespace millrace

@@ -14,6 +14,7 @@ millrace_add_module(millrace_services
         millrace_api
     SOURCES
         alert_manager.cpp
+        certificate_store.cpp
         change_notifier.cpp
         channel_compiler.cpp
         channel_deployer.cpp

@@ -9,6 +9,7 @@
 #include "engine/db/sql_connection.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/alert_manager.h"
+#include "engine/services/certificate_store.h"
 #include "engine/services/change_notifier.h"
 #include "engine/services/channel_compiler.h"
 #include "engine/services/channel_deployer.h"
@@ -49,9 +50,13 @@ namespace millrace {
 
 namespace {
 
-ConnectorLimits limitsProtecting(const ReservedFiles &files, ConnectorLimits limits)
+ConnectorLimits workspaceLimits(const ReservedFiles &files, const CertificateStore &certificates,
+                                ConnectorLimits limits)
 {
     limits.checkPath = [files](const QByteArray &path) { return files.check(path); };
+    limits.findCertificate = [&certificates](const QString &alias) {
+        return certificates.find(alias);
+    };
     return limits;
 }
 
@@ -106,6 +111,8 @@ struct Engine::Components
     {
         if (auto loaded = workspace.load(); !loaded)
             return loaded;
+        if (auto loaded = certificates.load(); !loaded)
+            return loaded;
         if (auto loaded = globalScripts.load(); !loaded)
             return loaded;
         if (auto loaded = repository.load(); !loaded)
@@ -155,8 +162,9 @@ struct Engine::Components
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
+    CertificateStore certificates{store->configuration(), events};
     const ConnectorRegistry connectors = builtinConnectors(
-        limitsProtecting(reservedFiles, {.maxFrameBytes = options.maxFrameBytes}));
+        workspaceLimits(reservedFiles, certificates, {.maxFrameBytes = options.maxFrameBytes}));
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
@@ -203,8 +211,8 @@ struct Engine::Components
     LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
-    LocalConfigurationService configurationService{runner, workspace, globalScripts, alerts,
-                                                   workspaceFiles};
+    LocalConfigurationService configurationService{runner, workspace,    globalScripts,
+                                                   alerts, certificates, workspaceFiles};
     LocalMonitorService monitorService{
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     LocalStorageService storageService{runner, *store, options.dataDir};
@@ -254,6 +262,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
         components->alerts.start();
         components->pruner.start();
+        components->certificates.startWatching();
         if (!SqlConnection::isAddress(*database)) {
             components->diskMonitor.emplace(options.dataDir, *components->store,
                                             components->repository, components->deployments,

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/services/alert_manager.h"
+#include "engine/services/certificate_store.h"
 #include "engine/services/global_scripts.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/workspace_files.h"
@@ -30,13 +31,11 @@ std::map<QString, QString> valuesByName(const ConfigurationMap &map)
 
 } // namespace
 
-LocalConfigurationService::LocalConfigurationService(RequestRunner &runner,
-                                                     WorkspaceRepository &workspace,
-                                                     GlobalScripts &globalScripts,
-                                                     AlertManager &alerts,
-                                                     const WorkspaceFiles &files)
+LocalConfigurationService::LocalConfigurationService(
+    RequestRunner &runner, WorkspaceRepository &workspace, GlobalScripts &globalScripts,
+    AlertManager &alerts, CertificateStore &certificates, const WorkspaceFiles &files)
     : m_runner(runner), m_workspace(workspace), m_globalScripts(globalScripts), m_alerts(alerts),
-      m_files(files)
+      m_certificates(certificates), m_files(files)
 {}
 
 std::vector<ChannelGroup> LocalConfigurationService::channelGroups() const
@@ -93,6 +92,32 @@ QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(const Conf
     };
     return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s, {}, changes},
                            [this, map] { return m_workspace.saveConfigurationMap(map); });
+}
+
+std::vector<CertificateInfo> LocalConfigurationService::certificates() const
+{
+    return m_certificates.list();
+}
+
+QFuture<Result<void>> LocalConfigurationService::importCertificate(const CertificateImport &request)
+{
+    return m_runner.change(u"certificates"_s,
+                           {u"Import certificate"_s, {{u"alias"_s, request.alias}}},
+                           [this, request] { return m_certificates.add(request); });
+}
+
+QFuture<Result<void>> LocalConfigurationService::createCertificate(const QString &alias,
+                                                                   const QStringList &hosts)
+{
+    return m_runner.change(
+        u"certificates"_s, {u"Create certificate"_s, {{u"alias"_s, alias}}},
+        [this, alias, hosts] { return m_certificates.createSelfSigned(alias, hosts); });
+}
+
+QFuture<Result<void>> LocalConfigurationService::removeCertificate(const QString &alias)
+{
+    return m_runner.change(u"certificates"_s, {u"Remove certificate"_s, {{u"alias"_s, alias}}},
+                           [this, alias] { return m_certificates.remove(alias); });
 }
 
 std::vector<Alert> LocalConfigurationService::alerts() const
@@ -154,7 +179,8 @@ QFuture<Result<QByteArray>> LocalConfigurationService::exportWorkspace()
 
 int LocalConfigurationService::version() const
 {
-    return m_workspace.version() + m_globalScripts.version() + m_alerts.version();
+    return m_workspace.version() + m_globalScripts.version() + m_alerts.version()
+        + m_certificates.version();
 }
 
 } // namespace millrace

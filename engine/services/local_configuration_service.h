@@ -6,6 +6,7 @@
 namespace millrace {
 
 class AlertManager;
+class CertificateStore;
 class GlobalScripts;
 class RequestRunner;
 class WorkspaceFiles;
@@ -20,7 +21,7 @@ public:
     /// The arguments must outlive this object.
     LocalConfigurationService(RequestRunner &runner, WorkspaceRepository &workspace,
                               GlobalScripts &globalScripts, AlertManager &alerts,
-                              const WorkspaceFiles &files);
+                              CertificateStore &certificates, const WorkspaceFiles &files);
 
     std::vector<ChannelGroup> channelGroups() const override;
     QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override;
@@ -32,6 +33,11 @@ public:
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override;
     ConfigurationMap configurationMap() const override;
     QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override;
+    std::vector<CertificateInfo> certificates() const override;
+    QFuture<Result<void>> importCertificate(const CertificateImport &request) override;
+    QFuture<Result<void>> createCertificate(const QString &alias,
+                                            const QStringList &hosts) override;
+    QFuture<Result<void>> removeCertificate(const QString &alias) override;
     std::vector<Alert> alerts() const override;
     QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override;
     QFuture<Result<void>> removeAlert(const QString &id) override;
@@ -50,6 +56,7 @@ private:
     WorkspaceRepository &m_workspace;
     GlobalScripts &m_globalScripts;
     AlertManager &m_alerts;
+    CertificateStore &m_certificates;
     const WorkspaceFiles &m_files;
 };
 

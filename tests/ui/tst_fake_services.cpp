@@ -49,6 +49,13 @@ public:
         return {};
     }
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &) override { return {}; }
+    std::vector<CertificateInfo> certificates() const override { return {}; }
+    QFuture<Result<void>> importCertificate(const CertificateImport &) override { return {}; }
+    QFuture<Result<void>> createCertificate(const QString &, const QStringList &) override
+    {
+        return {};
+    }
+    QFuture<Result<void>> removeCertificate(const QString &) override { return {}; }
     std::vector<Alert> alerts() const override { return {}; }
     QFuture<Result<void>> setAlertEnabled(const QString &, bool) override { return {}; }
     QFuture<Result<void>> removeAlert(const QString &) override { return {}; }
