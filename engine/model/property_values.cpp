@@ -108,6 +108,9 @@ void setPropertyValue(const PropertySpec &spec, PropertyTree &properties, const 
             if (!item.isEmpty())
                 items.push_back({spec.itemName, {}, item, {}});
         }
+    } else if (spec.kind == PropertyKind::WeekDays) { // OIE indexes this array without checking.
+        properties.set(spec.key, {});
+        properties.find(spec.key)->children.assign(8, PropertyTree{"boolean", {}, "false", {}});
     } else {
         properties.set(spec.key, value);
     }
@@ -162,7 +165,10 @@ std::vector<PropertySpec> editableSpecs(const ConnectorTypeInfo &type,
 {
     std::vector<PropertySpec> specs = effectiveSpecs(type.properties, properties);
     for (PropertySpec &spec : specs) {
-        if (resolvesAtStart(spec))
+        // A connector binds the variables in SQL itself.
+        const bool isSql = spec.kind == PropertyKind::MultiLine
+            && spec.syntax == PropertySyntax::Sql;
+        if (isSql || resolvesAtStart(spec))
             spec.use = PropertyUse::Template;
     }
     return specs;

@@ -207,7 +207,8 @@ void TestSettingCheck::everyDeclaredSettingIsRead()
         for (const PropertySpec &spec : type.properties) {
             const QString key = QString::fromLatin1(spec.key);
             const QRegularExpression literal(u"[\"/]%1\""_s.arg(key.section(u'/', -1)));
-            if (canApply(spec, type.properties) && !code.contains(literal))
+            if (spec.kind != PropertyKind::Hidden && canApply(spec, type.properties)
+                && !code.contains(literal))
                 unread << key;
         }
     };

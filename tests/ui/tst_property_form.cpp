@@ -3,12 +3,16 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "engine/connectors/builtin_connectors.h"
 #include "tests/support/idle.h"
 #include "tests/support/pigeon_sender.h"
 #include "tests/support/test_main.h"
+#include "ui/channel/connector_action_button.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/connector_text.h"
+#include "ui/channel/raw_settings_view.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
@@ -25,11 +29,15 @@
 #include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDialog>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QTableWidget>
+#include <QTcpServer>
+#include <QTcpSocket>
 
 namespace tst_property_form {
 
@@ -86,6 +94,30 @@ private:
             QString::number(m_id));
         QVERIFY(waitForIdle());
     }
+    void add(const ConnectorTypeInfo &type)
+    {
+        const auto added = m_document->edit(u"Add"_s, [&](PropertyTree &document) {
+            m_id = addDestination(document, u"Post"_s, type);
+        });
+        QVERIFY(added.ok());
+    }
+    void setSetting(const QByteArray &key, const QByteArray &value)
+    {
+        const auto edited = m_document->edit(u"Set"_s, [&](PropertyTree &document) {
+            connectorElement(document, m_id)->child("properties")->set(key, value);
+        });
+        QVERIFY(edited.ok());
+    }
+    void exportTo(const QString &path)
+    {
+        m_document->save();
+        QVERIFY(waitForIdle());
+        const auto xml = ui::test::await(
+            m_workspace->engine().channels().exportChannel(m_document->id()));
+        QFile file(path);
+        QVERIFY(xml.ok() && file.open(QIODevice::WriteOnly));
+        file.write(*xml);
+    }
     static void typeOver(QLineEdit *line, const QString &text)
     {
         line->setFocus();
@@ -130,10 +162,7 @@ private Q_SLOTS:
     {
         const auto types =
             ConnectorRegistry({millrace::test::PigeonSender::descriptor()}).typeInfos();
-        const auto added = m_document->edit(u"Add"_s, [&](PropertyTree &document) {
-            m_id = addDestination(document, u"Post"_s, types.front());
-        });
-        QVERIFY(added.ok());
+        add(types.front());
         QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
         QCOMPARE(formGroups(types.front().properties).back().specs.back().key, QByteArray("note"));
 
@@ -324,6 +353,174 @@ private Q_SLOTS:
         QCOMPARE(table->rowCount(), 1);
     }
 
+    void tablesHaveTheirXmlForm()
+    {
+        PropertySpec records = spec("pages", PropertyKind::Records);
+        records.itemName = "page";
+        records.columns = {{"path", u"Path"_s},
+                           {"kind", u"Kind"_s, PropertyKind::Choice, {{"FILE", u"File"_s}}}};
+        PropertySpec names = spec("names", PropertyKind::TextList);
+        names.columns = {{"names", u"Name"_s}, {"types", u"Type"_s}};
+        PropertySpec modes = spec("modes", PropertyKind::ChoiceSet, "A,B");
+        modes.itemName = "mode";
+        modes.choices = {{"A", u"A"_s}, {"B", u"B"_s}};
+        draw({records, names, spec("types", PropertyKind::TextList), modes,
+              spec("users", PropertyKind::StringMap)});
+        for (const char *key : {"pages", "names", "users"}) {
+            editor<QAbstractButton>(key, u"add"_s)->click();
+            editor<QTableWidget>(key)->item(0, 0)->setText(u"x"_s);
+        }
+        editor<QTableWidget>("names")->item(0, 1)->setText(u"y"_s);
+        editor<QCheckBox>("modes")->click();
+        QCOMPARE(properties().value("pages/page/path"), QByteArray("x"));
+        QCOMPARE(properties().value("pages/page/kind"), QByteArray("FILE"));
+        QCOMPARE(properties().value("names/string"), QByteArray("x"));
+        QCOMPARE(properties().value("types/string"), QByteArray("y"));
+        QCOMPARE(properties().value("users/entry/string"), QByteArray("x"));
+        QVERIFY(!properties().find("users/entry/list"));
+        QCOMPARE(properties().value("modes/mode"), QByteArray("B"));
+    }
+
+    void highlightingIsNotAnEdit()
+    {
+        PropertySpec sql = spec("sql", PropertyKind::MultiLine, "select ${a}\r\nfrom b");
+        sql.syntax = PropertySyntax::Sql;
+        draw({sql});
+        editor<QPlainTextEdit>("sql")->setPalette(QPalette(Qt::black));
+        QVERIFY(!m_document->isModified());
+    }
+
+    void choicesAddAndRemoveElements()
+    {
+        ConnectorTypeInfo type = PigeonSender::descriptor();
+        PropertySpec ring = spec("plugins/ring", PropertyKind::ElementChoice, "None");
+        ring.choices = {{"None", u"None"_s}, {"Gold", u"Gold"_s}};
+        PropertySpec carats = spec("plugins/Gold/carats", PropertyKind::Number, "18");
+        carats.shownWhenKey = ring.key;
+        carats.shownWhenValues = {"Gold"};
+        type.properties = {ring, carats};
+        type.optionalElements = {{"plugins/Gold", ring.key, {"Gold"}, {{"version", "1"}}}};
+        add(type);
+        QVERIFY(!properties().find("plugins/Gold"));
+        ConnectorPane pane(*m_document, {type}, *m_channels);
+        pane.setConnector(m_id);
+        QWidget *box = pane.form()->field("properties/plugins/ring")->editor();
+        QTest::keyClick(box, Qt::Key_Down);
+        QCOMPARE(properties().value(carats.key), QByteArray("18"));
+        QCOMPARE(properties().find("plugins/Gold")->attribute("version"), QByteArray("1"));
+        PropertyTree retyped = m_document->tree();
+        setConnectorType(retyped, m_id, type, &type);
+        QVERIFY(connectorElement(retyped, m_id)->find("properties/plugins/Gold"));
+        QTest::keyClick(box, Qt::Key_Up);
+        QVERIFY(!properties().find("plugins/Gold"));
+        QVERIFY(!properties().find(ring.key));
+    }
+
+    void actionAsksAndFillsInSettings()
+    {
+        const ConnectorTypeInfo type = PigeonSender::descriptor();
+        add(type);
+        const auto run = [](const ActionCall &call) {
+            ActionOutcome outcome;
+            if (call.answers.empty()) {
+                ActionOption country{u"France"_s};
+                country.children = {ActionOption{u"Lille"_s}, ActionOption{u"Metz"_s}};
+                outcome.question = ActionQuestion{
+                    ActionQuestion::Kind::PickMany, u"Where?"_s, {country}};
+            } else {
+                outcome.message = u"Planned."_s;
+                outcome.changes.push_back({"note", call.answers[0].join(u'+').toUtf8()});
+            }
+            return readyFuture(Result<ActionOutcome>(outcome));
+        };
+        ConnectorActionButton action(*m_document, m_id, type, {"plan", u"Plan"_s, {}, "note"}, run,
+                                     m_form);
+        auto *button = action.findChild<QPushButton *>();
+        button->click();
+        QVERIFY(waitForIdle());
+        auto *dialog = action.findChild<QDialog *>();
+        QVERIFY(dialog);
+        dialog->findChild<QTreeWidget *>()->topLevelItem(0)->setCheckState(0, Qt::Checked);
+        dialog->accept();
+        QVERIFY(waitForIdle());
+        QCOMPARE(properties().value("note"), QByteArray("Lille+Metz"));
+        QCOMPARE(button->accessibleDescription(), u"Planned."_s);
+        m_document->undoStack()->undo();
+        QCOMPARE(properties().value("note"), QByteArray());
+        QCOMPARE(button->accessibleDescription(), QString());
+    }
+
+    // The peer never replies and there is no timeout, so only the cancellation ends the action.
+    void editingCancelsAnAction()
+    {
+        QTcpServer peer;
+        QVERIFY(peer.listen(QHostAddress::LocalHost));
+        const auto &types = authoring::connectorTypes();
+        add(*findConnectorType(types, u"Web Service Sender"_s, ConnectorMode::Destination));
+        setSetting("wsdlUrl", "http://127.0.0.1:" + QByteArray::number(peer.serverPort()));
+        setSetting("socketTimeout", "0");
+        ConnectorPane pane(*m_document, types, *m_channels);
+        pane.setConnector(m_id);
+        auto *button = pane.findChild<QPushButton *>(u"action.get-operations"_s);
+        QVERIFY(button && button->isVisibleTo(&pane));
+        button->click();
+        QVERIFY(peer.waitForNewConnection(pollTimeoutMs));
+        QCOMPARE(button->text(), u"Cancel"_s);
+        setSetting("socketTimeout", "1");
+        QVERIFY(peer.nextPendingConnection()->waitForDisconnected(pollTimeoutMs));
+        QVERIFY(waitForIdle());
+        QCOMPARE(button->accessibleDescription(), QString());
+    }
+
+    void unsupportedConnectorShowsItsSettingsAndKeepsThem()
+    {
+        add(PigeonSender::descriptor());
+        setSetting("loft/password", "s3cret");
+        ConnectorPane pane(*m_document, authoring::connectorTypes(), *m_channels);
+        pane.setConnector(m_id);
+        const auto *view = pane.findChild<RawSettingsView *>();
+        QVERIFY(view->isVisibleTo(&pane));
+        QCOMPARE(view->findItems(u"Ghent"_s, Qt::MatchRecursive, 1).size(), 1);
+        QCOMPARE(view->findItems(u"s3cret"_s, Qt::MatchRecursive, 1).size(), 0);
+        m_document->save();
+        QVERIFY(waitForIdle());
+        const auto xml = ui::test::await(
+            m_workspace->engine().channels().exportChannel(m_document->id()));
+        QVERIFY(xml.ok());
+        QVERIFY(xml->contains("<town>Ghent</town>") && xml->contains("s3cret"));
+    }
+
+    // Exports the channels to MILLRACE_EXPORT_DIR if that is set, so that they can be tried on OIE.
+    void everyChoiceOfANewConnectorIsAccountedFor()
+    {
+        const ConnectorRegistry registry = builtinConnectors();
+        for (const ConnectorType &type : registry.all()) {
+            const MetaDataId id = type.mode == ConnectorMode::Source ? sourceMetaDataId : m_id;
+            for (size_t variant = 0; variant <= type.optionalElements.size(); ++variant) {
+                m_document->undoStack()->setIndex(0);
+                const auto edited = m_document->edit(u"Change"_s, [&](PropertyTree &document) {
+                    setConnectorType(document, id, type, nullptr);
+                    if (variant == 0)
+                        return;
+                    PropertyTree &tree = *connectorElement(document, id)->child("properties");
+                    const OptionalElement &element = type.optionalElements[variant - 1];
+                    setPropertyValue(
+                        *std::ranges::find(type.properties, element.whenKey, &PropertySpec::key),
+                        tree, element.whenValues.front());
+                    updateOptionalElements(type, tree, element.whenKey);
+                });
+                QVERIFY(edited.ok());
+                const QString name = u"%1 %2"_s.arg(type.transportName).arg(variant);
+                const PropertyTree &made = m_document->channel().connector(id)->properties;
+                const auto problems =
+                    SettingSchema(type.otherSettings).properties(type.properties, made).check(made);
+                QVERIFY2(problems.empty(), qPrintable(name));
+                if (qEnvironmentVariableIsSet("MILLRACE_EXPORT_DIR"))
+                    exportTo(u"%1/%2.xml"_s.arg(qEnvironmentVariable("MILLRACE_EXPORT_DIR"), name));
+            }
+        }
+    }
+
     void daysAreLeftOut()
     {
         draw({spec("days", PropertyKind::WeekDays)});
@@ -512,8 +709,8 @@ private Q_SLOTS:
                 },
                 type.transportName);
             for (const PropertySpec &each : type.properties) {
-                if (each.key.endsWith("sendFirst"))
-                    continue; // shown with the queue
+                if (each.kind == PropertyKind::Hidden)
+                    continue;
                 PropertyField *field = m_form->field(each.key);
                 QVERIFY2(field, each.key.constData());
                 QVERIFY2(!field->editor()->accessibleName().isEmpty(), each.key.constData());

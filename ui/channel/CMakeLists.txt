@@ -15,10 +15,12 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         millrace_ui_problems
         millrace_ui_scripts
     SOURCES
+        action_question_dialog.cpp
         attachment_settings.cpp
         channel_header.cpp
         channel_page.cpp
         chip_row.cpp
+        connector_action_button.cpp
         connector_pane.cpp
         connector_text.cpp
         data_types_dialog.cpp
@@ -26,6 +28,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         destination_table_model.cpp
         destinations_view.cpp
         flow_strip.cpp
+        raw_settings_view.cpp
         storage_meter.cpp
         storage_slider.cpp
         storage_table_model.cpp

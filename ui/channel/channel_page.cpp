@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/property_values.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/destinations_view.h"
@@ -335,7 +336,7 @@ void ChannelPage::showProblems()
         if (!type)
             return;
         for (const PropertyProblem &problem :
-             propertyProblems(type->properties, connector.properties)) {
+             propertyProblems(editableSpecs(*type, connector.properties), connector.properties)) {
             faultyFields[connector.metaDataId].insert(QString::fromUtf8(problem.key));
             ++atConnectors[connector.metaDataId];
             if (blocked.isEmpty() && connector.enabled)

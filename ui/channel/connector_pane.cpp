@@ -3,7 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/property_values.h"
+#include "ui/channel/connector_action_button.h"
 #include "ui/channel/data_types_dialog.h"
+#include "ui/channel/raw_settings_view.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
@@ -109,6 +112,9 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     m_unknown->hide();
     auto *body = new QHBoxLayout;
     body->setSpacing(0);
+    m_rawSettings = new RawSettingsView(this);
+    m_rawSettings->hide();
+    body->addWidget(m_rawSettings, 1);
     body->addWidget(m_scroll, 1);
     body->addWidget(m_help);
     auto *layout = new QVBoxLayout(this);
@@ -146,8 +152,15 @@ ConnectorPane::Shape ConnectorPane::shape() const
     const ConnectorConfig *connector = config();
     if (!connector)
         return {};
-    return {m_id, connector->transportName,
-            connector->isSource() ? connector->transformer.inbound.name : QString()};
+    Shape result{m_id, connector->transportName,
+                 connector->isSource() ? connector->transformer.inbound.name : QString()};
+    if (const auto *type = findConnectorType(m_types, connector->transportName, connector->mode)) {
+        for (const PropertySpec &spec : effectiveSpecs(type->properties, connector->properties))
+            result.kinds.push_back(spec.kind);
+    } else {
+        result.rawSettings = connector->properties;
+    }
+    return result;
 }
 
 void ConnectorPane::setConnector(MetaDataId id)
@@ -206,8 +219,11 @@ void ConnectorPane::rebuild()
                           "deployed. Its settings are preserved unless you choose another type.")
                            .arg(connector->transportName));
     m_unknown->setVisible(!isKnown);
+    m_rawSettings->setProperties(m_shape.rawSettings);
+    m_rawSettings->setVisible(!isKnown);
+    m_scroll->setVisible(isKnown || connector->isSource());
 
-    m_specs = isKnown ? type->properties : std::vector<PropertySpec>();
+    m_specs = isKnown ? editableSpecs(*type, connector->properties) : std::vector<PropertySpec>();
     std::vector<FormGroup> groups = formGroups(m_specs);
     for (FormGroup &group : groups) {
         for (PropertySpec &spec : group.specs)
@@ -215,7 +231,11 @@ void ConnectorPane::rebuild()
     }
     if (connector->isSource())
         groups.push_back(incomingGroup(*connector, m_dataTypes));
-    m_form->setAfterEdit([this](PropertyTree &element, const PropertySpec &spec) {
+    m_form->setAfterEdit([this, type](PropertyTree &element, const PropertySpec &spec) {
+        if (type && spec.key.startsWith(propertiesPrefix)) {
+            if (PropertyTree *properties = element.child("properties"))
+                updateOptionalElements(*type, *properties, spec.key.mid(propertiesPrefix.size()));
+        }
         if (spec.key != dataTypeKey)
             return;
         if (const DataTypeDescription *dataType = findDataType(m_dataTypes,
@@ -225,11 +245,22 @@ void ConnectorPane::rebuild()
     m_form->show(
         groups, [id = m_id](PropertyTree &document) { return connectorElement(document, id); },
         QString::number(m_id));
+    if (isKnown)
+        addActionButtons(*type);
     markFields();
     if (!groups.empty() && !groups.front().specs.empty())
         m_help->setField(groups.front().specs.front());
     m_scroll->ensureVisible(0, 0);
     updateHeader();
+}
+
+void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
+{
+    const auto run = [this](const ActionCall &call) { return m_document.runConnectorAction(call); };
+    for (const ConnectorActionInfo &action : type.actions) {
+        m_form->addBelow(propertiesPrefix + action.afterKey,
+                         new ConnectorActionButton(m_document, m_id, type, action, run, m_form));
+    }
 }
 
 FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,

@@ -22,6 +22,7 @@ class ChannelList;
 class ErrorLine;
 class FieldHelp;
 class PropertyForm;
+class RawSettingsView;
 struct FormGroup;
 
 /// The step editors of a connector.
@@ -31,7 +32,7 @@ QString stepsPartName(StepsPart part);
 
 /// Edits one connector: its type, a form generated from the type's property specs, and help for the
 /// current field. For the source it adds the inbound data type and batch settings. Problems appear
-/// at their fields, and an unsupported type shows a notice in place of the form.
+/// at their fields, and an unsupported type shows its raw settings in place of the form.
 ///
 /// UI thread only. The document and channel list must outlive it.
 class ConnectorPane : public QWidget
@@ -71,6 +72,8 @@ private:
         MetaDataId id = -1;
         QString transportName;
         QString dataType;
+        std::vector<PropertyKind> kinds = {}; ///< A flag may turn a setting into a script.
+        PropertyTree rawSettings = {}; ///< Of an unsupported type.
         bool operator==(const Shape &) const = default;
     };
 
@@ -78,6 +81,7 @@ private:
     Shape shape() const;
     void syncWithDocument();
     void rebuild();
+    void addActionButtons(const ConnectorTypeInfo &type);
     void updateHeader();
     void updateVariables();
     void changeType(int row);
@@ -105,6 +109,7 @@ private:
     QScrollArea *m_scroll;
     PropertyForm *m_form;
     QLabel *m_unknown;
+    RawSettingsView *m_rawSettings = nullptr;
     ErrorLine *m_settingError = nullptr; ///< For a setting that has no field, such as a plugin.
     FieldHelp *m_help;
 };

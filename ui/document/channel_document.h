@@ -47,6 +47,12 @@ public:
     /// Prevents the next edit from merging with the previous one.
     void endMerging();
 
+    /// Runs a connector action with the unsaved edits; see ChannelService::runConnectorAction().
+    QFuture<Result<ActionOutcome>> runConnectorAction(const ActionCall &call) const
+    {
+        return m_channelService.runConnectorAction(m_channel, call);
+    }
+
     /// Makes views commit the input that they buffer during typing. Call this before acting on
     /// isModified().
     void flush() { Q_EMIT flushRequested(); }

@@ -2,6 +2,7 @@
 #include "ui/document/channel_edits.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/property_values.h"
 
 #include <algorithm>
 
@@ -72,7 +73,7 @@ QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
     if (spec.kind == PropertyKind::HostName && spec.key.startsWith("listenerConnectorProperties/"))
         return "127.0.0.1";
     if (spec.key == type.payloadKey && spec.kind == PropertyKind::MultiLine
-        && spec.defaultValue.isEmpty())
+        && spec.syntax == PropertySyntax::Plain && spec.defaultValue.isEmpty())
         return "${message.encodedData}";
     return spec.defaultValue;
 }
@@ -94,8 +95,12 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
 {
     PropertyTree properties = element("properties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
-    for (const PropertySpec &spec : type.properties)
-        properties.set(spec.key, initialValue(type, spec));
+    for (const PropertySpec &spec : type.properties) {
+        if (!isOptionalSetting(type, spec))
+            setPropertyValue(spec, properties, initialValue(type, spec));
+    }
+    for (const OptionalElement &optional : type.optionalElements)
+        updateOptionalElements(type, properties, optional.whenKey);
     for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
                                "pollConnectorProperties", "listenerConnectorProperties"}) {
         if (PropertyTree *part = properties.child(shared))
@@ -135,13 +140,20 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
             if (target && kept)
                 *target = *kept;
         }
+        // Changing the type must not turn off TLS or authentication if both types have them.
+        for (const OptionalElement &optional : type.optionalElements) {
+            if (const PropertyTree *kept = old->find(optional.path)) {
+                made(properties, optional.path) = *kept;
+                updateOptionalElements(type, properties, optional.whenKey);
+            }
+        }
         // Carry over only customized values, because defaults such as the response differ between
         // types.
         for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
             const auto same = std::find_if(
                 type.properties.begin(), type.properties.end(),
                 [&](const PropertySpec &other) { return other.key == spec.key; });
-            if (same != type.properties.end()
+            if (same != type.properties.end() && !isOptionalSetting(type, *same)
                 && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
                 properties.set(same->key, initialValue(type, *same));
         }

@@ -19,6 +19,7 @@ millrace_add_module(millrace_ui_forms AUTOMOC
         property_field.cpp
         property_form.cpp
         script_field.cpp
+        template_highlighter.cpp
         template_variables.cpp
         text_fields.cpp
         value_fields.cpp

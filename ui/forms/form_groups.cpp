@@ -16,6 +16,12 @@ struct FormGroupsTr
 
 FormGroup emptyGroupOf(const PropertySpec &spec)
 {
+    if (spec.group == PropertyGroup::Authentication)
+        return {FormGroupsTr::tr("Authentication"), FormColumn::Left, {}};
+    if (spec.group == PropertyGroup::Tls)
+        return {FormGroupsTr::tr("TLS"), FormColumn::Left, {}};
+    if (spec.group == PropertyGroup::Response)
+        return {FormGroupsTr::tr("Response"), FormColumn::Right, {}};
     const QByteArray head = spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/'))
                                                    : QByteArray();
     if (head == "destinationConnectorProperties")

@@ -60,6 +60,12 @@ void FormRow::setLabelWidth(int width)
     m_label->setFixedWidth(width);
 }
 
+void FormRow::addBelow(QWidget *widget)
+{
+    auto *grid = static_cast<QGridLayout *>(layout());
+    grid->addWidget(widget, grid->rowCount(), 1);
+}
+
 void FormRow::setProblem(const QString &sentence)
 {
     if (m_sentence == sentence)

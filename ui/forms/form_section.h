@@ -31,6 +31,8 @@ public:
     /// Returns the label's preferred width in pixels, or 0 if there is no label.
     int labelHint() const;
     void setLabelWidth(int width);
+    /// Places `widget` under the field and takes ownership of it.
+    void addBelow(QWidget *widget);
     /// Shows an error under the field. An empty string clears it.
     void setProblem(const QString &sentence);
     bool hasProblem() const { return !m_sentence.isEmpty(); }

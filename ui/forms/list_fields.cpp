@@ -6,13 +6,17 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/link_button.h"
 
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QLineEdit>
+#include <QStyledItemDelegate>
 #include <QTableWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <limits>
 
 namespace millrace::ui {
 
@@ -64,21 +68,6 @@ void setNameValues(PropertyTree &list, const Rows &rows)
     }
 }
 
-Rows texts(const PropertyTree &list)
-{
-    Rows rows;
-    for (const PropertyTree &item : list.children)
-        rows.push_back({elementText(item)});
-    return rows;
-}
-
-void setTexts(PropertyTree &list, const Rows &rows, const QByteArray &elementName)
-{
-    list.children.clear();
-    for (const QStringList &row : rows)
-        list.children.push_back(textElement(elementName, row[0]));
-}
-
 Rows cronJobs(const PropertyTree &list)
 {
     Rows rows;
@@ -99,25 +88,179 @@ void setCronJobs(PropertyTree &list, const Rows &rows)
     }
 }
 
-Rows readRows(PropertyKind kind, const PropertyTree &list)
+Rows stringPairs(const PropertyTree &list)
 {
-    switch (kind) {
-    case PropertyKind::NameValues: return nameValues(list);
-    case PropertyKind::CronJobs: return cronJobs(list);
-    default: return texts(list);
+    Rows rows;
+    for (const PropertyTree &entry : list.children) {
+        QStringList &row = rows.emplace_back();
+        for (const PropertyTree &cell : entry.children)
+            row += elementText(cell);
+        row.resize(2);
+    }
+    return rows;
+}
+
+void setStringPairs(PropertyTree &list, const Rows &rows)
+{
+    list.children.clear();
+    for (const QStringList &row : rows) {
+        list.children.push_back(
+            {"entry", {}, {}, {textElement("string", row[0]), textElement("string", row[1])}});
     }
 }
 
-void writeRows(PropertyKind kind, PropertyTree &list, const Rows &rows)
+Rows recordRows(const PropertySpec &spec, const PropertyTree &list)
 {
-    list.text.clear();
-    switch (kind) {
-    case PropertyKind::NameValues: setNameValues(list, rows); break;
-    case PropertyKind::CronJobs: setCronJobs(list, rows); break;
-    case PropertyKind::NumberList: setTexts(list, rows, "int"); break;
-    default: setTexts(list, rows, "string"); break;
+    Rows rows;
+    for (const PropertyTree &item : list.children) {
+        QStringList &row = rows.emplace_back();
+        for (const PropertyColumn &column : spec.columns)
+            row += item.string(column.key);
+    }
+    return rows;
+}
+
+void setRecordRows(const PropertySpec &spec, PropertyTree &list, const Rows &rows)
+{
+    // Items may have children without a column, which must not pass to the next row on removal.
+    if (const Rows before = recordRows(spec, list); before.size() > rows.size()) {
+        const auto removed = std::mismatch(rows.begin(), rows.end(), before.begin()).first;
+        list.children.erase(list.children.begin() + (removed - rows.begin()));
+    }
+    list.children.resize(rows.size(), textElement(spec.itemName, {}));
+    for (size_t row = 0; row < rows.size(); ++row) {
+        for (size_t column = 0; column < spec.columns.size(); ++column)
+            list.children[row].set(spec.columns[column].key, rows[row][qsizetype(column)].toUtf8());
     }
 }
+
+// Each column of a plain list is a setting of its own.
+std::vector<QByteArray> listKeys(const PropertySpec &spec)
+{
+    if (spec.kind != PropertyKind::TextList || spec.columns.empty())
+        return {spec.key};
+    std::vector<QByteArray> keys;
+    for (const PropertyColumn &column : spec.columns)
+        keys.push_back(spec.key.left(spec.key.lastIndexOf('/') + 1) + column.key);
+    return keys;
+}
+
+Rows parallelLists(const std::vector<QByteArray> &keys, const PropertyTree &properties)
+{
+    Rows rows;
+    for (size_t column = 0; column < keys.size(); ++column) {
+        const PropertyTree *list = properties.find(keys[column]);
+        for (size_t row = 0; list && row < list->children.size(); ++row) {
+            if (row == rows.size())
+                rows.emplace_back().resize(qsizetype(keys.size()));
+            rows[row][qsizetype(column)] = elementText(list->children[row]);
+        }
+    }
+    return rows;
+}
+
+void setParallelLists(const std::vector<QByteArray> &keys, PropertyTree &properties,
+                      const Rows &rows, const QByteArray &itemName)
+{
+    for (size_t column = 0; column < keys.size(); ++column) {
+        properties.set(keys[column], {});
+        std::vector<PropertyTree> &items = properties.find(keys[column])->children;
+        items.clear();
+        for (const QStringList &row : rows)
+            items.push_back(textElement(itemName, row[qsizetype(column)]));
+    }
+}
+
+Rows readRows(const PropertySpec &spec, const PropertyTree &properties)
+{
+    const PropertyTree *list = properties.find(spec.key);
+    if (!list)
+        return {};
+    switch (spec.kind) {
+    case PropertyKind::NameValues: return nameValues(*list);
+    case PropertyKind::StringMap: return stringPairs(*list);
+    case PropertyKind::CronJobs: return cronJobs(*list);
+    case PropertyKind::Records: return recordRows(spec, *list);
+    default: return parallelLists(listKeys(spec), properties);
+    }
+}
+
+void writeRows(const PropertySpec &spec, PropertyTree &properties, const Rows &rows)
+{
+    properties.set(spec.key, {});
+    PropertyTree &list = *properties.find(spec.key);
+    switch (spec.kind) {
+    case PropertyKind::NameValues: setNameValues(list, rows); break;
+    case PropertyKind::StringMap: setStringPairs(list, rows); break;
+    case PropertyKind::CronJobs: setCronJobs(list, rows); break;
+    case PropertyKind::Records: setRecordRows(spec, list, rows); break;
+    case PropertyKind::NumberList: setParallelLists(listKeys(spec), properties, rows, "int"); break;
+    default: setParallelLists(listKeys(spec), properties, rows, "string"); break;
+    }
+}
+
+QStringList blankRow(const PropertySpec &spec, int columnCount)
+{
+    QStringList row;
+    for (const PropertyColumn &column : spec.columns)
+        row += column.choices.empty() ? QString() : QString::fromUtf8(column.choices.front().value);
+    row.resize(columnCount);
+    return row;
+}
+
+// Masks passwords and offers choices.
+class ColumnDelegate : public QStyledItemDelegate
+{
+public:
+    ColumnDelegate(const PropertyColumn &column, QObject *parent) : QStyledItemDelegate(parent)
+    {
+        m_cell.kind = column.kind;
+        m_cell.choices = column.choices;
+    }
+
+    QString displayText(const QVariant &value, const QLocale &) const override
+    {
+        return value.toString().isEmpty() ? QString()
+                                          : valueText(m_cell, value.toString().toUtf8());
+    }
+
+    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                          const QModelIndex &) const override
+    {
+        if (m_cell.kind == PropertyKind::Choice) {
+            auto *box = new QComboBox(parent);
+            for (const PropertyChoice &choice : m_cell.choices)
+                box->addItem(specText(choice.label), QString::fromUtf8(choice.value));
+            return box;
+        }
+        auto *line = new QLineEdit(parent);
+        line->setMaxLength(std::numeric_limits<int>::max()); // A cell may hold a whole document.
+        if (m_cell.kind == PropertyKind::Password)
+            line->setEchoMode(QLineEdit::PasswordEchoOnEdit);
+        return line;
+    }
+
+    void setEditorData(QWidget *editor, const QModelIndex &index) const override
+    {
+        if (auto *box = qobject_cast<QComboBox *>(editor))
+            box->setCurrentIndex(box->findData(index.data()));
+        else
+            QStyledItemDelegate::setEditorData(editor, index);
+    }
+
+    void setModelData(QWidget *editor, QAbstractItemModel *model,
+                      const QModelIndex &index) const override
+    {
+        const auto *box = qobject_cast<QComboBox *>(editor);
+        if (!box)
+            QStyledItemDelegate::setModelData(editor, model, index);
+        else if (box->currentIndex() >= 0)
+            model->setData(index, box->currentData());
+    }
+
+private:
+    PropertySpec m_cell;
+};
 
 } // namespace
 
@@ -127,7 +270,11 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
 {
     const PropertyKind kind = spec().kind;
     QStringList headers;
-    if (kind == PropertyKind::NameValues)
+    for (const PropertyColumn &column : spec().columns) {
+        m_table->setItemDelegateForColumn(int(headers.size()), new ColumnDelegate(column, m_table));
+        headers += specText(column.label);
+    }
+    if (headers.isEmpty() && (kind == PropertyKind::NameValues || kind == PropertyKind::StringMap))
         headers = {tr("Name"), tr("Value")};
     else if (kind == PropertyKind::CronJobs)
         headers = {tr("Expression"), tr("Description")};
@@ -172,10 +319,14 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
     });
 }
 
+std::vector<QByteArray> RowsField::keys() const
+{
+    return listKeys(spec());
+}
+
 void RowsField::read(const PropertyTree &properties)
 {
-    const PropertyTree *list = properties.find(spec().key);
-    const Rows wanted = list ? readRows(spec().kind, *list) : Rows();
+    const Rows wanted = readRows(spec(), properties);
     if (wanted == rows())
         return; // Keep an empty row that the user is filling in.
     m_isReading = true;
@@ -190,9 +341,7 @@ void RowsField::read(const PropertyTree &properties)
 
 void RowsField::write(PropertyTree &properties) const
 {
-    if (!properties.find(spec().key))
-        properties.set(spec().key, {});
-    writeRows(spec().kind, *properties.find(spec().key), rows());
+    writeRows(spec(), properties, rows());
 }
 
 RowsField::Rows RowsField::rows() const
@@ -204,8 +353,7 @@ RowsField::Rows RowsField::rows() const
             const QTableWidgetItem *item = m_table->item(row, column);
             texts += item ? item->text() : QString();
         }
-        if (std::any_of(texts.begin(), texts.end(),
-                        [](const QString &text) { return !text.isEmpty(); }))
+        if (texts != blankRow(spec(), m_table->columnCount()))
             rows.push_back(texts);
     }
     return rows;
@@ -216,8 +364,9 @@ void RowsField::addRow()
     m_isReading = true;
     const int row = m_table->rowCount();
     m_table->insertRow(row);
+    const QStringList blank = blankRow(spec(), m_table->columnCount());
     for (int column = 0; column < m_table->columnCount(); ++column)
-        m_table->setItem(row, column, new QTableWidgetItem);
+        m_table->setItem(row, column, new QTableWidgetItem(blank[column]));
     m_isReading = false;
     fitHeight();
     m_table->setCurrentCell(row, 0);

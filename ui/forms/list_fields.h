@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 class LinkButton;
 
-/// A table editor for list properties: name-value pairs, strings, numbers or cron jobs, depending
+/// A table editor for list properties: name-value pairs, strings, numbers or records, depending
 /// on the spec's kind. Empty rows are not written. It accepts any text; PropertyForm validates it
 /// and shows errors. UI thread only.
 class RowsField : public PropertyField
@@ -20,6 +20,7 @@ public:
     using Rows = std::vector<QStringList>; ///< One string per column.
 
     RowsField(PropertySpec spec, QWidget *parent);
+    std::vector<QByteArray> keys() const override;
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
     bool isWide() const override { return true; }

@@ -26,7 +26,7 @@ struct PropertyCheckTr
 
 bool isTemplate(const PropertySpec &spec, const QByteArray &value)
 {
-    return spec.use == PropertyUse::Template && value.contains("${");
+    return spec.use == PropertyUse::Template && hasVariable(value);
 }
 
 QString orVariable(const PropertySpec &spec)
@@ -120,11 +120,6 @@ QString specText(const QString &text)
                           : QCoreApplication::translate("PropertySpec", text.toUtf8().constData());
 }
 
-QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties)
-{
-    return properties.value(spec.key, spec.defaultValue);
-}
-
 std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyTree &properties)
 {
     const QByteArray value = propertyValue(spec, properties);
@@ -139,11 +134,9 @@ std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyT
     case PropertyKind::CronJobs: return cronProblem(spec, properties);
     case PropertyKind::WeekDays: return weekDaysProblem(spec, properties);
     case PropertyKind::NumberList: return numberListProblem(spec, properties);
-    case PropertyKind::NameValues:
-    case PropertyKind::TextList: return std::nullopt;
     default: break;
     }
-    if (!problem && spec.validate)
+    if (!problem && spec.validate && !isListKind(spec.kind))
         problem = spec.validate(value);
     return problem ? std::optional(specText(*problem)) : std::nullopt;
 }
@@ -173,7 +166,10 @@ QString acceptedText(const PropertySpec &spec)
     case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;
     case PropertyKind::HostName: accepted += PropertyCheckTr::tr("a host name or address"); break;
     case PropertyKind::Folder: accepted += PropertyCheckTr::tr("a directory path"); break;
+    case PropertyKind::File: accepted += PropertyCheckTr::tr("a file path"); break;
     case PropertyKind::Flag: accepted += PropertyCheckTr::tr("on, off"); break;
+    case PropertyKind::ElementChoice:
+    case PropertyKind::ChoiceSet:
     case PropertyKind::Choice:
         for (const PropertyChoice &choice : spec.choices)
             accepted += specText(choice.label);
@@ -183,7 +179,10 @@ QString acceptedText(const PropertySpec &spec)
     case PropertyKind::CronJobs: accepted += PropertyCheckTr::tr("cron expressions"); break;
     case PropertyKind::Channel: accepted += PropertyCheckTr::tr("a channel, or none"); break;
     case PropertyKind::WeekDays: accepted += PropertyCheckTr::tr("days"); break;
+    case PropertyKind::StringMap:
     case PropertyKind::NameValues: accepted += PropertyCheckTr::tr("names and values"); break;
+    case PropertyKind::Hidden:
+    case PropertyKind::Records:
     case PropertyKind::Text:
     case PropertyKind::MultiLine:
     case PropertyKind::Password:
@@ -216,10 +215,7 @@ QString briefText(const PropertySpec &spec, const PropertyTree &properties)
 {
     const PropertyTree *element = properties.find(spec.key);
     const QString label = specText(spec.label);
-    const bool isList = spec.kind == PropertyKind::NameValues || spec.kind == PropertyKind::TextList
-        || spec.kind == PropertyKind::NumberList || spec.kind == PropertyKind::CronJobs
-        || spec.kind == PropertyKind::WeekDays;
-    if (isList) {
+    if (isListKind(spec.kind)) {
         const size_t count = element ? element->children.size() : 0;
         return count == 0 ? PropertyCheckTr::tr("%1: none").arg(label)
                           : u"%1: %2"_s.arg(label).arg(count);

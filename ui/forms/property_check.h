@@ -7,6 +7,7 @@
 
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
 
 namespace millrace::ui {
@@ -22,12 +23,10 @@ struct PropertyProblem
 /// unchanged.
 QString specText(const QString &text);
 
-/// Returns the property's value, or its default if it is missing.
-QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties);
 /// Returns an error message if the property's value is invalid. Ports must be 1 to 65535 (or 0 if
 /// that is the default), numbers must be integers, and choices must be listed in `spec`. Cron lists
 /// must be non-empty and parse, and at least one weekday must be active. Values other than lists
-/// must also pass `spec.validate`. A template that contains `${` is always accepted.
+/// must also pass `spec.validate`. A template that has a variable is always accepted.
 std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyTree &properties);
 /// Returns the problems of all shown properties, in the order of `specs`.
 std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs,

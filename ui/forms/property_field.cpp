@@ -86,6 +86,9 @@ PropertyField *makePropertyField(const PropertySpec &spec,
     }
     switch (spec.kind) {
     case PropertyKind::Flag: return new FlagField(spec, parent);
+    case PropertyKind::Hidden: break;
+    case PropertyKind::ChoiceSet: return new ChoiceSetField(spec, parent);
+    case PropertyKind::ElementChoice:
     case PropertyKind::Choice: return new ChoiceField(spec, parent);
     case PropertyKind::Channel: return new ChannelField(spec, channels, parent);
     case PropertyKind::Encoding: return new EncodingField(spec, parent);
@@ -93,6 +96,8 @@ PropertyField *makePropertyField(const PropertySpec &spec,
     case PropertyKind::MultiLine: return new MultiLineField(spec, parent);
     case PropertyKind::Script: return new ScriptField(spec, parent);
     case PropertyKind::NameValues:
+    case PropertyKind::StringMap:
+    case PropertyKind::Records:
     case PropertyKind::TextList:
     case PropertyKind::NumberList:
     case PropertyKind::CronJobs: return new RowsField(spec, parent);
@@ -105,6 +110,7 @@ PropertyField *makePropertyField(const PropertySpec &spec,
     case PropertyKind::Port:
     case PropertyKind::HostName:
     case PropertyKind::Folder:
+    case PropertyKind::File:
     case PropertyKind::Duration: return new LineField(spec, parent);
     }
     return nullptr;

@@ -58,7 +58,8 @@ private:
 };
 
 /// Creates the field for the kind of `spec`, owned by `parent`. `siblings` are all specs of the
-/// form, for fields that edit two properties. `channels` must outlive the field.
+/// form, for fields that edit two properties. `channels` must outlive the field. Returns null
+/// for a Hidden setting.
 PropertyField *makePropertyField(const PropertySpec &spec,
                                  const std::vector<PropertySpec> &siblings,
                                  const ChannelList &channels, QWidget *parent);

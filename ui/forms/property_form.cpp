@@ -81,6 +81,8 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
         if (std::find(shown.begin(), shown.end(), spec.key) != shown.end())
             continue;
         PropertyField *field = makePropertyField(spec, m_specs, m_channels, &section);
+        if (!field)
+            continue;
         const auto keys = field->keys();
         shown.insert(shown.end(), keys.begin(), keys.end());
         auto *row = new FormRow(field, &section);
@@ -205,11 +207,26 @@ bool PropertyForm::goTo(const QByteArray &key)
     return false;
 }
 
+FormRow *PropertyForm::rowOf(const QByteArray &key) const
+{
+    const auto found = std::ranges::find_if(m_rows, [&key](const FormRow *row) {
+        return std::ranges::count(row->field()->keys(), key) > 0;
+    });
+    return found == m_rows.end() ? nullptr : *found;
+}
+
 PropertyField *PropertyForm::field(const QByteArray &key) const
 {
-    const auto found = std::find_if(m_rows.begin(), m_rows.end(),
-                                    [&](const FormRow *row) { return row->spec().key == key; });
-    return found == m_rows.end() ? nullptr : (*found)->field();
+    const FormRow *row = rowOf(key);
+    return row ? row->field() : nullptr;
+}
+
+void PropertyForm::addBelow(const QByteArray &key, QWidget *widget)
+{
+    FormRow *row = rowOf(key);
+    Q_ASSERT(row);
+    row->addBelow(widget);
+    chain();
 }
 
 bool PropertyForm::insertVariable(const QString &text)

@@ -43,6 +43,8 @@ public:
     bool goTo(const QByteArray &key);
     /// Returns the field for `key`, or null.
     PropertyField *field(const QByteArray &key) const;
+    /// Places `widget` under the field for `key`, which must exist. The next show() deletes it.
+    void addBelow(const QByteArray &key, QWidget *widget);
     /// Returns the field that last had the focus, or null.
     PropertyField *currentField() const { return m_current; }
     /// Inserts `text` into the current field. Returns false if that is not a template.
@@ -67,6 +69,7 @@ protected:
 
 private:
     void addRows(FormSection &section, const FormGroup &group);
+    FormRow *rowOf(const QByteArray &key) const;
     void commitEdit(FormRow &row); ///< Applies the user's edit to the document.
     void check(FormRow &row); ///< Updates the row's error message.
     void refresh(); ///< Reloads the fields from the document.

@@ -2,6 +2,7 @@
 #include "ui/forms/text_fields.h"
 
 #include "engine/base/literals.h"
+#include "ui/forms/template_highlighter.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -98,12 +99,14 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
         auto *unit = new QLabel(tr("ms"), this);
         unit->setForegroundRole(QPalette::PlaceholderText);
         layout->addWidget(unit);
-    } else if (kind == PropertyKind::Folder) {
+    } else if (kind == PropertyKind::Folder || kind == PropertyKind::File) {
+        const QString title = kind == PropertyKind::File ? tr("Choose a file")
+                                                         : tr("Choose a folder");
         auto *choose = new QToolButton(this);
         choose->setIcon(icon(u"folder"_s));
-        choose->setToolTip(tr("Choose a folder"));
-        adopt(choose, u"choose"_s, tr("Choose a folder"));
-        connect(choose, &QToolButton::clicked, this, &LineField::chooseFolder);
+        choose->setToolTip(title);
+        adopt(choose, u"choose"_s, title);
+        connect(choose, &QToolButton::clicked, this, [this, title] { choosePath(title); });
         layout->addWidget(choose);
     }
     if (!isWide())
@@ -113,7 +116,8 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
 
 bool LineField::isWide() const
 {
-    return spec().kind == PropertyKind::Text || spec().kind == PropertyKind::Folder;
+    return spec().kind == PropertyKind::Text || spec().kind == PropertyKind::Folder
+        || spec().kind == PropertyKind::File;
 }
 
 void LineField::read(const PropertyTree &properties)
@@ -137,14 +141,15 @@ bool LineField::insertVariable(const QString &text)
     return true;
 }
 
-void LineField::chooseFolder()
+void LineField::choosePath(const QString &title)
 {
-    auto *dialog = new QFileDialog(this, tr("Choose a folder"), m_line->text());
+    auto *dialog = new QFileDialog(this, title, m_line->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
-    dialog->setOption(QFileDialog::ShowDirsOnly);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &folder) {
-        m_line->setText(folder);
+    const bool isFolder = spec().kind == PropertyKind::Folder;
+    dialog->setFileMode(isFolder ? QFileDialog::Directory : QFileDialog::ExistingFile);
+    dialog->setOption(QFileDialog::ShowDirsOnly, isFolder);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
+        m_line->setText(path);
         Q_EMIT edited();
         Q_EMIT left();
     });
@@ -158,13 +163,19 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_text, 0, Qt::AlignTop);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    if (spec().use == PropertyUse::Literal) { // Prose can be wrapped.
+    if (spec().syntax != PropertySyntax::Plain) {
+        new TemplateHighlighter(*m_text, spec().syntax);
+    } else if (spec().use == PropertyUse::Literal) { // Prose can be wrapped.
         m_text->setLineWrapMode(QPlainTextEdit::WidgetWidth);
         m_text->setFont(font());
     }
     adopt(m_text);
     fitHeight();
     connect(m_text, &QPlainTextEdit::textChanged, this, [this] {
+        const QString text = m_text->toPlainText();
+        if (text == m_lastText)
+            return;
+        m_lastText = text;
         fitHeight();
         Q_EMIT edited();
     });
@@ -180,6 +191,7 @@ void MultiLineField::read(const PropertyTree &properties)
     const QSignalBlocker blocker(m_text);
     const int caret = m_text->textCursor().position();
     m_text->setPlainText(text);
+    m_lastText = m_text->toPlainText();
     QTextCursor cursor = m_text->textCursor();
     cursor.setPosition(std::min(caret, int(text.size())));
     m_text->setTextCursor(cursor);

@@ -12,7 +12,7 @@ class QPlainTextEdit;
 
 namespace millrace::ui {
 
-/// A single-line editor for text, numbers, ports, passwords, durations and folders.
+/// A single-line editor for text, numbers, ports, passwords, durations and paths.
 class LineField : public PropertyField
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ public:
     bool insertVariable(const QString &text) override;
 
 private:
-    void chooseFolder();
+    void choosePath(const QString &title);
 
     QLineEdit *m_line;
 };
@@ -46,6 +46,7 @@ private:
     void fitHeight();
 
     QPlainTextEdit *m_text;
+    QString m_lastText; ///< Tells edits from highlighting, which emits the same signal.
 };
 
 } // namespace millrace::ui

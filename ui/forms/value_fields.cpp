@@ -77,7 +77,7 @@ ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent)
 
 void ChoiceField::read(const PropertyTree &properties)
 {
-    const QByteArray value = properties.value(spec().key, spec().defaultValue).trimmed();
+    const QByteArray value = propertyValue(spec(), properties).trimmed();
     int row = m_box->findData(value);
     if (row < 0) {
         m_box->addItem(QString::fromUtf8(value), value);
@@ -90,7 +90,45 @@ void ChoiceField::read(const PropertyTree &properties)
 
 void ChoiceField::write(PropertyTree &properties) const
 {
-    properties.set(spec().key, m_box->currentData().toByteArray());
+    setPropertyValue(spec(), properties, m_box->currentData().toByteArray());
+}
+
+ChoiceSetField::ChoiceSetField(PropertySpec fieldSpec, QWidget *parent)
+    : PropertyField(std::move(fieldSpec), parent)
+{
+    QHBoxLayout *layout = rowLayout(this);
+    for (const PropertyChoice &choice : spec().choices) {
+        auto *box = new QCheckBox(specText(choice.label), this);
+        adopt(box, m_boxes.empty() ? QString() : QString::number(m_boxes.size()),
+              u"%1, %2"_s.arg(specText(spec().label), box->text()));
+        connect(box, &QCheckBox::clicked, this, &PropertyField::edited);
+        layout->addWidget(box);
+        m_boxes.push_back(box);
+    }
+    layout->addStretch();
+}
+
+void ChoiceSetField::read(const PropertyTree &properties)
+{
+    QByteArrayList values;
+    if (const PropertyTree *list = properties.find(spec().key)) {
+        for (const PropertyTree &item : list->children)
+            values.append(item.text.trimmed());
+    } else {
+        values = spec().defaultValue.split(',');
+    }
+    for (size_t i = 0; i < m_boxes.size(); ++i)
+        m_boxes[i]->setChecked(values.contains(spec().choices[i].value));
+}
+
+void ChoiceSetField::write(PropertyTree &properties) const
+{
+    QByteArrayList values;
+    for (size_t i = 0; i < m_boxes.size(); ++i) {
+        if (m_boxes[i]->isChecked())
+            values.append(spec().choices[i].value);
+    }
+    setPropertyValue(spec(), properties, values.join(','));
 }
 
 EditableChoiceField::EditableChoiceField(PropertySpec fieldSpec, QWidget *parent)
@@ -208,11 +246,8 @@ void WeekDaysField::read(const PropertyTree &properties)
 
 void WeekDaysField::write(PropertyTree &properties) const
 {
-    if (!properties.find(spec().key))
-        properties.set(spec().key, {});
+    setPropertyValue(spec(), properties, {});
     PropertyTree &list = *properties.find(spec().key);
-    list.text.clear();
-    list.children.assign(8, PropertyTree{"boolean", {}, "false", {}}); // Element 0 is unused.
     for (size_t day = 0; day < 7; ++day) {
         if (m_days->isOn(int(day)))
             list.children[day + 1].text = "true";

@@ -44,6 +44,20 @@ private:
     QComboBox *m_box;
 };
 
+/// One toggle for each of the spec's choices.
+class ChoiceSetField : public PropertyField
+{
+    Q_OBJECT
+
+public:
+    ChoiceSetField(PropertySpec spec, QWidget *parent);
+    void read(const PropertyTree &properties) override;
+    void write(PropertyTree &properties) const override;
+
+private:
+    std::vector<QCheckBox *> m_boxes;
+};
+
 /// A combo box that also accepts free text.
 class EditableChoiceField : public PropertyField
 {

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/connector_action.h"
+
+#include <QDialog>
+
+class QTreeWidget;
+class QTreeWidgetItem;
+
+namespace millrace::ui {
+
+/// Asks the question of a connector action. It can be accepted only once there is an answer, so it
+/// cannot fail. UI thread only.
+class ActionQuestionDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    ActionQuestionDialog(const QString &title, const ActionQuestion &question, QWidget *parent);
+
+    /// Returns the values of the chosen options, in the order of the question.
+    QStringList answer() const;
+
+private:
+    void addOptions(QTreeWidgetItem *parent, const std::vector<ActionOption> &options);
+
+    const ActionQuestion::Kind m_kind;
+    QTreeWidget *m_tree;
+};
+
+} // namespace millrace::ui
