@@ -7,6 +7,13 @@ millrace_add_module(millrace_channel_xml
     SOURCES
         channel_reader.cpp
         channel_writer.cpp
+        message_xml.cpp
+        migration/format_change.cpp
+        migration/migration.cpp
+        migration/property_list.cpp
+        migration/steps.cpp
+        migration/version2.cpp
+        migration/version2_connectors.cpp
         millrace_settings.cpp
         server_configuration.cpp
         workspace_parts.cpp

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -18,7 +19,7 @@ namespace millrace {
 
 namespace {
 
-const QVersionNumber oldestReadable(3, 5, 0);
+const QVersionNumber oldestReadable(3, 5); // Without migration.
 const QVersionNumber newestKnown(4, 5); // major and minor
 // Leaves space for the next ID.
 constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1;
@@ -28,30 +29,10 @@ QString text(const QByteArray &utf8)
     return QString::fromUtf8(utf8);
 }
 
-// The version an element is written in. Before 3.0 it was a child element, and in 3.0.0 itself
-// there was none.
-QVersionNumber versionOf(const PropertyTree &element)
+Error unsupportedVersion(const QString &what, const QString &version)
 {
-    QByteArray version = element.attribute("version");
-    if (version.isEmpty())
-        version = element.value("version");
-    return version.isEmpty() ? QVersionNumber(3, 0, 0)
-                             : QVersionNumber::fromString(text(version.trimmed()));
-}
-
-// Returns the first element whose version is too old, or null. Elements written by third-party
-// plugins are not checked.
-const PropertyTree *firstOutdated(const PropertyTree &element)
-{
-    if (element.name.contains('.') && !element.name.startsWith("com.mirth."))
-        return nullptr;
-    if (!element.attribute("version").isEmpty() && versionOf(element) < oldestReadable)
-        return &element;
-    for (const PropertyTree &child : element.children) {
-        if (const PropertyTree *outdated = firstOutdated(child))
-            return outdated;
-    }
-    return nullptr;
+    return invalid(u"%1 is of version %2, which can't be read. Import it into OIE or a newer "
+                   "Mirth Connect, and export it again"_s.arg(what, version));
 }
 
 // Maps a properties class to its transport name, for files that omit the name.
@@ -216,18 +197,9 @@ std::optional<Error> ChannelReader::check(const PropertyTree &document)
 {
     const QString named = m_channel.name.isEmpty() ? u"The channel"_s
                                                    : u"Channel \"%1\""_s.arg(m_channel.name);
-    const QVersionNumber version = versionOf(document);
-    const auto outdated = [&](const QString &what, const QVersionNumber &elementVersion) {
-        return invalid(u"%1 is of version %2. Files from before %3 can't be read "
-                       "yet: import the file into version %3 or later of "
-                       "the program that wrote it, and export it again"_s.arg(
-                           what, elementVersion.toString(), oldestReadable.toString()));
-    };
+    const QVersionNumber version = declaredVersion(document);
     if (version < oldestReadable)
-        return outdated(named, version);
-    if (const PropertyTree *element = firstOutdated(document))
-        return outdated(u"%1 has an element <%2> that"_s.arg(named, text(element->name)),
-                        versionOf(*element));
+        return unsupportedVersion(named, version.toString());
     if (m_channel.id.isEmpty())
         return invalid(u"%1 has no <id>"_s.arg(named));
     if (m_channel.name.isEmpty())
@@ -421,7 +393,7 @@ private:
     {
         return m_file.channels.empty() && m_file.alerts.empty() && m_file.groups.empty()
             && m_file.tags.empty() && m_file.libraries.empty() && !m_file.configurationMap
-            && !m_file.globalScripts;
+            && !m_file.globalScripts && m_file.templates.empty();
     }
 
     ImportFile m_file;
@@ -431,8 +403,8 @@ private:
 Result<ImportFile> FileReader::read(const PropertyTree &root)
 {
     static const std::set<QByteArray> items{"channelGroup", "alertModel", "channelTag",
-                                            "codeTemplateLibrary"};
-    static const std::set<QByteArray> lists{"list", "channelTags", "codeTemplateLibraries"};
+                                            "codeTemplateLibrary", "codeTemplate"};
+    static const std::set<QByteArray> lists{"list", "set", "channelTags", "codeTemplateLibraries"};
     if (root.name == "channel")
         return readOneChannel(root);
     if (items.contains(root.name)) {
@@ -444,13 +416,16 @@ Result<ImportFile> FileReader::read(const PropertyTree &root)
     } else if (root.name == "map" || root.name == "configurationMap") {
         readMap(root);
     } else if (root.name == "com.webreach.mirth.model.Channel") {
-        return invalid(
-            u"The file is a channel of version 1.x; files from before %1 can't be read yet"_s.arg(
-                oldestReadable.toString()));
+        return unsupportedVersion(u"The channel"_s, u"1.x"_s);
+    } else if (root.name == "connector" || root.name == "filter" || root.name == "transformer") {
+        return invalid(u"A %1 is part of a channel. Import it in the channel's editor, or with "
+                       "import --into CHANNEL"_s.arg(text(root.name)));
+    } else if (root.name == "message") {
+        return invalid(u"Import messages in the message browser, or with import-messages"_s);
     } else {
         return invalid(u"The root element is <%1>, but it must be <channel>, "
                        "<channelGroup>, <list>, <serverConfiguration>, "
-                       "<codeTemplateLibrary>, <alertModel> or <map> (global "
+                       "<codeTemplateLibrary>, <codeTemplate>, <alertModel> or <map> (global "
                        "scripts, or a configuration map)"_s.arg(text(root.name)));
     }
     if (isEmpty() && m_firstError)
@@ -479,6 +454,7 @@ bool FileReader::take(Result<T> item, std::vector<T> &items, const QString &what
         return true;
     }
     m_file.warnings += u"%1 was skipped. %2"_s.arg(what, item.error().message);
+    ++m_file.skipped;
     if (!m_firstError)
         m_firstError = item.error();
     return false;
@@ -494,10 +470,13 @@ void FileReader::readItem(const PropertyTree &tree)
         take(readChannelTag(tree), m_file.tags, u"A tag"_s);
     } else if (tree.name == "codeTemplateLibrary") {
         take(readCodeTemplateLibrary(tree), m_file.libraries, u"A code template library"_s);
+    } else if (tree.name == "codeTemplate") {
+        take(readCodeTemplate(tree), m_file.templates, u"A code template"_s);
     } else if (tree.name == "alertModel") {
         if (take(readAlert(tree), m_file.alerts, u"An alert"_s))
             m_file.warnings += alertProblems(m_file.alerts.back());
     } else {
+        ++m_file.skipped;
         m_file.warnings += u"<%1> is not a channel and was skipped"_s.arg(text(tree.name));
     }
 }
@@ -603,10 +582,14 @@ Result<ReadChannel> readChannel(PropertyTree document)
 
 Result<ImportFile> readChannels(const QByteArray &xml)
 {
-    const Result<PropertyTree> root = readXml(xml);
+    Result<PropertyTree> root = readXml(xml);
     if (!root)
         return root.error();
-    return FileReader().read(*root);
+    const QStringList report = migrateExport(*root);
+    Result<ImportFile> file = FileReader().read(*root);
+    if (file)
+        file->migration = report;
+    return file;
 }
 
 } // namespace millrace

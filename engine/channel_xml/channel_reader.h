@@ -6,7 +6,7 @@
 /// configurations, alerts, global scripts, tags, code template libraries and the configuration map.
 /// See docs/channel_files.md.
 ///
-/// Files of version 3.5.0 and later are supported. A newer version than we know, or a missing
+/// Files of version 2.0 and later are supported. A newer version than we know, or a missing
 /// element, gives a warning, and missing values take their defaults. Connector and step types are
 /// checked at deployment, not here. Unknown elements are preserved in ChannelConfig::document. All
 /// functions are thread-safe.
@@ -31,6 +31,7 @@ struct ImportFile
     std::vector<ChannelGroup> groups;
     std::vector<ChannelTag> tags;
     std::vector<CodeTemplateLibrary> libraries;
+    std::vector<CodeTemplate> templates; ///< Those that are in no library.
     std::optional<ConfigurationMap> configurationMap;
     std::optional<ChannelScripts> globalScripts;
     /// Whether redeploying all channels clears the global map.
@@ -39,13 +40,15 @@ struct ImportFile
     std::optional<std::vector<MetaDataColumn>> newChannelColumns;
     std::optional<MillraceSettings> settings; ///< Only in backups written by Millrace.
     QStringList warnings; ///< Messages for the user that name the channel.
+    QStringList migration; ///< The report of migrateExport().
+    int skipped = 0; ///< The number of unreadable items. Each has a warning.
 };
 
 /// Parses an export file of any supported kind. An unreadable channel is skipped with a warning if
 /// something else in the file is readable.
 ///
 /// Fails with Invalid if the XML is malformed (with line and column), the root element is unknown,
-/// the version is older than 3.5.0, or nothing is readable (with the first reason).
+/// the version is older than 2.0, or nothing is readable (with the first reason).
 Result<ImportFile> readChannels(const QByteArray &xml);
 
 /// A channel and the warnings from reading it.
@@ -55,7 +58,7 @@ struct ReadChannel
     QStringList warnings;
 };
 /// Reads one `<channel>` element, for example from the store or the editor. Fails with Invalid if
-/// it is not a readable channel of a supported version.
+/// it is not a readable channel, or needs migrateExport().
 Result<ReadChannel> readChannel(PropertyTree document);
 
 } // namespace millrace

@@ -8,6 +8,9 @@
 #include "engine/base/result.h"
 #include "engine/model/property_tree.h"
 
+#include <algorithm>
+#include <optional>
+
 namespace millrace {
 
 /// Returns an ErrorCode::Invalid error with the message `text`.
@@ -40,6 +43,38 @@ inline const std::vector<PropertyTree> &childrenOf(const PropertyTree &tree, QBy
     static const std::vector<PropertyTree> none;
     const PropertyTree *found = tree.find(path);
     return found ? found->children : none;
+}
+
+/// Returns an `<entry>` of a map from strings to strings.
+inline PropertyTree mapEntry(const QByteArray &key, const QByteArray &value)
+{
+    return {"entry", {}, {}, {element("string", key), element("string", value)}};
+}
+
+/// Returns the element at `path`. Missing elements are appended to their parents.
+inline PropertyTree &ensureElement(PropertyTree &tree, QByteArrayView path)
+{
+    if (!tree.find(path))
+        tree.set(path, {});
+    return *tree.find(path);
+}
+
+/// Removes and returns the first child with this name, if there is one.
+inline std::optional<PropertyTree> takeChild(PropertyTree &parent, const QByteArray &name)
+{
+    const auto found = std::ranges::find(parent.children, name, &PropertyTree::name);
+    if (found == parent.children.end())
+        return std::nullopt;
+    PropertyTree child = std::move(*found);
+    parent.children.erase(found);
+    return child;
+}
+
+/// Replaces or adds an attribute.
+inline void setAttribute(PropertyTree &tree, const QByteArray &name, const QByteArray &value)
+{
+    std::erase_if(tree.attributes, [&name](const auto &pair) { return pair.first == name; });
+    tree.attributes.emplace_back(name, value);
 }
 
 } // namespace millrace

@@ -11,7 +11,7 @@ namespace {
 
 PropertyTree entry(const QByteArray &key, const QString &value)
 {
-    return {"entry", {}, {}, {element("string", key), element("string", value.toUtf8())}};
+    return mapEntry(key, value.toUtf8());
 }
 
 template<typename T, typename Write>

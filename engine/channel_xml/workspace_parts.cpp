@@ -111,12 +111,15 @@ std::optional<ChannelScripts> readGlobalScripts(const PropertyTree &map)
     ChannelScripts scripts;
     bool found = false;
     for (const PropertyTree &entry : map.children) {
-        if (entry.name != "entry" || entry.children.size() != 2)
+        // A configuration map may have the same keys, but its values are not plain strings.
+        if (entry.name != "entry" || entry.children.size() != 2
+            || !entry.children[1].children.empty())
             return std::nullopt;
         const QString key = trimmedText(entry.children[0]);
         const std::pair<QLatin1String, QString *> known[] = {
             {QLatin1String("Deploy"), &scripts.deploy},
             {QLatin1String("Undeploy"), &scripts.undeploy},
+            {QLatin1String("Shutdown"), &scripts.undeploy}, // Before version 3.1.
             {QLatin1String("Preprocessor"), &scripts.preprocessing},
             {QLatin1String("Postprocessor"), &scripts.postprocessing},
         };

@@ -17,6 +17,9 @@ namespace {
 constexpr char configurationProperty[] = "com.mirth.connect.util.ConfigurationProperty";
 // Wraps a stored document that is not well-formed XML.
 constexpr char unreadDocument[] = "unreadDocument";
+// An attribute of a bundled library that lists the channels it was enabled for on its own server.
+// The list has no effect here, but an export restores it.
+constexpr char importedChannels[] = "importedFor";
 
 PropertyTree versionedElement(const QByteArray &name)
 {
@@ -41,11 +44,53 @@ PropertyTree &emptied(PropertyTree &parent, const QByteArray &name)
     return child;
 }
 
+// The order of a set means nothing, but keeping it spares users a difference in version control.
+void writeSet(PropertyTree &list, const QByteArray &itemName, std::set<QString> items,
+              const std::vector<QString> &order)
+{
+    list.children.clear();
+    for (const QString &item : order) {
+        if (items.erase(item) > 0)
+            list.children.push_back(element(itemName, item.toUtf8()));
+    }
+    for (const QString &item : items)
+        list.children.push_back(element(itemName, item.toUtf8()));
+}
+
 void writeIds(PropertyTree &parent, const QByteArray &name, const std::set<ChannelId> &ids)
 {
-    PropertyTree &list = emptied(parent, name);
-    for (const ChannelId &id : ids)
-        list.children.push_back(element("string", id.toUtf8()));
+    const auto order = readIds<std::vector<QString>>(parent, name);
+    writeSet(ensureElement(parent, name), "string", ids, order);
+}
+
+void rememberImportedChannels(PropertyTree &library)
+{
+    QByteArray ids;
+    for (const PropertyTree &id : childrenOf(library, "enabledChannelIds"))
+        ids += id.text.trimmed().toPercentEncoding() + ' ';
+    setAttribute(library, importedChannels, ids);
+}
+
+PropertyTree writeBundledLibrary(const CodeTemplateLibrary &library)
+{
+    PropertyTree tree = writeCodeTemplateLibrary(library);
+    const QByteArrayList imported = tree.attribute(importedChannels).split(' ');
+    if (std::erase_if(tree.attributes,
+                      [](const auto &pair) { return pair.first == importedChannels; })
+        == 0)
+        return tree;
+    std::set<ChannelId> ids = library.enabledChannels;
+    if (library.includeNewChannels) // Then only exceptions need to be listed.
+        std::erase_if(ids,
+                      [&](const ChannelId &id) { return !library.disabledChannels.contains(id); });
+    std::vector<ChannelId> order;
+    for (const QByteArray &id : imported) {
+        order.push_back(QString::fromUtf8(QByteArray::fromPercentEncoding(id)));
+        if (!id.isEmpty() && !library.disabledChannels.contains(order.back()))
+            ids.insert(order.back());
+    }
+    writeSet(*tree.child("enabledChannelIds"), "string", std::move(ids), order);
+    return tree;
 }
 
 QByteArray typeName(CodeTemplateType type)
@@ -65,11 +110,11 @@ PropertyTree writeCodeTemplate(const CodeTemplate &codeTemplate)
     tree.set("id", codeTemplate.id.toUtf8());
     tree.set("name", codeTemplate.name.toUtf8());
     tree.set("revision", QByteArray::number(codeTemplate.revision));
-    tree.set("contextSet/delegate", {});
-    PropertyTree &contexts = *tree.find("contextSet/delegate");
-    contexts.children.clear();
+    std::set<QString> contexts;
     for (const CodeContext context : codeTemplate.contexts)
-        contexts.children.push_back(element("contextType", codeContextName(context)));
+        contexts.insert(QString::fromLatin1(codeContextName(context)));
+    const auto order = readIds<std::vector<QString>>(tree, "contextSet/delegate");
+    writeSet(ensureElement(tree, "contextSet/delegate"), "contextType", std::move(contexts), order);
     if (!tree.child("properties")) {
         PropertyTree properties = element("properties");
         properties.attributes = {
@@ -196,6 +241,7 @@ Result<ChannelTag> readChannelTag(const PropertyTree &tree)
     if (tag.id.isEmpty() || tag.name.isEmpty())
         return invalid(u"A tag has no <id> or no <name>"_s);
     tag.channels = readIds<std::set<ChannelId>>(tree, "channelIds");
+    tag.fileOrder = readIds<std::vector<ChannelId>>(tree, "channelIds");
     const auto part = [&tree](const char *path, int defaultValue) {
         return std::clamp(int(tree.number(path, defaultValue)), 0, 255);
     };
@@ -209,7 +255,7 @@ PropertyTree writeChannelTag(const ChannelTag &tag)
     PropertyTree tree = element("channelTag");
     tree.set("id", tag.id.toUtf8());
     tree.set("name", tag.name.toUtf8());
-    writeIds(tree, "channelIds", tag.channels);
+    writeSet(ensureElement(tree, "channelIds"), "string", tag.channels, tag.fileOrder);
     const std::pair<const char *, int> parts[] = {{"red", tag.color.red},
                                                   {"green", tag.color.green},
                                                   {"blue", tag.color.blue},
@@ -271,7 +317,9 @@ PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library)
     tree.set("id", library.id.toUtf8());
     tree.set("name", library.name.toUtf8());
     tree.set("revision", QByteArray::number(library.revision));
-    tree.set("description", library.description.toUtf8());
+    if (!library.description.isEmpty() || tree.child("description")
+        || library.document.name.isEmpty())
+        tree.set("description", library.description.toUtf8());
     tree.set("includeNewChannels", library.includeNewChannels ? "true" : "false");
     writeIds(tree, "enabledChannelIds", library.enabledChannels);
     writeIds(tree, "disabledChannelIds", library.disabledChannels);
@@ -320,12 +368,12 @@ PropertyTree writeConfigurationMap(const QByteArray &elementName, const Configur
 
 namespace {
 
-// Removes the list items for which `take` returns true.
+// Removes the list items for which `take` returns true, and the list if that empties it.
 void takeOut(PropertyTree &parent, const QByteArray &listName,
              const std::function<bool(const PropertyTree &)> &take)
 {
     for (PropertyTree &list : parent.children) {
-        if (list.name != listName)
+        if (list.name != listName || list.children.empty())
             continue;
         std::vector<PropertyTree> left;
         for (PropertyTree &tree : list.children) {
@@ -333,10 +381,10 @@ void takeOut(PropertyTree &parent, const QByteArray &listName,
                 left.push_back(std::move(tree));
         }
         list.children = std::move(left);
+        if (list.children.empty())
+            list.name.clear();
     }
-    std::erase_if(parent.children, [&listName](const PropertyTree &child) {
-        return child.name == listName && child.children.empty();
-    });
+    std::erase_if(parent.children, [](const PropertyTree &child) { return child.name.isEmpty(); });
 }
 
 } // namespace
@@ -360,6 +408,7 @@ BundledParts takeBundledParts(ChannelConfig &channel)
         // another ID. It must not affect other channels.
         const bool isOff = library->disabledChannels.contains(channel.id)
             && !library->enabledChannels.contains(channel.id);
+        rememberImportedChannels(library->document);
         library->enabledChannels.clear();
         if (!isOff)
             library->setEnabledFor(channel.id, true);
@@ -396,7 +445,7 @@ PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLib
     PropertyTree libraryList = element("codeTemplateLibraries");
     for (const CodeTemplateLibrary &library : libraries) {
         if (library.isEnabledFor(channel.id))
-            libraryList.children.push_back(writeCodeTemplateLibrary(library));
+            libraryList.children.push_back(writeBundledLibrary(library));
     }
     PropertyTree tagList = element("channelTags");
     for (const ChannelTag &tag : tagsOf(tags, channel.id))
@@ -411,6 +460,8 @@ PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLib
         if (PropertyTree *unread = exportData.child(list->name))
             std::move(list->children.begin(), list->children.end(),
                       std::back_inserter(unread->children));
+        else if (list == &libraryList && !exportData.children.empty()) // It follows <metadata>.
+            exportData.children.insert(exportData.children.begin() + 1, std::move(*list));
         else
             exportData.children.push_back(std::move(*list));
     }

@@ -51,8 +51,13 @@ struct ChannelTag
     QString name;
     TagColor color;
     std::set<ChannelId> channels;
+    std::vector<ChannelId> fileOrder = {}; ///< The order in which `channels` were read.
 
-    bool operator==(const ChannelTag &) const = default;
+    bool operator==(const ChannelTag &other) const
+    {
+        return id == other.id && name == other.name && color == other.color
+            && channels == other.channels;
+    }
 };
 
 /// A value that all scripts can read with `configurationMap.get(key)`.

@@ -306,8 +306,9 @@ void TestChannelReader::versions_data()
     QTest::newRow("4.5 of a fork") << "4.5.3" << "" << false;
     QTest::newRow("4.6") << "4.6.0" << "" << true;
     QTest::newRow("fork") << "26.6.0" << "" << true;
-    QTest::newRow("3.4") << "3.4.2" << "version 3.4.2" << false;
-    QTest::newRow("none") << "" << "version 3.0.0" << false;
+    QTest::newRow("3.4") << "3.4.2" << "" << false;
+    QTest::newRow("none") << "" << "" << false;
+    QTest::newRow("1.8") << "1.8.2" << "version 1.8.2" << false;
 }
 
 void TestChannelReader::versions()
@@ -359,12 +360,12 @@ void TestChannelReader::backup()
 
 void TestChannelReader::skipsBrokenParts()
 {
-    const QByteArray old = smallChannel("3.3.1").replace("Small", "Old");
+    const QByteArray old = smallChannel("1.8.2").replace("Small", "Old");
     const Result<ImportFile> file = readChannels("<list>" + old + smallChannel() + "</list>");
     QVERIFY(file.ok());
     QCOMPARE(file->channels.size(), size_t(1));
-    QVERIFY(mentions(file->warnings, "\"Old\" is of version 3.3.1"));
-    QVERIFY(reasonOf("<list>" + old + "</list>").contains(QLatin1String("3.3.1")));
+    QVERIFY(mentions(file->warnings, "\"Old\" is of version 1.8.2"));
+    QVERIFY(reasonOf("<list>" + old + "</list>").contains(QLatin1String("1.8.2")));
 }
 
 void TestChannelReader::refuses_data()
@@ -396,8 +397,6 @@ void TestChannelReader::refuses_data()
     row("no source", "<channel version=\"4.5.2\"><id>a</id><name>b</name></channel>",
         "<sourceConnector>");
     row("no channel", "<list></list>", "nothing in the file");
-    row("old element", smallChannel("4.0.0", "<properties version=\"3.4.0\"/>"),
-        "<properties> that is of version 3.4.0");
     row("same id twice", smallChannel("4.5.2", twice), "metaDataId 1");
     row("the largest id",
         smallChannel("4.5.2", QByteArray(twice).replace("Id>1<", "Id>2147483647<")), "metaDataId");

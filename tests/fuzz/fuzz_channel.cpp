@@ -2,11 +2,14 @@
 // Fuzzes the import of channel files and other exports.
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/message_xml.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "tests/fuzz/fuzz_main.h"
 
 void millrace::fuzz::run(const QByteArray &input)
 {
+    if (const Result<MessageDocument> exported = messageFromXml(input))
+        require(exported->message.connectorMessages.front().isSource());
     const Result<ImportFile> file = readChannels(input);
     if (!file)
         return;

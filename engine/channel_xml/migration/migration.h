@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/property_tree.h"
+
+#include <QStringList>
+#include <QVersionNumber>
+
+namespace millrace {
+
+/// Returns the version that `tree` declares, or a null version. Thread-safe.
+QVersionNumber declaredVersion(const PropertyTree &tree);
+
+/// Converts the parts of an export that versions 2.0 to 3.4 wrote to the current format, keeping
+/// their behavior. Older and newer parts are left unchanged. See docs/migration.md.
+///
+/// Returns the migration report, which is empty if nothing was converted and quotes no setting's
+/// value. Cannot fail: malformed values are carried over for validation to refuse. Reentrant.
+QStringList migrateExport(PropertyTree &root);
+
+} // namespace millrace

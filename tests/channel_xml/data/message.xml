@@ -1,0 +1,58 @@
+<message>
+  <messageId>41</messageId>
+  <channelId>elsewhere</channelId>
+  <receivedDate><time>1767225600000</time></receivedDate>
+  <processed>true</processed>
+  <attachments>
+    <attachment><id>a1</id><content>YWJj</content><type>text/plain</type></attachment>
+  </attachments>
+  <connectorMessages class="linked-hash-map">
+    <entry>
+      <int>0</int>
+      <connectorMessage>
+        <metaDataId>0</metaDataId>
+        <connectorName>Source</connectorName>
+        <status>TRANSFORMED</status>
+        <raw>
+          <encrypted>false</encrypted>
+          <content>MSH|^~\&amp;|A&#xd;PID|1</content>
+          <dataType>HL7V2</dataType>
+        </raw>
+        <sourceMapContent>
+          <content class="java.util.Collections$UnmodifiableMap">
+            <m>
+              <entry><string>destinationSet</string><linked-hash-set><int>1</int></linked-hash-set></entry>
+            </m>
+          </content>
+        </sourceMapContent>
+      </connectorMessage>
+    </entry>
+    <entry>
+      <int>1</int>
+      <connectorMessage>
+        <metaDataId>1</metaDataId>
+        <connectorName>Lab</connectorName>
+        <status>SENT</status>
+        <sent>
+          <content>&lt;properties>&lt;host>http://ann:hunter2@lab.test/&lt;/host>&lt;password>hunter2&lt;/password>
+&lt;headers>&lt;entry>&lt;string>Authorization&lt;/string>&lt;list>&lt;string>hunter2&lt;/string>&lt;/list>&lt;/entry>&lt;/headers>&lt;/properties></content>
+        </sent>
+        <response>
+          <content>&lt;response>&lt;status>SENT&lt;/status>&lt;message>accepted&lt;/message>&lt;/response></content>
+        </response>
+        <responseMapContent>
+          <content class="map">
+            <entry>
+              <string>d1</string>
+              <response>
+                <status>SENT</status>
+                <message>accepted
+</message>
+              </response>
+            </entry>
+          </content>
+        </responseMapContent>
+      </connectorMessage>
+    </entry>
+  </connectorMessages>
+</message>
