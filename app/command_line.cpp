@@ -211,7 +211,10 @@ void CommandParser::addChannelCommands()
     add("status", "Print channel states and lifetime statistics")
         .flag("--threads", "Print the engine's threads instead");
     add("import", "Import channels, alerts, scripts or code templates", fileList)
-        .flag("--replace", "Replace channels that have the same ID")
+        .flag("--replace", "Replace channels that have the same ID, or existing parts")
+        .option("--into", "NAME", "Import connectors, filters or transformers into this channel")
+        .option("--destination", "N", "With --into: the destination that gets the steps")
+        .flag("--response", "With --destination: import as its response transformer")
         .option("--accept", "PART",
                 "Apply changes that affect other channels: code-templates, global-scripts, "
                 "configuration-map, alerts, settings, pruner, all of these, or "

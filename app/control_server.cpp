@@ -209,6 +209,7 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                           {u"channels"_s,
                            QJsonArray::fromStringList(
                                QStringList(outcome->channels.begin(), outcome->channels.end()))},
+                          {u"skipped"_s, outcome->skipped},
                           {u"warnings"_s, QJsonArray::fromStringList(importWarnings(*outcome))}}));
                   });
     } else if (command == QLatin1String("alert")) {

@@ -120,7 +120,7 @@ QJsonObject serverEventJson(const ServerEvent &event)
 
 QStringList importWarnings(const ImportOutcome &outcome)
 {
-    QStringList warnings = outcome.warnings;
+    QStringList warnings = outcome.migration + outcome.warnings;
     const QString command = outcome.channels.empty() ? u"import"_s : u"import --replace"_s;
     for (const HeldChange &change : outcome.held) {
         warnings << u"held back %1 \"%2\", which can affect other channels. "

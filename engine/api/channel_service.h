@@ -26,6 +26,8 @@ struct ImportOutcome
     bool globalScripts = false;
     QStringList warnings; ///< Includes the reason for each item that was skipped.
     std::vector<HeldChange> held = {}; ///< Import the file again, accepting these, to apply them.
+    QStringList migration = {}; ///< What was converted from an old format, and what to check.
+    int skipped = 0; ///< The number of items that were unreadable or rejected.
 };
 
 /// Lists, saves, validates, imports and exports channels.
@@ -66,9 +68,10 @@ public:
     /// interface, or 65535 if there is none. The port is not reserved.
     virtual QFuture<int> findFreePort(int first) = 0;
 
-    /// Imports an OIE export: channels, groups, alerts, code template libraries, a configuration
-    /// map, global scripts or a backup. Items with the same ID are replaced. Fails with Invalid if
-    /// the file is malformed (giving line and column) or all of its items are rejected.
+    /// Imports an OIE export: channels, groups, alerts, code templates or libraries, a
+    /// configuration map, global scripts or a backup. Items with the same ID are replaced. Fails
+    /// with Invalid if the file is malformed (giving line and column) or all of its items are
+    /// rejected.
     ///
     /// Use this only for XML that the user created or asked to deploy. It holds back nothing but
     /// wider script permissions.

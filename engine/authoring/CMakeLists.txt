@@ -9,6 +9,7 @@ millrace_add_module(millrace_authoring
         millrace_script
         millrace_connectors
     SOURCES
+        channel_parts.cpp
         connector_types.cpp
         data_types.cpp
         documents.cpp

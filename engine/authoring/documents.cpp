@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
 
@@ -32,9 +33,33 @@ Result<PropertyTree> readElement(const QByteArray &xml)
     return readXml(xml);
 }
 
+Result<PropertyTree> readExport(const QByteArray &xml, QStringList &report)
+{
+    Result<PropertyTree> root = readXml(xml);
+    if (root)
+        report << migrateExport(*root);
+    return root;
+}
+
+Result<PreparedImport> prepareImport(const QString &fileName, const QByteArray &content)
+{
+    PreparedImport prepared{content, {}};
+    if (fileName.endsWith(u".properties"_s, Qt::CaseInsensitive)) {
+        const Result<ConfigurationMap> map = readConfigurationFile(content);
+        if (!map)
+            return map.error();
+        prepared.xml = writeProperties(writeConfigurationMap("map", *map));
+    } else if (const Result<ImportFile> file = readChannels(content)) {
+        for (const ChannelConfig &channel : file->channels)
+            prepared.channels.emplace(channel.id, channel.name);
+    }
+    return prepared;
+}
+
 Result<std::vector<CodeTemplate>> readCodeTemplates(const QByteArray &xml)
 {
-    const Result<PropertyTree> root = readXml(xml);
+    QStringList report; // Converting a template changes nothing that needs a review.
+    const Result<PropertyTree> root = readExport(xml, report);
     if (!root)
         return root.error();
     std::vector<CodeTemplate> templates;

@@ -565,7 +565,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         const bool isOwn = m_file.settings
             && (part.name == "pluginProperties" || part.name == "serverSettings");
         if (!taken.contains(part.name) && !isOwn && !part.children.empty())
-            leftOut += text(part.name);
+            leftOut += part.name == "serverSettings" ? u"some serverSettings"_s : text(part.name);
     }
     if (!leftOut.isEmpty())
         m_file.warnings +=

@@ -9,6 +9,7 @@
 
 #include "engine/base/log.h"
 #include "engine/channel/metadata_columns.h"
+#include "engine/channel_xml/message_xml.h"
 #include "engine/model/message_document.h"
 
 #include <QDir>
@@ -105,6 +106,17 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
     if (const auto written = writeFileAtomically(path, *content, FileAccess::OwnerOnly); !written)
         return written.error();
     return true;
+}
+
+// Parses a message that OIE exported, or a line that Millrace wrote.
+Result<MessageDocument> parseRecord(const QByteArray &record, const SecretKey &archiveKey)
+{
+    if (record.startsWith('<'))
+        return messageFromXml(record);
+    const Result<QByteArray> plain = archiveKey.decryptText(record);
+    if (!plain)
+        return plain.error();
+    return messageFromDocument(*plain);
 }
 
 // Writes a complete message as one line.
@@ -235,6 +247,12 @@ Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QStrin
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(path, file.errorString())};
+    if (file.peek(4) == "PK\3\4" || file.peek(2) == "\x1f\x8b" || file.peek(3) == "BZh") {
+        outcome.addFailure(0, u"%1 is compressed. Unpack it and import its files."_s.arg(path));
+        return {};
+    }
+    if (file.peek(3) == "\xef\xbb\xbf") // A byte order mark.
+        file.seek(3);
     StorageSettings storage = StorageSettings::forMode(channel.storageMode);
     storage.encryption = channel.encryption;
     const auto failed = [&](qint64 line, const QString &reason) {
@@ -251,14 +269,16 @@ Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QStrin
     };
     // The last batch is committed durably, which also syncs all earlier ones.
     std::optional<std::pair<qint64, WriteBatch>> last;
-    for (qint64 number = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size());
-         ++number) {
-        const QByteArray line = file.readLine().trimmed();
-        if (line.isEmpty())
+    for (qint64 next = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size());) {
+        const qint64 number = next;
+        QByteArray record = file.readLine();
+        if (record.startsWith('<'))
+            record = readMessageLines(record, file);
+        next += record.count('\n');
+        record = record.trimmed();
+        if (record.isEmpty())
             continue;
-        const Result<QByteArray> plain = m_archiveKey.decryptText(line);
-        Result<MessageDocument> document = plain ? messageFromDocument(*plain)
-                                                 : Result<MessageDocument>(plain.error());
+        Result<MessageDocument> document = parseRecord(record, m_archiveKey);
         if (!document) {
             failed(number, document.error().message);
             continue;

@@ -18,6 +18,7 @@
 #include <QDateTime>
 #include <QSet>
 
+#include <algorithm>
 #include <set>
 
 namespace millrace {
@@ -63,6 +64,36 @@ BundledParts takeAllBundledParts(ChannelConfig &config)
     return all;
 }
 
+// Returns the library that has the template already, or else the one that collects new templates.
+CodeTemplateLibrary libraryFor(const CodeTemplate &code,
+                               const std::vector<CodeTemplateLibrary> &known)
+{
+    CodeTemplateLibrary fallback;
+    fallback.id = u"imported-code-templates"_s;
+    fallback.name = u"Imported code templates"_s;
+    for (const CodeTemplateLibrary &library : known) {
+        if (std::ranges::count(library.templates, code.id, &CodeTemplate::id) > 0)
+            return library;
+        if (library.id == fallback.id)
+            fallback = library;
+    }
+    return fallback;
+}
+
+// Wraps single templates in libraries, so that they pass the same review as other code.
+void assignLibraries(ImportFile &file, const std::vector<CodeTemplateLibrary> &known)
+{
+    for (const CodeTemplate &code : file.templates) {
+        CodeTemplateLibrary library = libraryFor(code, known);
+        library.templates = {code};
+        if (library.enabledChannels.empty() && !library.includeNewChannels) {
+            file.warnings << u"The code template \"%1\" is in the library \"%2\", which is not "
+                             "enabled for any channel"_s.arg(code.name, library.name);
+        }
+        mergeLibraries(file.libraries, {library});
+    }
+}
+
 // Code is identified by its text, because a file can claim any ID and revision.
 QString codeDigest(const CodeTemplate &codeTemplate)
 {
@@ -84,10 +115,11 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
                                                 ChannelRepository::Origin origin,
                                                 const ImportParts &accepted)
 {
-    const Result<ImportFile> file = readChannels(xml);
+    Result<ImportFile> file = readChannels(xml);
     if (!file)
         return file.error();
     const std::lock_guard importing(m_importMutex);
+    assignLibraries(*file, m_workspace.libraries());
     const bool isTrusted = origin == ChannelRepository::Origin::User;
     if (const auto tracked = trackUnreviewedCode(*file, accepted); !tracked)
         return tracked.error();
@@ -96,11 +128,14 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
     ImportScreen screen = screenFor(*file, accepted);
     ImportOutcome outcome;
     outcome.warnings = file->warnings;
+    outcome.migration = file->migration;
+    outcome.skipped = file->skipped;
     std::optional<Error> lastError;
     const auto succeeded = [&](const auto &saved) {
         if (!saved) {
             outcome.warnings << u"Left out: "_s + saved.error().message;
             lastError = saved.error();
+            ++outcome.skipped;
         }
         return saved.ok();
     };

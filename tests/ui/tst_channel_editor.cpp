@@ -494,6 +494,22 @@ private Q_SLOTS:
                  ->isActive());
     }
 
+    void importsAConnector()
+    {
+        const size_t before = channel().destinations.size();
+        const MetaDataId id = channel().nextMetaDataId;
+        m_page->importConnector(m_workspace->file(u"filter.xml"_s, "<filter><elements/></filter>"));
+        QVERIFY(!m_page->isModified());
+        m_page->importConnector(m_workspace->file(
+            u"connector.xml"_s,
+            writeProperties(*document()->tree().find("destinationConnectors/connector"))));
+        QCOMPARE(channel().destinations.size(), before + 1);
+        QCOMPARE(channel().destinations.back().name, channel().destinations.front().name + u" 2"_s);
+        QCOMPARE(destinations()->current(), id);
+        m_page->undoStack()->undo();
+        QCOMPARE(channel().destinations.size(), before);
+    }
+
     void keysOfTheTableDoNothingElsewhere()
     {
         for (const QAction *action : m_page->actions())

@@ -286,6 +286,16 @@ private Q_SLOTS:
         QVERIFY(document == before);
     }
 
+    void disablingAnOldStepUpdatesItsVersion()
+    {
+        PropertyTree document = nested();
+        PropertyTree *old = stepElement(document, transformer, {0});
+        old->attributes = {{"version", "3.5.1"}};
+        std::erase_if(old->children, [](const PropertyTree &one) { return one.name == "enabled"; });
+        setStepEnabled(document, transformer, {0}, false);
+        QCOMPARE(old->attribute("version"), QByteArray("4.5.2"));
+    }
+
     void onlyTheFirstRuleHasNoOperator()
     {
         PropertyTree document = rules(3);

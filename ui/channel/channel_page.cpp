@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/channel_page.h"
 
+#include "engine/authoring/channel_parts.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/property_values.h"
@@ -25,6 +26,8 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
+#include <QFile>
+#include <QFileDialog>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QVBoxLayout>
@@ -82,6 +85,7 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document,
         layout->addWidget(part);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
+    addImportCommand();
     connectParts();
     const ChannelId id = m_document->id();
     m_header->setModified(m_document->isModified());
@@ -252,6 +256,45 @@ void ChannelPage::addDestinationCommands()
         m_destinationCommands += action;
         addAction(action);
     }
+}
+
+void ChannelPage::addImportCommand()
+{
+    auto *action = new QAction(icon(u"import"_s), tr("Import connector…"), this);
+    action->setObjectName(u"page.importConnector"_s);
+    connect(action, &QAction::triggered, this, [this] {
+        const QString fileName = QFileDialog::getOpenFileName(
+            this, tr("Import connector"), {}, tr("XML files (*.xml);;All files (*)"));
+        if (!fileName.isEmpty())
+            importConnector(fileName);
+    });
+    addAction(action);
+}
+
+void ChannelPage::importConnector(const QString &fileName)
+{
+    const auto fail = [this](const QString &reason) {
+        m_bar->show(MessageBar::Kind::Error, tr("The file was not imported."), reason);
+    };
+    QFile file(fileName);
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(file.errorString());
+    m_document->flush();
+    const auto added = authoring::importChannelPart(m_document->channel(), file.readAll(), {});
+    if (!added)
+        return fail(added.error().message);
+    if (!added->isConnector)
+        return fail(tr("To import a filter or transformer, open its editor."));
+    const auto adopt = [&added](PropertyTree &document) { document = added->document; };
+    if (const auto edited = m_document->edit(tr("Import connector"), adopt); !edited)
+        return fail(edited.error().message);
+    const QStringList path = added->connector == sourceMetaDataId
+        ? QStringList{sourceTab}
+        : QStringList{destinationsTab, QString::number(added->connector)};
+    goTo({u"channel"_s, m_document->id(), path});
+    m_bar->show(MessageBar::Kind::Info,
+                added->replaces ? tr("The source connector was replaced.") : tr("Imported."),
+                added->notes.join(u'\n'));
 }
 
 void ChannelPage::enableDestinationCommands()

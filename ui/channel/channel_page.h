@@ -63,6 +63,8 @@ public:
 
     /// Saves the channel and deploys it if saving succeeds.
     void saveAndDeploy();
+    /// Adds an exported destination, or replaces the source, as one undo step.
+    void importConnector(const QString &fileName);
 
 private:
     void addTab(const QString &name, const QString &title);
@@ -75,6 +77,7 @@ private:
     QWidget *makeScripts();
     void openSteps(MetaDataId connector, StepsPart part);
     void addDestinationCommands();
+    void addImportCommand();
     void enableDestinationCommands();
     void showTab(int tab);
     void setBadge(const QString &name, int count);

@@ -375,8 +375,13 @@ StepPath duplicateSteps(PropertyTree &document, const StepList &list,
 void setStepEnabled(PropertyTree &document, const StepList &list, const StepPath &path,
                     bool enabled)
 {
-    if (PropertyTree *step = stepElement(document, list, path))
-        step->set("enabled", enabled ? "true" : "false");
+    PropertyTree *step = stepElement(document, list, path);
+    if (!step)
+        return;
+    // OIE adds this element to steps from before version 3.7, and then rejects the duplicate.
+    if (!step->child("enabled"))
+        step->attributes = {{"version", fileVersion}};
+    step->set("enabled", enabled ? "true" : "false");
 }
 
 void renameStep(PropertyTree &document, const StepList &list, const StepPath &path,

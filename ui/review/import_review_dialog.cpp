@@ -9,6 +9,7 @@
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QLabel>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -118,6 +119,24 @@ void importWithReview(ChannelService &channels, const QString &fileName, const Q
         dialog->open();
     };
     whenReady(parent, channels.importUntrusted(xml, {}), review);
+}
+
+void showMigrationReport(const QStringList &report, QWidget *parent)
+{
+    auto *dialog = new QDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(ImportReviewDialog::tr("Migration report"));
+    dialog->resize(scaled(720, dialog), scaled(420, dialog));
+    auto *text = new QPlainTextEdit(report.join(u"\n\n"_s), dialog);
+    text->setObjectName(u"migrationReport"_s);
+    text->setAccessibleName(dialog->windowTitle());
+    text->setReadOnly(true);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    auto *column = new QVBoxLayout(dialog);
+    column->addWidget(text);
+    column->addWidget(buttons);
+    dialog->open();
 }
 
 } // namespace millrace::ui

@@ -33,4 +33,7 @@ void importWithReview(ChannelService &channels, const QString &fileName, const Q
                       QWidget *parent,
                       const std::function<void(const Result<ImportOutcome> &)> &done);
 
+/// Opens a dialog with the lines of ImportOutcome::migration. UI thread only.
+void showMigrationReport(const QStringList &report, QWidget *parent);
+
 } // namespace millrace::ui

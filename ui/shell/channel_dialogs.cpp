@@ -7,6 +7,7 @@
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/review/import_review_dialog.h"
 #include "ui/shell/send_dialog.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -203,9 +204,14 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         links.push_back(
             {tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
-    const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
-        : !outcome.warnings.isEmpty()                         ? MessageBar::Kind::Warning
-                                                              : MessageBar::Kind::Good;
+    if (!outcome.migration.isEmpty()) {
+        links.push_back({tr("Migration report"), [this, report = outcome.migration] {
+                             showMigrationReport(report, m_window);
+                         }});
+    }
+    const MessageBar::Kind kind = !outcome.problems.isEmpty()         ? MessageBar::Kind::Error
+        : !outcome.warnings.isEmpty() || !outcome.migration.isEmpty() ? MessageBar::Kind::Warning
+                                                                      : MessageBar::Kind::Good;
     m_notice->show(kind, lead, (outcome.problems + outcome.warnings).join(QLatin1Char('\n')),
                    std::move(links));
 }

@@ -27,16 +27,6 @@ bool isChannel(const PropertyTree &element)
     return element.name == "channel" && element.child("sourceConnector");
 }
 
-void findChannels(const PropertyTree &element, std::map<ChannelId, QString> &found)
-{
-    if (isChannel(element)) {
-        found.emplace(element.trimmed("id"), element.trimmed("name"));
-        return;
-    }
-    for (const PropertyTree &child : element.children)
-        findChannels(child, found);
-}
-
 struct NewChannel
 {
     QByteArray id;
@@ -100,7 +90,8 @@ FileKind fileKind(const QByteArray &content)
                                    u"list"_s,
                                    u"serverConfiguration"_s,
                                    u"codeTemplateLibrary"_s,
-                                   u"codeTemplate"_s};
+                                   u"codeTemplate"_s,
+                                   u"alertModel"_s};
     return roots.contains(outline.nodes[1].name) ? FileKind::ChannelFile : FileKind::Message;
 }
 
@@ -123,14 +114,13 @@ void Importer::importFiles(const QStringList &fileNames)
               [this](const Import &examinedImport) { confirmOrProceed(examinedImport); });
 }
 
-// Parse errors are ignored here because the import reports them.
 Importer::Import Importer::examined(Import import)
 {
-    for (File &file : import.files) {
-        if (const auto tree = authoring::readElement(file.content))
-            findChannels(*tree, file.channels);
-        const auto templates = authoring::readCodeTemplates(file.content);
-        file.isLooseTemplates = templates && !templates->empty();
+    for (const File &file : std::exchange(import.files, {})) {
+        if (const auto prepared = authoring::prepareImport(file.name, file.content))
+            import.files.push_back({file.name, prepared->xml, prepared->channels});
+        else
+            import.outcome.problems << u"%1: %2"_s.arg(file.name, prepared.error().message);
     }
     return import;
 }
@@ -201,7 +191,7 @@ Importer::Import Importer::withCopies(Import import, const std::map<ChannelId, Q
         channels[id.toUtf8()] = {QUuid::createUuid().toByteArray(QUuid::WithoutBraces),
                                  name.toUtf8()};
     for (File &file : import.files) {
-        auto tree = authoring::readElement(file.content);
+        auto tree = authoring::readExport(file.content, import.outcome.migration);
         if (!tree)
             continue;
         renumber(*tree, channels);
@@ -218,13 +208,6 @@ void Importer::next(Import import)
     }
     const File file = std::move(import.files.front());
     import.files.erase(import.files.begin());
-    if (file.isLooseTemplates) {
-        import.outcome.problems << tr("%1: to import code templates without a library, open the "
-                                      "Code templates page and select a library.")
-                                       .arg(file.name);
-        next(std::move(import));
-        return;
-    }
     importWithReview(
         m_channelService, file.name, file.content, m_window,
         [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
@@ -234,6 +217,7 @@ void Importer::next(Import import)
                                         result->channels.end());
                 outcome.parts << result->groups << result->libraries << result->tags
                               << result->alerts;
+                outcome.migration << result->migration;
                 if (result->configurationEntries > 0)
                     outcome.parts << tr("Configuration map");
                 if (result->globalScripts)

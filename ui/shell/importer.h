@@ -32,6 +32,7 @@ public:
         std::vector<ChannelId> channels;
         QStringList parts; ///< The names of imported groups, tags, libraries and alerts.
         QStringList warnings; ///< Each names its file.
+        QStringList migration; ///< The reports for old files.
         QStringList problems; ///< Errors, such as "adt.xml: line 3, column 7: ...".
     };
 
@@ -61,7 +62,6 @@ private:
         QString name; ///< Without the directory.
         QByteArray content;
         std::map<ChannelId, QString> channels; ///< The names of the file's channels.
-        bool isLooseTemplates = false; ///< Holds code templates without a library.
     };
     /// The remaining files and the results so far.
     struct Import

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_list_pane.h"
 
+#include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "ui/core/write_file.h"
@@ -430,7 +431,8 @@ void StepListPane::paste()
 void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText,
                            const QString &failure)
 {
-    const Result<PropertyTree> element = authoring::readElement(xml);
+    QStringList report;
+    const Result<PropertyTree> element = authoring::readExport(xml, report);
     Result<std::vector<PropertyTree>> steps = element
         ? stepsIn(*element, m_list.part)
         : Result<std::vector<PropertyTree>>(element.error());
@@ -441,6 +443,8 @@ void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QStr
         return;
     }
     insert(std::move(*steps), to, undoText);
+    if (!report.isEmpty())
+        m_notice->show(MessageBar::Kind::Info, tr("Imported."), report.join(u'\n'));
 }
 
 void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
@@ -468,7 +472,27 @@ void StepListPane::importFile(const QString &fileName)
         m_notice->show(MessageBar::Kind::Error, failure, file.errorString());
         return;
     }
-    takeXml(file.readAll(), insertionPath(), tr("Import steps"), failure);
+    const QByteArray xml = file.readAll();
+    if (!adoptTransformer(xml))
+        takeXml(xml, insertionPath(), tr("Import steps"), failure);
+}
+
+// An empty transformer also takes the file's data types and templates, which its steps rely on.
+bool StepListPane::adoptTransformer(const QByteArray &xml)
+{
+    const Result<PropertyTree> root = authoring::readElement(xml);
+    if (m_list.part == StepPart::Filter || !root || root->name != "transformer")
+        return false;
+    using Stage = authoring::PartTarget::Stage;
+    const Stage stage = m_list.part == StepPart::Transformer ? Stage::Message : Stage::Response;
+    m_document.flush();
+    const auto added = authoring::importChannelPart(m_document.channel(), xml,
+                                                    {m_list.connector, stage});
+    const auto adopt = [&added](PropertyTree &document) { document = added->document; };
+    if (!added || added->replaces || !m_document.edit(tr("Import steps"), adopt))
+        return false;
+    m_notice->show(MessageBar::Kind::Info, tr("Imported."), added->notes.join(u'\n'));
+    return true;
 }
 
 void StepListPane::exportFile(const QString &fileName)

@@ -84,6 +84,7 @@ private:
     void takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText,
                  const QString &failure);
     void chooseImport();
+    bool adoptTransformer(const QByteArray &xml);
     void chooseExport();
     void showMenu(const QPoint &position);
     void placeEmptyState();

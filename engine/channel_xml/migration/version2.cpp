@@ -257,7 +257,8 @@ void convertVersion2Connector(PropertyTree &connector, QStringList &notes)
                                                          QString::fromUtf8(type));
     if (old.flag("useServerSettings")) {
         connector.set("properties/smtpHost", {});
-        notes << u"%1 used the server's mail settings. Enter them in the connector."_s.arg(name);
+        notes << u"%1 used the server's mail settings. Enter the host, encryption and login."_s.arg(
+            name);
     }
     old.finish(*connector.child("properties"), name, notes);
 }
