@@ -258,7 +258,13 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     const Result<QByteArrayList> lines = headerLines(request.headers);
     if (!lines)
         return fail(HttpFailure::InvalidRequest, lines.error());
+    if (request.tls && request.url.left(6).toLower() != "https:") {
+        return fail(
+            HttpFailure::InvalidRequest,
+            {ErrorCode::Invalid, u"TLS is enabled, but the URL does not start with https://"_s});
+    }
     CurlTransfer transfer(*m_session, request.url, "http,https");
+    transfer.setTls(request.tls);
     ResponseCollector collector{transfer, request.maxResponseBytes};
     setRequestOptions(transfer, request);
     transfer.setList(CURLOPT_HTTPHEADER, *lines);

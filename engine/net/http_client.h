@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/net/cancellation.h"
+#include "engine/net/tls.h"
 
 #include <QByteArray>
 
@@ -63,6 +64,7 @@ struct HttpRequest
     std::chrono::milliseconds connectTimeout{0};
     std::chrono::milliseconds idleTimeout{0}; ///< For each period of inactivity once connected.
     qint64 maxResponseBytes = 0;
+    SharedTls tls = {}; ///< If set, the URL and every redirect must use HTTPS.
 };
 
 /// A complete response of any status.
