@@ -453,7 +453,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("change");
         QTest::addColumn<QString>("named");
-        QTest::newRow("server mode") << QByteArray("serverMode=true") << u"serverMode"_s;
+        QTest::newRow("server without a port") << QByteArray("serverMode=true") << u"localPort"_s;
         QTest::newRow("charset") << QByteArray("charsetEncoding=KLINGON") << u"KLINGON"_s;
         QTest::newRow("frame") << QByteArray("transmissionModeProperties/endOfMessageBytes=1")
                                << u"endOfMessageBytes"_s;

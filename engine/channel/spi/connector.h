@@ -59,7 +59,8 @@ public:
 };
 
 /// A connector that sends messages. The channel takes care of templates, retries, queueing and
-/// response transformers.
+/// response transformers. It calls halt() while sends may be running, and stop() once they are
+/// over.
 class DestinationConnector : public Connector
 {
 public:

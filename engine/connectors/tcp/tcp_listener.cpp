@@ -7,7 +7,9 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/frame_source.h"
+#include "engine/connectors/tcp/tcp_connect.h"
 #include "engine/connectors/tcp/tcp_settings.h"
+#include "engine/connectors/tls_properties.h"
 
 #include <QScopeGuard>
 
@@ -113,6 +115,10 @@ ConnectorType TcpListener::descriptor()
     type.sourceMapKeys = QStringList{u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s,
                                      u"remotePort"_s};
     type.createSource = create;
+    type.addAction(testConnectionAction("remotePort"), [](const ActionRequest &request) {
+        return testTcpConnection(request, "listenerConnectorProperties/host");
+    });
+    addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
     return type;
 }
 
@@ -319,7 +325,18 @@ Result<void> TcpListener::start()
     const std::lock_guard lock(m_lifecycle);
     m_stop.reset();
     m_abort.reset();
-    if (m_settings.mode == TcpListenerSettings::Mode::Client) {
+    const bool isClient = m_settings.mode == TcpListenerSettings::Mode::Client;
+    const Result<SharedTls> tls = loadTls(context(), isClient ? TlsRole::Client : TlsRole::Server);
+    if (!tls)
+        return tls.error();
+    m_tls = *tls;
+    if (m_settings.replyOn != TcpListenerSettings::ReplyOn::SameConnection) {
+        const Result<SharedTls> replyTls = loadTls(context(), TlsRole::Client);
+        if (!replyTls)
+            return replyTls.error();
+        m_replyTls = *replyTls;
+    }
+    if (isClient) {
         m_acceptor = std::thread([this] { keepConnected(); });
     } else {
         Result<Socket> listening = Socket::listenOn(m_settings.host, m_settings.port);
@@ -407,9 +424,9 @@ void TcpListener::keepConnected()
 {
     const ThreadName name(threadName("TCP Receiver"));
     while (!m_stop.isRaised()) {
-        Result<Socket> socket = Socket::connectTo(m_settings.remoteHost, m_settings.remotePort,
-                                                  m_settings.host, m_settings.port,
-                                                  m_settings.receiveTimeout, m_stop);
+        Result<Socket> socket = openTcpConnection(
+            {{m_settings.remoteHost, m_settings.remotePort}, {m_settings.host, m_settings.port}},
+            m_tls, TcpTraffic::TwoWay, m_settings.receiveTimeout, m_stop);
         if (socket) {
             ++m_connections;
             serve(std::move(socket).value());
@@ -433,11 +450,22 @@ void TcpListener::serve(Socket socket)
         const std::lock_guard lock(m_openMutex);
         std::erase(m_open, &connection);
     });
+    if (m_settings.mode == TcpListenerSettings::Mode::Server && !acceptTls(connection))
+        return;
     context().connectionChanged(ConnectionState::Connected, connection.peer.text());
     closed(connection,
            context().splitting() == Splitting::Connections ? readBatches(connection)
                                                            : readFrames(connection));
     connection.socket.finishSending();
+}
+
+// A connection counts as silent during its handshake, so a stalled one can be evicted.
+bool TcpListener::acceptTls(Connection &connection)
+{
+    const Result<void> secured = connection.socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop);
+    if (!secured && secured.error().code != ErrorCode::NotFound && !m_stop.isRaised())
+        failed(connection.peer.text(), secured.error().message);
+    return secured.ok();
 }
 
 SocketOutcome TcpListener::readFrames(Connection &connection)
@@ -605,7 +633,7 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
 QString TcpListener::reply(Connection &connection, const QByteArray &message)
 {
     if (m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection)
-        return replyOnNewConnection(message, m_abort);
+        return replyOnNewConnection(message, m_replyTls, m_abort);
     return send(connection.socket, message, m_abort);
 }
 
@@ -620,16 +648,19 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
     }
     StopSignal abortSignal; // m_abort is valid only while the listener runs.
     const std::stop_callback whenHalted(halted, [&abortSignal] { abortSignal.raise(); });
-    const QString error = replyOnNewConnection(response.message, abortSignal);
+    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
+    const QString error = tls ? replyOnNewConnection(response.message, *tls, abortSignal)
+                              : tls.error().message;
     if (!error.isEmpty())
         failed(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), error);
     return {true, error};
 }
 
-QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal)
+QString TcpListener::replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
+                                          const StopSignal &abortSignal)
 {
-    Result<Socket> socket = Socket::connectTo(m_settings.replyHost, m_settings.replyPort, {}, 0,
-                                              replyStall, abortSignal);
+    Result<Socket> socket = openTcpConnection({{m_settings.replyHost, m_settings.replyPort}, {}},
+                                              tls, TcpTraffic::SendOnly, replyStall, abortSignal);
     if (!socket) {
         return u"the reply could not be sent to %1: %2"_s.arg(
             SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(),
@@ -637,6 +668,8 @@ QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopS
     }
     const QString error = send(*socket, message, abortSignal);
     socket->finishSending();
+    if (tls && error.isEmpty())
+        awaitTlsClose(*socket, replyStall, abortSignal);
     return error;
 }
 

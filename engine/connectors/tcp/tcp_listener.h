@@ -48,9 +48,9 @@ struct TcpListenerSettings
 /// which keeps the connection's messages in order. In client mode it opens a single connection and
 /// reconnects when that ends.
 ///
-/// start() fails if the port cannot be opened. An oversized frame or a message that cannot be
-/// stored is reported and closes the connection without a reply. halt() may be called from any
-/// thread, even while stop() is waiting.
+/// start() fails if the port or a certificate cannot be opened. An oversized frame or a message
+/// that cannot be stored is reported and closes the connection without a reply. halt() may be
+/// called from any thread, even while stop() is waiting.
 class TcpListener : public SourceConnector
 {
 public:
@@ -81,6 +81,7 @@ private:
     bool evictSilentConnection();
     void keepConnected();
     void serve(Socket socket);
+    bool acceptTls(Connection &connection);
     SocketOutcome readFrames(Connection &connection);
     SocketOutcome readBatches(Connection &connection);
     SocketOutcome receive(Connection &connection);
@@ -91,7 +92,8 @@ private:
     Next deliver(Connection &connection, const DispatchResult &result);
     RawMessage envelope(const Connection &connection) const;
     QString reply(Connection &connection, const QByteArray &message);
-    QString replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal);
+    QString replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
+                                 const StopSignal &abortSignal);
     QString send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal);
     void closed(Connection &connection, SocketOutcome outcome);
     void failed(const QString &peer, const QString &why, ErrorCode code = ErrorCode::Io);
@@ -100,10 +102,12 @@ private:
     const TcpListenerSettings m_settings;
     const Charset m_charset;
 
-    /// Held while starting and stopping. Guards the next three members, which the acceptor thread
+    /// Held while starting and stopping. Guards the next five members, which the acceptor thread
     /// also uses while it runs.
     std::mutex m_lifecycle;
     std::unique_ptr<Socket> m_listening;
+    SharedTls m_tls;
+    SharedTls m_replyTls; ///< For replies on a new connection.
     std::thread m_acceptor;
     std::unique_ptr<WorkerPool> m_pool; ///< The receiving threads.
 

@@ -6,7 +6,9 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tcp/tcp_connect.h"
 #include "engine/connectors/tcp/tcp_settings.h"
+#include "engine/connectors/tls_properties.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 
@@ -67,15 +69,18 @@ Result<ConnectionKey> readKey(const PropertyTree &properties)
     return key;
 }
 
+QString senderAddress(const PropertyTree &properties)
+{
+    return properties.flag("serverMode", false)
+        ? hostAndPort(properties, "localAddress", "localPort")
+        : hostAndPort(properties, "remoteAddress", "remotePort");
+}
+
 } // namespace
 
 Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties,
                                                   qint64 maxFrameBytes)
 {
-    if (properties.flag("serverMode", false))
-        return Error{ErrorCode::Invalid,
-                     u"serverMode is true, but only false (the sender connects to "
-                     "the peer) is supported"_s};
     const Result<FrameFormat> frame = readFrameFormat(properties);
     if (!frame)
         return frame.error();
@@ -88,6 +93,17 @@ Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties
             return each->error();
     }
     TcpSenderSettings s;
+    s.serverMode = properties.flag("serverMode", false);
+    if (s.serverMode) {
+        const Result<qint64> maxConnections = readNumber(properties, "maxConnections", 10, 1,
+                                                         100000);
+        if (!maxConnections)
+            return maxConnections.error();
+        s.maxConnections = int(*maxConnections);
+        if (const auto port = readPort(properties, "localPort");
+            !port && !properties.value("localPort").contains('$'))
+            return port.error();
+    }
     s.frame = *frame;
     s.bufferSize = *bufferSize;
     s.sendTimeout = Socket::Timeout(*sendTimeout);
@@ -111,13 +127,15 @@ ConnectorType TcpSender::descriptor()
     type.properties = propertySpecs();
     type.elementClasses = frameElementClasses();
     type.otherSettings = mllpV2Settings();
-    type.summary = [](const PropertyTree &properties) {
-        return hostAndPort(properties, "remoteAddress", "remotePort");
-    };
+    type.summary = senderAddress;
     type.payloadKey = "template";
     type.expectsPayload = true;
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.addAction(testConnectionAction("remotePort"), [](const ActionRequest &request) {
+        return testTcpConnection(request, "localAddress");
+    });
+    addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
     return type;
 }
 
@@ -128,8 +146,9 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .kind = PropertyKind::Choice,
          .defaultValue = "false",
          .label = SpecText::tr("Mode"),
-         .help = SpecText::tr("The sender connects to the peer."),
-         .choices = {{"false", SpecText::tr("Client")}},
+         .help = SpecText::tr("A client connects to the remote host. A server listens on the local "
+                              "port and sends each message to all connected clients."),
+         .choices = {{"false", SpecText::tr("Client")}, {"true", SpecText::tr("Server")}},
          .rank = PropertyRank::Rare},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
@@ -137,6 +156,8 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .label = SpecText::tr("Remote address"),
          .help = SpecText::tr("The host to send messages to."),
          .use = PropertyUse::Template,
+         .shownWhenKey = "serverMode",
+         .shownWhenValues = {"false"},
          .validate = notEmpty},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
@@ -144,30 +165,32 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .label = SpecText::tr("Remote port"),
          .help = SpecText::tr("The port on that host."),
          .use = PropertyUse::Template,
+         .shownWhenKey = "serverMode",
+         .shownWhenValues = {"false"},
          .validate = portOrTemplate},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
          .label = SpecText::tr("Override local binding"),
          .help = SpecText::tr("If off, the operating system chooses the local address and port."),
+         .shownWhenKey = "serverMode",
+         .shownWhenValues = {"false"},
          .rank = PropertyRank::Rare},
         {.key = "localAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "0.0.0.0",
          .label = SpecText::tr("Local address"),
-         .help = SpecText::tr("The local address to connect from."),
+         .help = SpecText::tr("The address to listen on in server mode, or to connect from if the "
+                              "local binding is overridden."),
          .use = PropertyUse::Template,
-         .shownWhenKey = "overrideLocalBinding",
-         .shownWhenValues = {"true"},
          .rank = PropertyRank::Rare},
         {.key = "localPort",
          .kind = PropertyKind::Port,
          .defaultValue = "0",
          .label = SpecText::tr("Local port"),
-         .help = SpecText::tr("The local port to connect from. 0 selects a free port."),
+         .help = SpecText::tr("The port to listen on in server mode, or to connect from if the "
+                              "local binding is overridden. For a client, 0 selects a free port."),
          .use = PropertyUse::Template,
-         .shownWhenKey = "overrideLocalBinding",
-         .shownWhenValues = {"true"},
          .rank = PropertyRank::Rare},
         {.key = "sendTimeout",
          .kind = PropertyKind::Duration,
@@ -198,7 +221,9 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
          .label = SpecText::tr("Keep connection open"),
-         .help = SpecText::tr("If off, a new connection is opened for each message.")},
+         .help = SpecText::tr("If off, a new connection is opened for each message."),
+         .shownWhenKey = "serverMode",
+         .shownWhenValues = {"false"}},
         {.key = "checkRemoteHost",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -249,6 +274,11 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
 
 std::vector<ExternalResource> TcpSender::externalResources(const PropertyTree &properties)
 {
+    if (properties.flag("serverMode", false)) {
+        return {{ExternalResource::Kind::Listens, "localPort",
+                 fixedText(properties, "localAddress", u"0.0.0.0"_s),
+                 fixedPort(properties, "localPort")}};
+    }
     return {{ExternalResource::Kind::Connects, "remoteAddress",
              fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
 }
@@ -272,6 +302,13 @@ TcpSender::TcpSender(ConnectorContext &context, TcpSenderSettings settings, Char
 
 Result<void> TcpSender::start()
 {
+    const Result<SharedTls> tls = loadTls(
+        context(), m_settings.serverMode ? TlsRole::Server : TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    m_tls = *tls;
+    if (m_settings.serverMode)
+        return listen();
     if (m_settings.keepConnectionOpen)
         m_connections.start(m_settings.sendTimeout, [this](const ConnectionKey &key) {
             context().connectionChanged(ConnectionState::Disconnected, key.remote.text());
@@ -279,19 +316,43 @@ Result<void> TcpSender::start()
     return {};
 }
 
+Result<void> TcpSender::listen()
+{
+    PropertyTree address;
+    for (const auto &[key, target] : {std::pair("localAddress", TemplateTarget::Host),
+                                      std::pair("localPort", TemplateTarget::Port)}) {
+        const auto text = context().render(TemplateText(properties().value(key)), target);
+        if (!text)
+            return text.error();
+        address.set(key, *text);
+    }
+    const Result<quint16> port = readPort(address, "localPort");
+    if (!port)
+        return port.error();
+    Result<Socket> listening = Socket::listenOn(address.trimmed("localAddress"), *port);
+    if (!listening)
+        return listening.error();
+    m_clients = std::make_unique<TcpClients>(context(), std::move(*listening), m_tls,
+                                             m_settings.maxConnections);
+    return {};
+}
+
 void TcpSender::stop()
 {
+    m_clients.reset();
     m_connections.stop();
 }
 
 QString TcpSender::endpoint() const
 {
-    return hostAndPort(properties(), "remoteAddress", "remotePort");
+    return senderAddress(properties());
 }
 
 Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    const Result<ConnectionKey> key = readKey(*message.properties);
+    const Result<ConnectionKey> key = m_settings.serverMode
+        ? Result<ConnectionKey>(ConnectionKey{m_clients->address(), {}})
+        : readKey(*message.properties);
     if (!key)
         return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
                        key.error().message);
@@ -308,58 +369,99 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
 
     StopSignal stopSignal;
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });
+    const bool reuses = m_settings.serverMode || m_settings.keepConnectionOpen;
+    const Request request{m_settings.frame.frame(*content),
+                          reuses ? controlIdOf(text, {}) : QByteArray()};
+    Response response = m_settings.serverMode
+        ? sendToClients(*message.message, request, stopSignal, stop)
+        : sendToServer(*key, request, stopSignal);
+    if (response.status == MessageStatus::Sent && !m_settings.ignoreResponse
+        && message.properties->flag("destinationConnectorProperties/validateResponse", true))
+        response.check = ResponseCheck::Validate;
+    return response;
+}
+
+Response TcpSender::sendToServer(const ConnectionKey &key, const Request &request,
+                                 const StopSignal &stop)
+{
     std::optional<PooledConnection> connection;
     if (m_settings.keepConnectionOpen)
         connection = m_connections.take(
-            *key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
+            key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
     if (!connection) {
-        Result<Socket> connected = connect(*key, stopSignal);
+        Result<Socket> connected = connect(key, stop);
         if (!connected)
-            return failure(MessageStatus::Queued, key->remote.text(),
-                           u"Error connecting to "_s + key->remote.text(),
+            return failure(MessageStatus::Queued, key.remote.text(),
+                           u"Error connecting to "_s + key.remote.text(),
                            connected.error().message);
         connection = PooledConnection{std::move(connected).value()};
     }
 
-    const QByteArray controlId = m_settings.keepConnectionOpen ? controlIdOf(text, {})
-                                                               : QByteArray();
-    QByteArrayList &earlierIds = connection->requestIds;
-    earlierIds.removeOne(controlId);
     bool isReusable = false;
-    Response response = exchange(*connection, m_settings.frame.frame(*content), stopSignal,
-                                 isReusable);
-    if (response.status == MessageStatus::Sent && !m_settings.ignoreResponse
-        && message.properties->flag("destinationConnectorProperties/validateResponse", true))
-        response.check = ResponseCheck::Validate;
+    const Response response = exchange(*connection, request, stop, isReusable);
     if (isReusable && m_settings.keepConnectionOpen) {
-        if (!controlId.isEmpty())
-            earlierIds.append(controlId);
-        if (earlierIds.size() > maxRememberedIds)
-            earlierIds.removeFirst();
-        m_connections.put(*key, *std::move(connection));
-    } else {
-        connection->socket.finishSending();
-        context().connectionChanged(ConnectionState::Disconnected, key->remote.text());
+        m_connections.put(key, *std::move(connection));
+        return response;
     }
+    connection->socket.finishSending();
+    if (m_tls && m_settings.ignoreResponse && response.status == MessageStatus::Sent)
+        awaitTlsClose(connection->socket, m_settings.responseTimeout, stop);
+    context().connectionChanged(ConnectionState::Disconnected, key.remote.text());
+    return response;
+}
+
+Response TcpSender::sendToClients(ConnectorMessage &message, const Request &request,
+                                  const StopSignal &stop, std::stop_token token)
+{
+    std::vector<Response> responses;
+    const auto sendToOne = [&](PooledConnection &client) {
+        bool isReusable = false;
+        responses.push_back(exchange(client, request, stop, isReusable));
+        return isReusable;
+    };
+    m_clients->forEach(sendToOne, std::move(token));
+
+    const SocketAddress &address = m_clients->address();
+    const auto sentCount = qint32(
+        std::ranges::count(responses, MessageStatus::Sent, &Response::status));
+    ValueMap &map = message.connectorMap;
+    map.insert(u"allResponses"_s, ValueList(responses.begin(), responses.end()));
+    map.insert(u"localAddress"_s, address.host);
+    map.insert(u"localPort"_s, qint32(address.port));
+    map.insert(u"numberOfClients"_s, qint32(responses.size()));
+    map.insert(u"successfulSends"_s, sentCount);
+    if (responses.empty())
+        return failure(MessageStatus::Queued, address.text(), u"No client is connected"_s);
+
+    // A halt must not make the remaining clients miss the message.
+    const auto queued = std::ranges::find(responses, MessageStatus::Queued, &Response::status);
+    if (queued != responses.end() && (sentCount == 0 || stop.isRaised()))
+        return *queued;
+    if (sentCount == 0)
+        return responses.front();
+    Response response = *std::ranges::find(responses, MessageStatus::Sent, &Response::status);
+    response.statusMessage = u"Message successfully sent to %1 of %2"_s.arg(sentCount).arg(
+        responses.size());
     return response;
 }
 
 Result<Socket> TcpSender::connect(const ConnectionKey &key, const StopSignal &stop)
 {
-    Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host,
-                                              key.local.port, m_settings.responseTimeout, stop);
+    Result<Socket> socket = openTcpConnection(
+        key, m_tls, m_settings.ignoreResponse ? TcpTraffic::SendOnly : TcpTraffic::TwoWay,
+        m_settings.responseTimeout, stop);
     if (socket)
         context().connectionChanged(ConnectionState::Connected, key.remote.text());
     return socket;
 }
 
-Response TcpSender::exchange(PooledConnection &connection, const QByteArray &frame,
+Response TcpSender::exchange(PooledConnection &connection, const Request &request,
                              const StopSignal &stop, bool &isReusable)
 {
     const QString what = u"Error sending message"_s;
     Socket &socket = connection.socket;
     const QString peer = socket.peerAddress().text();
-    switch (socket.send(frame, m_settings.responseTimeout, stop)) {
+    switch (socket.send(request.frame, m_settings.responseTimeout, stop)) {
     case SocketOutcome::Done: break;
     case SocketOutcome::TimedOut:
         return failure(MessageStatus::Queued, peer, what,
@@ -371,11 +473,19 @@ Response TcpSender::exchange(PooledConnection &connection, const QByteArray &fra
     case SocketOutcome::Failed:
         return failure(MessageStatus::Queued, peer, what, socket.errorText());
     }
-    if (!m_settings.ignoreResponse)
-        return receiveReply(connection, stop, isReusable);
-    isReusable = true;
-    Response response;
-    response.statusMessage = u"Message successfully sent."_s;
+    if (m_settings.ignoreResponse) {
+        isReusable = true;
+        Response response;
+        response.statusMessage = u"Message successfully sent."_s;
+        return response;
+    }
+    QByteArrayList &earlierIds = connection.requestIds;
+    earlierIds.removeOne(request.controlId);
+    const Response response = receiveReply(connection, stop, isReusable);
+    if (!request.controlId.isEmpty())
+        earlierIds.append(request.controlId);
+    if (earlierIds.size() > maxRememberedIds)
+        earlierIds.removeFirst();
     return response;
 }
 

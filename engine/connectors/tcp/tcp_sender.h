@@ -3,6 +3,7 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/tcp/frame_codec.h"
+#include "engine/connectors/tcp/tcp_clients.h"
 #include "engine/net/connection_pool.h"
 #include "engine/text/charset.h"
 
@@ -17,6 +18,8 @@ struct TcpSenderSettings
     qint64 bufferSize = 65536;
     Socket::Timeout sendTimeout{5000}; ///< How long an idle connection stays open.
     Socket::Timeout responseTimeout{5000}; ///< For connecting, sending and receiving.
+    bool serverMode = false;
+    int maxConnections = 10; ///< Server mode only.
     bool keepConnectionOpen = false;
     bool ignoreResponse = false;
     bool queueOnResponseTimeout = true;
@@ -33,7 +36,9 @@ struct TcpSenderSettings
 /// Network failures and oversized responses are QUEUED. Invalid Base64 is ERROR, and so is a
 /// response timeout if Queue on Response Timeout is off.
 ///
-/// send() is thread-safe; concurrent sends use separate connections.
+/// In server mode, each message goes to all connected clients and is SENT if one of them took it.
+///
+/// send() is thread-safe. Concurrent sends use separate connections, or take turns in server mode.
 class TcpSender : public DestinationConnector
 {
 public:
@@ -44,6 +49,8 @@ public:
 
     Result<void> start() override;
     void stop() override;
+    /// Leaves the clients of server mode to stop(), because sends may still be using them.
+    void halt() override { m_connections.stop(); }
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
     QString endpoint() const override;
 
@@ -52,8 +59,18 @@ private:
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
+    struct Request
+    {
+        QByteArray frame;
+        QByteArray controlId; ///< Empty unless connections are reused.
+    };
+
+    Result<void> listen();
+    Response sendToServer(const ConnectionKey &key, const Request &request, const StopSignal &stop);
+    Response sendToClients(ConnectorMessage &message, const Request &request,
+                           const StopSignal &stop, std::stop_token token);
     Result<Socket> connect(const ConnectionKey &key, const StopSignal &stop);
-    Response exchange(PooledConnection &connection, const QByteArray &frame, const StopSignal &stop,
+    Response exchange(PooledConnection &connection, const Request &request, const StopSignal &stop,
                       bool &isReusable);
     Response receiveReply(PooledConnection &connection, const StopSignal &stop, bool &isReusable);
     Response failure(MessageStatus status, const QString &peer, const QString &what,
@@ -61,7 +78,9 @@ private:
 
     const TcpSenderSettings m_settings;
     const Charset m_charset;
+    SharedTls m_tls; ///< Constant while started.
     ConnectionPool m_connections;
+    std::unique_ptr<TcpClients> m_clients; ///< Set while started in server mode.
 };
 
 } // namespace millrace

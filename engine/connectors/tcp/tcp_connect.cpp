@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/tcp/tcp_connect.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+
+#include <QDeadlineTimer>
+
+namespace millrace {
+
+namespace {
+
+constexpr Socket::Timeout testConnectionTimeout{10000};
+
+Socket::Timeout finiteTlsTimeout(Socket::Timeout configured)
+{
+    return configured.count() > 0 ? configured : tlsHandshakeTimeout;
+}
+
+} // namespace
+
+Result<Socket> openTcpConnection(const ConnectionKey &key, const SharedTls &tls, TcpTraffic traffic,
+                                 Socket::Timeout timeout, const StopSignal &stop)
+{
+    Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host,
+                                              key.local.port, timeout, stop);
+    if (!socket)
+        return socket;
+    Result<void> secured = socket->startTls(tls, key.remote.host, finiteTlsTimeout(timeout), stop);
+    if (secured && traffic == TcpTraffic::SendOnly)
+        secured = socket->awaitTlsAcceptance(finiteTlsTimeout(timeout), stop);
+    if (!secured)
+        return secured.error();
+    return socket;
+}
+
+void awaitTlsClose(Socket &socket, Socket::Timeout timeout, const StopSignal &stop)
+{
+    const QDeadlineTimer deadline(finiteTlsTimeout(timeout));
+    QByteArray buffer(4096, Qt::Uninitialized);
+    QByteArrayView ignored;
+    while (const qint64 left = deadline.remainingTime()) {
+        if (socket.receive(buffer, ignored, Socket::Timeout(left), stop) != SocketOutcome::Done)
+            return;
+    }
+}
+
+Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArrayView localHostKey)
+{
+    const PropertyTree &properties = request.properties;
+    const Result<quint16> port = readPort(properties, "remotePort");
+    if (!port)
+        return port.error();
+    ConnectionKey key;
+    key.remote = {properties.trimmed("remoteAddress"), *port};
+    if (key.remote.host.isEmpty())
+        return Error{ErrorCode::Invalid, u"remoteAddress is empty"_s};
+    // The local port is left free for the deployed connector.
+    if (properties.flag("overrideLocalBinding", false))
+        key.local.host = properties.trimmed(localHostKey);
+    const Result<SharedTls> tls = loadTls(properties, request.context.limits(), TlsRole::Client);
+    if (!tls)
+        return tls.error();
+
+    StopSignal stop;
+    const std::stop_callback wake(request.stop, [&stop] { stop.raise(); });
+    Result<Socket> socket = openTcpConnection(key, *tls, TcpTraffic::SendOnly,
+                                              testConnectionTimeout, stop);
+    if (!socket) {
+        return Error{
+            socket.error().code,
+            u"Could not connect to %1: %2"_s.arg(key.remote.text(), socket.error().message)};
+    }
+    socket->finishSending();
+    return ActionOutcome{
+        (*tls ? u"Connected to %1 with TLS."_s : u"Connected to %1."_s).arg(key.remote.text())};
+}
+
+} // namespace millrace
