@@ -361,6 +361,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"code-templates", {u"codeTemplates"_s, {}, {}}},
         {"global-scripts", {u"globalScripts"_s, {}, {u"deploy"_s}}},
         {"configuration-map", {u"configurationMap"_s, {}, {}}},
+        {"certificates", {u"certificates"_s, {}, {}}},
         {"settings", {u"settings"_s, {}, {}}},
         {"keys", {u"keys"_s, {}, {}}},
     };

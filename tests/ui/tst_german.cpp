@@ -231,6 +231,7 @@ void tst_German::screens_data()
                                "globalScripts",
                                "codeTemplates",
                                "configurationMap",
+                               "certificates",
                                "settings",
                                "channel/summary",
                                "channel/source",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the Configuration Map and Settings pages.
+// Tests the Certificates, Configuration Map and Settings pages.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -8,6 +8,7 @@
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
 #include "ui/forms/metadata_columns.h"
+#include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_model.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/settings_page.h"
@@ -19,6 +20,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
+#include <QDialog>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -28,6 +30,7 @@
 #include <QTableView>
 #include <QTableWidget>
 #include <QToolButton>
+#include <QTreeWidget>
 
 namespace tst_settings_pages {
 
@@ -43,6 +46,7 @@ class tst_SettingsPages : public QObject
 private Q_SLOTS:
     void init();
     void cleanup();
+    void createsImportsAndRemovesCertificates();
     void modelFollowsTheMap();
     void valuesAreAddedByKey();
     void editsAreUndone();
@@ -89,6 +93,42 @@ void tst_SettingsPages::show(Page &page)
     page.show();
     page.activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&page));
+}
+
+void tst_SettingsPages::createsImportsAndRemovesCertificates()
+{
+    ConfigurationService &service = m_workspace->engine().configuration();
+    CertificatesPage page(service);
+    show(page);
+    auto *table = find<QTreeWidget>(page, "certificateTable");
+    QVERIFY(!find<QAction>(page, "certificates.remove")->isEnabled());
+
+    find<QAction>(page, "certificates.create")->trigger();
+    find<QLineEdit>(page, "certificateHosts")->setText(u"lab.test, a/b"_s);
+    page.findChild<QDialog *>()->accept();
+    QVERIFY(waitForIdle());
+    QVERIFY(page.findChild<ErrorLine *>()->text().contains(u"a/b"_s));
+    find<QLineEdit>(page, "certificateHosts")->setText(u"lab.test, ::1"_s);
+    page.findChild<QDialog *>()->accept();
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->topLevelItemCount(), 1);
+    const CertificateInfo created = service.certificates().front();
+    QCOMPARE(created.hosts, QStringList({u"lab.test"_s, u"::1"_s}));
+
+    page.importFiles({m_workspace->file(u"partner.pem"_s, created.pem)});
+    page.findChildren<QDialog *>().last()->accept();
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->topLevelItemCount(), 2);
+    QCOMPARE(table->topLevelItem(0)->text(3), u"Yes"_s);
+    QCOMPARE(table->topLevelItem(1)->text(3), u"No"_s);
+
+    find<QAction>(page, "certificates.remove")->trigger();
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->topLevelItemCount(), 2);
+    page.findChild<MessageBar *>()->findChild<LinkButton *>()->click();
+    QVERIFY(waitForIdle());
+    QCOMPARE(table->topLevelItemCount(), 1);
+    QCOMPARE(table->topLevelItem(0)->text(0), u"partner"_s);
 }
 
 void tst_SettingsPages::modelFollowsTheMap()

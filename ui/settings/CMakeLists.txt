@@ -9,6 +9,8 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         millrace_ui_core
         millrace_ui_forms
     SOURCES
+        certificate_dialog.cpp
+        certificates_page.cpp
         configuration_model.cpp
         configuration_page.cpp
         settings_page.cpp

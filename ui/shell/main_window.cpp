@@ -99,6 +99,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
         showFirstPage();
     currentPageChanged();
+    warnOfExpiringCertificates();
     offerRecovery();
 #ifndef QT_NO_DEBUG
     m_watchdog = new StallWatchdog(this);
@@ -459,6 +460,21 @@ void MainWindow::connectParts()
 void MainWindow::showFirstPage()
 {
     navigateTo(m_channels.all().empty() ? startPageTarget : dashboardTarget);
+}
+
+void MainWindow::warnOfExpiringCertificates()
+{
+    QStringList aliases;
+    for (const CertificateInfo &each : m_services.configuration.certificates()) {
+        if (each.validityAt(QDateTime::currentDateTimeUtc()) != CertificateInfo::Validity::Valid)
+            aliases << each.alias;
+    }
+    if (aliases.isEmpty())
+        return;
+    const auto openPage = [this] { navigateTo({u"certificates"_s, {}, {}}); };
+    m_notice->show(MessageBar::Kind::Warning,
+                   tr("These certificates are not valid or expire soon:"), aliases.join(u", "_s),
+                   {{tr("Show certificates"), openPage}});
 }
 
 void MainWindow::currentPageChanged()

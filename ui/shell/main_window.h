@@ -86,6 +86,7 @@ private:
     void refreshPageCommands();
     void currentTextChanged();
     void showFirstPage();
+    void warnOfExpiringCertificates();
     void offerRecovery();
     void askToRecover(const QString &name, const QDateTime &written,
                       const std::function<Result<void>()> &recover,

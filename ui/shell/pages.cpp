@@ -13,6 +13,7 @@
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
+#include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/keys_page.h"
@@ -102,6 +103,11 @@ Page *makeConfiguration(const NavigationTarget &, const PageContext &context, QW
     return new ConfigurationPage(context.services.configuration, parent);
 }
 
+Page *makeCertificates(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new CertificatesPage(context.services.configuration, parent);
+}
+
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new SettingsPage(context.services.messages, context.services.configuration,
@@ -133,6 +139,7 @@ const std::vector<PageType> &pageTypes()
          [] { return CodeTemplatesPage::tr("Code templates"); }},
         {u"configurationMap"_s, makeConfiguration,
          [] { return ConfigurationPage::tr("Configuration map"); }},
+        {u"certificates"_s, makeCertificates, [] { return CertificatesPage::tr("Certificates"); }},
         {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
         {u"steps"_s, makeSteps},
     };

@@ -166,6 +166,7 @@ void WorkspaceModel::addPageItems()
         {u"codeTemplates"_s, tr("Code templates"), u"code"_s},
         {u"globalScripts"_s, tr("Global scripts"), u"script"_s},
         {u"configurationMap"_s, tr("Configuration map"), u"braces"_s},
+        {u"certificates"_s, tr("Certificates"), u"lock"_s},
         {u"settings"_s, tr("Settings"), u"settings"_s},
     };
     for (const auto &place : places) {
