@@ -16,3 +16,20 @@ millrace_add_module(millrace_db
         statement_canceler.cpp
         writer_pool.cpp
 )
+
+millrace_add_module(millrace_external_db
+    DEPENDS
+        millrace_db
+    PRIVATE_DEPENDS
+        PkgConfig::libmariadb
+        PkgConfig::odbc
+    SOURCES
+        external/external_database.cpp
+        external/mysql_driver.cpp
+        external/odbc_connection_string.cpp
+        external/odbc_driver.cpp
+        external/postgres_driver.cpp
+        external/qt_database.cpp
+        external/sql_text.cpp
+        external/sqlite_driver.cpp
+)

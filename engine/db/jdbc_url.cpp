@@ -29,6 +29,8 @@ constexpr JdbcProperty postgresProperties[] = {
     {"sslcert", anyJdbcText, "sslcert"},
     {"sslkey", anyJdbcText, "sslkey"},
     {"sslpassword", anyJdbcText, "sslpassword"},
+    {"ssl_min_protocol_version", "TLSv1\\.[23]", "ssl_min_protocol_version"},
+    {"ssl_max_protocol_version", "TLSv1\\.[23]", "ssl_max_protocol_version"},
     {"channelBinding", "disable|prefer|require", "channel_binding"},
     {"gssEncMode", "disable|prefer|require", "gssencmode"},
     {"targetServerType", "any|primary", "target_session_attrs"},
@@ -53,10 +55,83 @@ constexpr JdbcProperty postgresProperties[] = {
 
 constexpr JdbcProperty sqliteProperties[] = {{"busy_timeout", "\\d{1,9}"}, {"mode", "ro|rwc"}};
 
-const JdbcProperty *findJdbcProperty(std::span<const JdbcProperty> known, const QString &name)
+constexpr JdbcProperty mySqlProperties[] = {
+    {"sslMode", "(?i)disabled?|preferred|required|trust|verify[_-](ca|identity|full)"},
+    {"useSSL", "true|false"},
+    {"requireSSL", "true|false"},
+    {"verifyServerCertificate", "true|false"},
+    {"enabledTLSProtocols", "TLSv1\\.[23](,TLSv1\\.[23])?"},
+    {"serverSslCert", anyJdbcText},
+    {"sslcert", anyJdbcText},
+    {"sslkey", anyJdbcText},
+    {"connectTimeout", "\\d{1,9}"},
+    {"socketTimeout", "\\d{1,9}"},
+    {"allowMultiQueries", "true|false"},
+    {"serverTimezone", anyJdbcText},
+    {"connectionTimeZone", anyJdbcText},
+    {"tinyInt1isBit", "true|false"},
+    {"zeroDateTimeBehavior", "convertToNull|CONVERT_TO_NULL"},
+    // These values describe what always happens.
+    {"useUnicode", "true|yes"},
+    {"characterEncoding", "(?i)utf-?8(mb4)?"},
+    {"allowPublicKeyRetrieval", "true"},
+    {"allowLoadLocalInfile", "false"},
+    {"useLegacyDatetimeCode", "false"},
+    {"tcpKeepAlive", "true"},
+    {"autoReconnect", "true|false"}, // Connectors always reconnect.
+    // These affect only the speed of the Java driver.
+    {"cachePrepStmts", "true|false"},
+    {"useServerPrepStmts", "true|false"},
+    {"useCursorFetch", "true|false"},
+    {"rewriteBatchedStatements", "true|false"},
+};
+
+// Those of Microsoft's driver and of jTDS.
+constexpr JdbcProperty sqlServerProperties[] = {
+    {"databaseName", anyJdbcText},
+    {"database", anyJdbcText},
+    {"instanceName", "[\\w$#]+"},
+    {"instance", "[\\w$#]+"},
+    {"portNumber", "\\d{1,5}"},
+    {"applicationName", anyJdbcText},
+    {"appName", anyJdbcText},
+    {"applicationIntent", "ReadOnly|ReadWrite"},
+    {"encrypt", "(?i)true|false|strict"},
+    {"trustServerCertificate", "(?i)true|false"},
+    {"hostNameInCertificate", anyJdbcText},
+    {"ssl", "off|request|require|authenticate"},
+    {"integratedSecurity", "(?i)false"},
+    {"loginTimeout", anyJdbcNumber},
+    {"queryTimeout", anyJdbcNumber},
+    // These affect only the speed of the Java drivers.
+    {"sendStringParametersAsUnicode", "(?i)true|false"},
+    {"selectMethod", "(?i)direct|cursor"},
+};
+
+std::span<const JdbcProperty> knownJdbcProperties(JdbcUrl::Driver driver)
 {
-    for (const JdbcProperty &property : known) {
-        if (name == QLatin1String(property.name))
+    switch (driver) {
+    case JdbcUrl::Driver::Sqlite: return sqliteProperties;
+    case JdbcUrl::Driver::PostgreSql: return postgresProperties;
+    case JdbcUrl::Driver::MySql: return mySqlProperties;
+    case JdbcUrl::Driver::SqlServer: return sqlServerProperties;
+    case JdbcUrl::Driver::Oracle:
+    case JdbcUrl::Driver::Odbc: break;
+    }
+    return {};
+}
+
+bool isJdbcName(JdbcUrl::Driver driver, const QString &text, const char *name)
+{
+    const bool ignoresCase = driver == JdbcUrl::Driver::SqlServer;
+    return text.compare(QLatin1String(name), ignoresCase ? Qt::CaseInsensitive : Qt::CaseSensitive)
+        == 0;
+}
+
+const JdbcProperty *findJdbcProperty(JdbcUrl::Driver driver, const QString &name)
+{
+    for (const JdbcProperty &property : knownJdbcProperties(driver)) {
+        if (isJdbcName(driver, name, property.name))
             return &property;
     }
     return nullptr;
@@ -69,7 +144,7 @@ std::map<QString, QString> libpqParameters(const std::map<QString, QString> &pro
     bool requiresTls = false;
     bool trustsAll = false;
     for (const auto &[name, value] : properties) {
-        const JdbcProperty *property = findJdbcProperty(postgresProperties, name);
+        const JdbcProperty *property = findJdbcProperty(JdbcUrl::Driver::PostgreSql, name);
         if (property && property->keyword)
             parameters[QString::fromLatin1(property->keyword)] = value;
         else if (name == "ssl"_L1)
@@ -107,23 +182,91 @@ Result<JdbcUrl> withQuery(JdbcUrl url, const QString &query)
     return url;
 }
 
-Result<JdbcUrl> parsePostgres(const QString &rest, const QString &query)
+// A malformed URL may have a password anywhere, so it is not quoted.
+Error malformedJdbcUrl(const char *form)
 {
+    return {ErrorCode::Invalid, u"The URL must have the form %1"_s.arg(QLatin1String(form))};
+}
+
+// `rest` is "//user:password@host:port/name" or "name", followed by the query.
+Result<JdbcUrl> parseServerUrl(JdbcUrl::Driver driver, const QString &rest)
+{
+    const bool isPostgres = driver == JdbcUrl::Driver::PostgreSql;
+    const QString location = rest.section(u'?', 0, 0);
+    const bool hasHost = location.startsWith("//"_L1);
+    const QUrl url((hasHost ? u"jdbc:%1"_s : u"jdbc://localhost/%1"_s).arg(location));
+    if (!url.isValid() || (isPostgres ? url.path().size() < 2 : !hasHost)) {
+        return malformedJdbcUrl(isPostgres ? "jdbc:postgresql://host:port/database"
+                                           : "jdbc:mysql://host:port/database");
+    }
     JdbcUrl result;
-    result.driver = JdbcUrl::Driver::PostgreSql;
-    // Without host: jdbc:postgresql:name.
-    const QUrl url(rest.startsWith(QLatin1String("//"))
-                       ? QLatin1String("postgresql:") + rest
-                       : QLatin1String("postgresql://localhost/") + rest);
-    if (!url.isValid() || url.path().size() < 2)
-        return Error{ErrorCode::Invalid,
-                     u"The URL names no database: jdbc:postgresql:%1"_s.arg(rest)};
+    result.driver = driver;
     result.host = url.host().isEmpty() ? u"localhost"_s : url.host();
     result.port = url.port(0);
     result.database = url.path().mid(1);
     result.user = url.userName();
     result.password = url.password();
-    return withQuery(result, query);
+    return withQuery(result, rest.section(u'?', 1));
+}
+
+Result<JdbcUrl> parseSqlServerUrl(const QString &rest)
+{
+    static const QRegularExpression server(
+        uR"(^//([\w.-]+(?:\\[\w$#]+)?)(?::(\d{1,5}))?(?:/([^;]*))?(?:[;\s]+|$))"_s);
+    static const QRegularExpression item(
+        uR"(\G(\w+)\s*=\s*(?:\{((?:[^}]|\}\})*)\}|([^;]*?))\s*(?:;[;\s]*|$))"_s);
+    const Error malformed = malformedJdbcUrl("jdbc:sqlserver://host:port;databaseName=database");
+    QRegularExpressionMatch match = server.match(rest);
+    if (!match.hasMatch() || match.captured(2).toInt() > 65535)
+        return malformed;
+    JdbcUrl result;
+    result.driver = JdbcUrl::Driver::SqlServer;
+    result.host = match.captured(1);
+    result.port = match.captured(2).toInt();
+    result.database = match.captured(3);
+    while (match.capturedEnd() < rest.size()) {
+        match = item.match(rest, match.capturedEnd());
+        if (!match.hasMatch())
+            return malformed;
+        const QString value = match.captured(2).replace(u"}}"_s, u"}"_s) + match.captured(3);
+        if (const Result<void> applied = result.apply(match.captured(1), value); !applied)
+            return applied.error();
+    }
+    return result;
+}
+
+Result<JdbcUrl> parseOracleUrl(const QString &rest)
+{
+    static const QRegularExpression form(uR"(^(?:thin|oci8?):(?:([^/@]+)/(.*))?@([^@;{}]+)$)"_s);
+    static const QRegularExpression server(uR"(^(?://)?([\w.-]+):(\d{1,5})(?:/|:([\w.$#]+)$))"_s);
+    const QRegularExpressionMatch parts = form.match(rest);
+    if (!parts.hasMatch())
+        return malformedJdbcUrl("jdbc:oracle:thin:@//host:port/service");
+    JdbcUrl result;
+    result.driver = JdbcUrl::Driver::Oracle;
+    result.user = parts.captured(1);
+    result.password = parts.captured(2);
+    result.database = parts.captured(3);
+    const QRegularExpressionMatch address = server.match(result.database);
+    result.host = address.captured(1);
+    result.port = address.captured(2).toInt();
+    if (const QString sid = address.captured(3); !sid.isEmpty()) { // Only JDBC has this short form.
+        result.database = u"(DESCRIPTION=(ADDRESS=(PROTOCOL=TCP)(HOST=%1)(PORT=%2))"
+                          "(CONNECT_DATA=(SID=%3)))"_s.arg(result.host, address.captured(2), sid);
+    }
+    return result;
+}
+
+// A connection string is not accepted, because it could name any library as the driver.
+Result<JdbcUrl> parseOdbcUrl(const QString &rest)
+{
+    static const QRegularExpression name(uR"(^[\w .-]+$)"_s);
+    if (!name.match(rest).hasMatch())
+        return malformedJdbcUrl("jdbc:odbc:name, with a data source from odbc.ini");
+    JdbcUrl result;
+    result.driver = JdbcUrl::Driver::Odbc;
+    result.database = rest;
+    return result;
 }
 
 } // namespace
@@ -131,10 +274,26 @@ Result<JdbcUrl> parsePostgres(const QString &rest, const QString &query)
 Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
 {
     const QLatin1String sqlite("jdbc:sqlite:");
-    const QLatin1String postgres("jdbc:postgresql:");
     const QString query = url.section(u'?', 1);
-    if (url.startsWith(postgres))
-        return parsePostgres(url.mid(postgres.size()).section(u'?', 0, 0), query);
+    const QString rest = url.section(u':', 2);
+    if (url.startsWith("jdbc:postgresql:"_L1))
+        return parseServerUrl(Driver::PostgreSql, rest);
+    if (url.startsWith("jdbc:mysql:"_L1))
+        return parseServerUrl(Driver::MySql, rest);
+    if (url.startsWith("jdbc:mariadb:"_L1)) {
+        Result<JdbcUrl> result = parseServerUrl(Driver::MySql, rest);
+        if (result && result->property("useSSL") == "true"_L1) // Unlike MySQL's, this one verifies.
+            result->properties.try_emplace(u"sslMode"_s, u"verify-full"_s);
+        return result;
+    }
+    if (url.startsWith("jdbc:sqlserver:"_L1))
+        return parseSqlServerUrl(rest);
+    if (url.startsWith("jdbc:jtds:sqlserver:"_L1))
+        return parseSqlServerUrl(rest.section(u':', 1));
+    if (url.startsWith("jdbc:oracle:"_L1))
+        return parseOracleUrl(rest);
+    if (url.startsWith("jdbc:odbc:"_L1))
+        return parseOdbcUrl(rest);
     if (url.startsWith(sqlite)) {
         JdbcUrl result;
         result.database = url.mid(sqlite.size()).section(QLatin1Char('?'), 0, 0);
@@ -145,33 +304,37 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         return withQuery(result, query);
     }
     const QString driver = driverClass.isEmpty() ? QString() : u" (driver %1)"_s.arg(driverClass);
-    return Error{ErrorCode::Invalid,
-                 u"No suitable driver for %1%2: this version connects to SQLite "
-                 "(jdbc:sqlite:) and PostgreSQL (jdbc:postgresql:)"_s.arg(
-                     url.section(QLatin1Char(':'), 0, 1), driver)};
+    return Error{
+        ErrorCode::Invalid,
+        u"No suitable driver for %1%2. The URL must start with jdbc: and one of sqlite, postgresql, mysql, mariadb, sqlserver, jtds:sqlserver, oracle or odbc"_s
+            .arg(url.section(QLatin1Char(':'), 0, 1), driver)};
 }
 
 Result<void> JdbcUrl::apply(const QString &name, const QString &value)
 {
-    if (name == "user"_L1 || name == "password"_L1) {
-        (name == "user"_L1 ? user : password) = value;
+    if (isJdbcName(driver, name, "user") || isJdbcName(driver, name, "password")) {
+        (isJdbcName(driver, name, "user") ? user : password) = value;
         return {};
     }
     // The value may be a secret, so errors do not quote it.
     const auto refuse = [&name](const QString &reason) {
         return Error{ErrorCode::Invalid, u"The connection property \"%1\" %2"_s.arg(name, reason)};
     };
-    const JdbcProperty *property = driver == Driver::Sqlite
-        ? findJdbcProperty(sqliteProperties, name)
-        : findJdbcProperty(postgresProperties, name);
-    if (!property)
+    const JdbcProperty *known = findJdbcProperty(driver, name);
+    if (!known)
         return refuse(u"is not supported"_s);
-    const QString pattern = QString::fromLatin1(property->pattern);
+    const QString pattern = QString::fromLatin1(known->pattern);
     if (!QRegularExpression(QRegularExpression::anchoredPattern(pattern)).match(value).hasMatch())
         return refuse(u"has an unsupported value; it must match "_s + pattern);
-    if (properties.try_emplace(name, value).first->second != value)
+    if (properties.try_emplace(QString::fromLatin1(known->name), value).first->second != value)
         return refuse(u"is given twice, with different values"_s);
     return {};
+}
+
+QString JdbcUrl::property(const char *name, const QString &defaultValue) const
+{
+    const auto found = properties.find(QString::fromLatin1(name));
+    return found == properties.end() ? defaultValue : found->second;
 }
 
 QString JdbcUrl::connectOptions() const

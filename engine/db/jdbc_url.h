@@ -13,10 +13,11 @@ namespace millrace {
 /// `jdbc:postgresql://host:5432/name?user=x`. A plain value.
 struct JdbcUrl
 {
-    enum class Driver { Sqlite, PostgreSql };
+    enum class Driver { Sqlite, PostgreSql, MySql, SqlServer, Oracle, Odbc };
 
     Driver driver = Driver::Sqlite;
-    QString database; ///< For SQLite, a path or ":memory:".
+    /// For SQLite, a path or ":memory:"; for Oracle, a connect identifier; for ODBC, a data source.
+    QString database;
     QString host;
     int port = 0; ///< 0 selects the default port.
     QString user;
@@ -30,7 +31,9 @@ struct JdbcUrl
     /// or contradicts an earlier value.
     Result<void> apply(const QString &name, const QString &value);
 
-    /// Returns `properties` in the form of QSqlDatabase::setConnectOptions().
+    /// Returns the property `name`, or `defaultValue` if it is not set.
+    QString property(const char *name, const QString &defaultValue = {}) const;
+    /// Returns the properties of SQLite or PostgreSQL for QSqlDatabase::setConnectOptions().
     QString connectOptions() const;
 };
 

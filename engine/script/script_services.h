@@ -87,8 +87,8 @@ public:
     virtual Result<void> operate(const ChannelId &channel, Operation operation) = 0;
 };
 
-/// A script's database connection, closed on destruction. Methods fail with Io and the database's
-/// message. Use it from one thread at a time.
+/// A database connection of a script or connector, closed on destruction. Methods fail with Invalid
+/// if the database rejects a statement, otherwise with Io. Use it from one thread at a time.
 class ScriptDatabase
 {
 public:
@@ -101,6 +101,15 @@ public:
     };
     /// Runs a query, binding `parameters` to its `?` placeholders, and returns all rows.
     virtual Result<Rows> query(const QString &statement, const ValueList &parameters) = 0;
+    /// Receives a row of a scan(), on another thread. It can outlive an interrupted call, so it
+    /// must own everything it uses. Its error fails the scan.
+    using RowVisitor = std::function<Result<void>(ValueList row)>;
+    /// Like query(), but passes the rows to `visit` as they arrive, and returns only the columns.
+    virtual Result<Rows> scan(const QString &statement, const ValueList &parameters,
+                              const RowVisitor &visit) = 0;
+    /// Returns the schema, table and name of each column of each table. The schema may be empty or
+    /// null.
+    virtual Result<Rows> listColumns() = 0;
     /// Returns the number of rows changed, or -1 if the statement is a query.
     virtual Result<int> update(const QString &statement, const ValueList &parameters) = 0;
     /// Runs an INSERT and returns the generated keys.
@@ -128,6 +137,10 @@ public:
         TextPairs properties;
         size_t maxResultBytes = 0; ///< A larger result fails with Invalid; 0 means no limit.
         ScriptAccess access = {}; ///< The permissions of the script that connects.
+        /// If set, decides which files SQLite may open, in place of `access`.
+        std::function<bool(const QByteArray &path)> fileFilter = {};
+        /// Properties that name a file, such as a key, with its content instead of a path.
+        std::vector<std::pair<QString, QByteArray>> files = {};
     };
     /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and
     /// all later calls poll `isCanceled` while they block, and fail with Stopped if it is true.

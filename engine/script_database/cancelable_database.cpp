@@ -54,6 +54,18 @@ Result<ScriptDatabase::Rows> CancelableDatabase::query(const QString &statement,
     return call([=](Real &real) { return real->query(statement, parameters); });
 }
 
+Result<ScriptDatabase::Rows> CancelableDatabase::scan(const QString &statement,
+                                                      const ValueList &parameters,
+                                                      const RowVisitor &visit)
+{
+    return call([=](Real &real) { return real->scan(statement, parameters, visit); });
+}
+
+Result<ScriptDatabase::Rows> CancelableDatabase::listColumns()
+{
+    return call([](Real &real) { return real->listColumns(); });
+}
+
 Result<int> CancelableDatabase::update(const QString &statement, const ValueList &parameters)
 {
     return call([=](Real &real) { return real->update(statement, parameters); });

@@ -27,6 +27,9 @@ public:
     Result<void> open(const Connect &connect);
 
     Result<Rows> query(const QString &statement, const ValueList &parameters) override;
+    Result<Rows> scan(const QString &statement, const ValueList &parameters,
+                      const RowVisitor &visit) override;
+    Result<Rows> listColumns() override;
     Result<int> update(const QString &statement, const ValueList &parameters) override;
     Result<Rows> insertedKeys(const QString &statement, const ValueList &parameters) override;
     Result<void> setCommit(Commit commit) override;

@@ -2,32 +2,21 @@
 #include "engine/script_database/sql_script_databases.h"
 
 #include "engine/base/literals.h"
-#include "engine/db/jdbc_url.h"
-#include "engine/db/sqlite_sandbox.h"
-#include "engine/db/statement_canceler.h"
+#include "engine/db/external/external_database.h"
 #include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>
-#include <QSqlDatabase>
-#include <QSqlError>
-#include <QSqlField>
-#include <QSqlQuery>
-#include <QSqlRecord>
+#include <QFile>
 #include <QVariant>
 
-#include <algorithm>
-#include <atomic>
+#include <sys/mman.h>
+
 #include <limits>
+#include <list>
 
 namespace millrace {
 
 namespace {
-
-Error sqlError(const QSqlError &error)
-{
-    return {ErrorCode::Io,
-            error.text().trimmed().isEmpty() ? u"The database failed"_s : error.text().trimmed()};
-}
 
 Error fileRefused(const QString &path)
 {
@@ -37,10 +26,12 @@ Error fileRefused(const QString &path)
 // Keeps a sandboxed script from borrowing the engine's credentials.
 Result<void> restrictCredentials(JdbcUrl &url, const ScriptAccess &access)
 {
-    if (!access.isSandboxed() || url.driver != JdbcUrl::Driver::PostgreSql)
+    if (!access.isSandboxed())
         return {};
+    if (url.driver == JdbcUrl::Driver::Odbc) // A data source may hold a password or name a file.
+        return fileRefused(u"ODBC data sources"_s);
     // Without a password, libpq would offer PGPASSWORD to any server that the script names.
-    if (url.password.isEmpty())
+    if (url.password.isEmpty() && url.driver == JdbcUrl::Driver::PostgreSql)
         url.password = u"none"_s;
     const auto key = url.properties.find(u"sslkey"_s);
     if (key != url.properties.end()
@@ -63,15 +54,11 @@ QVariant toVariant(const Value &value)
         return *v;
     if (const auto *v = value.get<double>())
         return *v;
+    // Qt SQL would bind a null array or string as NULL.
     if (const auto *v = value.get<QByteArray>())
-        return *v;
-    return value.toText();
-}
-
-QString timeText(const QDateTime &time)
-{
-    return time.toString(time.time().msec() ? u"yyyy-MM-dd HH:mm:ss.zzz"_s
-                                            : u"yyyy-MM-dd HH:mm:ss"_s);
+        return v->isNull() ? QByteArray("") : *v;
+    const QString text = value.toText();
+    return text.isNull() ? u""_s : text;
 }
 
 Value fromVariant(const QVariant &value)
@@ -80,15 +67,9 @@ Value fromVariant(const QVariant &value)
         return {};
     switch (value.typeId()) {
     case QMetaType::Bool: return value.toBool();
-    case QMetaType::Double:
-    case QMetaType::Float: return value.toDouble();
+    case QMetaType::Double: return value.toDouble();
     case QMetaType::QByteArray: return value.toByteArray();
-    case QMetaType::QDateTime: return timeText(value.toDateTime());
-    case QMetaType::QDate: return value.toDate().toString(Qt::ISODate);
-    case QMetaType::Int:
-    case QMetaType::UInt:
-    case QMetaType::LongLong:
-    case QMetaType::ULongLong: {
+    case QMetaType::LongLong: {
         const qint64 number = value.toLongLong();
         const bool fits = number >= std::numeric_limits<qint32>::min()
             && number <= std::numeric_limits<qint32>::max();
@@ -101,162 +82,157 @@ Value fromVariant(const QVariant &value)
 class SqlScriptDatabase final : public ScriptDatabase
 {
 public:
-    SqlScriptDatabase(const JdbcUrl &url, const ScriptAccess &access, size_t maxResultBytes)
-        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql), m_sandbox(access.fileFilter()),
-          m_maxResultBytes(maxResultBytes)
-    {
-        static std::atomic<quint64> count = 0;
-        m_name = u"script-%1"_s.arg(++count);
-        m_database = QSqlDatabase::addDatabase(m_isPostgres ? u"QPSQL"_s : u"QSQLITE"_s, m_name);
-        m_database.setDatabaseName(url.database);
-        m_database.setHostName(url.host);
-        if (url.port > 0)
-            m_database.setPort(url.port);
-        m_database.setUserName(url.user);
-        m_database.setPassword(url.password);
-        m_database.setConnectOptions(url.connectOptions());
-        m_database.setNumericalPrecisionPolicy(QSql::HighPrecision); // a numeric keeps its digits
-    }
-    ~SqlScriptDatabase() override { close(); }
-
-    void cancelOn(std::stop_token stop) { m_canceler.emplace(m_database, std::move(stop)); }
-
-    Result<void> open()
-    {
-        if (!m_isPostgres && !m_sandbox.allows(m_database.databaseName().toUtf8()))
-            return fileRefused(m_database.databaseName());
-        if (!m_database.open())
-            return sqlError(m_database.lastError());
-        m_sandbox.confine(m_database);
-        return {};
-    }
+    SqlScriptDatabase(std::unique_ptr<ExternalDatabase> database, size_t maxResultBytes)
+        : m_database(std::move(database)), m_maxResultBytes(maxResultBytes)
+    {}
 
     Result<Rows> query(const QString &statement, const ValueList &parameters) override
     {
-        QSqlQuery query(m_database);
-        if (const auto done = run(query, statement, parameters); !done)
-            return done.error();
-        return rowsOf(query);
+        return collect([&](const Receiver &receiver) {
+            return run(&ExternalDatabase::execute, statement, parameters, receiver);
+        });
+    }
+
+    Result<Rows> scan(const QString &statement, const ValueList &parameters,
+                      const RowVisitor &visit) override
+    {
+        Rows rows;
+        const Result<int> count = run(&ExternalDatabase::execute, statement, parameters,
+                                      receiverFor(rows, visit));
+        return count ? Result<Rows>(rows) : Result<Rows>(count.error());
+    }
+
+    Result<Rows> listColumns() override
+    {
+        if (!m_database)
+            return closed();
+        return collect(
+            [this](const Receiver &receiver) { return m_database->listColumns(receiver); });
     }
 
     Result<int> update(const QString &statement, const ValueList &parameters) override
     {
-        QSqlQuery query(m_database);
-        if (const auto done = run(query, statement, parameters); !done)
-            return done.error();
-        return query.isSelect() ? -1 : query.numRowsAffected();
+        return run(&ExternalDatabase::execute, statement, parameters, {});
     }
 
     Result<Rows> insertedKeys(const QString &statement, const ValueList &parameters) override
     {
-        if (m_isPostgres && !statement.contains(QLatin1String("returning"), Qt::CaseInsensitive))
-            return query(statement + u" RETURNING *"_s, parameters);
-        QSqlQuery query(m_database);
-        if (const auto done = run(query, statement, parameters); !done)
-            return done.error();
-        if (query.isSelect())
-            return rowsOf(query);
-        return Rows{{u"last_insert_rowid()"_s}, {{fromVariant(query.lastInsertId())}}};
+        return collect([&](const Receiver &receiver) {
+            return run(&ExternalDatabase::insert, statement, parameters, receiver);
+        });
     }
 
     Result<void> setCommit(Commit commit) override
     {
-        if ((commit == Commit::Manual) == m_isInTransaction)
+        if (commit == m_commit)
             return {};
-        return ended(m_isInTransaction ? m_database.commit() : m_database.transaction(),
-                     commit == Commit::Manual);
+        const Result<void> done = take(commit == Commit::Manual ? Step::Begin : Step::Commit);
+        if (done)
+            m_commit = commit;
+        return done;
     }
-    Result<void> commit() override
-    {
-        return m_isInTransaction ? next(m_database.commit()) : Result<void>();
-    }
-    Result<void> rollback() override
-    {
-        return m_isInTransaction ? next(m_database.rollback()) : Result<void>();
-    }
-
-    void close() override
-    {
-        if (m_name.isEmpty())
-            return;
-        if (m_isInTransaction)
-            m_database.rollback();
-        m_database.close();
-        m_database = QSqlDatabase(); // removeDatabase() requires that no copy remains.
-        QSqlDatabase::removeDatabase(m_name);
-        m_name.clear();
-    }
+    Result<void> commit() override { return restart(Step::Commit); }
+    Result<void> rollback() override { return restart(Step::Rollback); }
+    void close() override { m_database.reset(); }
 
 private:
-    Result<void> run(QSqlQuery &query, const QString &statement, const ValueList &parameters)
+    using Receiver = ExternalDatabase::Receiver;
+    using Step = ExternalDatabase::TransactionStep;
+
+    static Error closed() { return {ErrorCode::Io, u"The connection is closed"_s}; }
+
+    static Receiver receiverFor(Rows &rows, const RowVisitor &visit)
     {
-        if (m_name.isEmpty())
-            return Error{ErrorCode::Io, u"The connection is closed"_s};
-        // The drivers would cut the text off there, along with any WHERE clause after it.
-        const auto hasNul = [](const Value &value) {
-            return !value.get<QByteArray>() && value.toText().contains(QChar());
-        };
-        if (statement.contains(QChar())
-            || (m_isPostgres && std::ranges::any_of(parameters, hasNul)))
-            return Error{ErrorCode::Invalid, u"The statement contains a NUL character"_s};
-        query.setForwardOnly(true);
-        bool ran;
-        if (parameters.empty()) {
-            ran = query.exec(statement);
-        } else {
-            if (!query.prepare(statement))
-                return sqlError(query.lastError());
-            for (const Value &parameter : parameters)
-                query.addBindValue(toVariant(parameter));
-            ran = query.exec();
-        }
-        return ran ? Result<void>() : Result<void>(sqlError(query.lastError()));
+        return {[&rows](const QStringList &labels) {
+                    rows.columns.assign(labels.begin(), labels.end());
+                },
+                [visit](const QVariantList &values) {
+                    ValueList row;
+                    row.reserve(size_t(values.size()));
+                    for (const QVariant &value : values)
+                        row.push_back(fromVariant(value));
+                    return visit(std::move(row));
+                }};
     }
 
-    Result<Rows> rowsOf(QSqlQuery &query) const
+    Result<int> run(decltype(&ExternalDatabase::execute) method, const QString &statement,
+                    const ValueList &parameters, const Receiver &receiver)
+    {
+        if (!m_database)
+            return closed();
+        // The drivers would cut the text off there, along with any WHERE clause after it.
+        if (statement.contains(QChar()))
+            return Error{ErrorCode::Invalid, u"The statement contains a NUL character"_s};
+        QVariantList values;
+        for (const Value &parameter : parameters)
+            values << toVariant(parameter);
+        return std::invoke(method, *m_database, statement, values, receiver);
+    }
+
+    Result<Rows> collect(const std::function<Result<int>(const Receiver &)> &produce) const
     {
         Rows rows;
-        const QSqlRecord record = query.record();
-        for (int i = 0; i < record.count(); ++i)
-            rows.columns.push_back(record.fieldName(i));
         size_t bytes = 0;
-        while (query.next()) {
-            ValueList values;
-            for (int i = 0; i < record.count(); ++i) {
-                values.push_back(fromVariant(query.value(i)));
+        const Result<int> count = produce(receiverFor(rows, [&](ValueList row) -> Result<void> {
+            for (const Value &value : row) {
                 bytes += sizeof(Value);
-                if (const auto *text = values.back().get<QString>())
+                if (const auto *text = value.get<QString>())
                     bytes += size_t(text->size());
-                else if (const auto *blob = values.back().get<QByteArray>())
+                else if (const auto *blob = value.get<QByteArray>())
                     bytes += size_t(blob->size());
             }
             if (m_maxResultBytes > 0 && bytes > m_maxResultBytes)
                 return Error{ErrorCode::Invalid, u"The result exceeds the script's memory limit"_s};
-            rows.values.push_back(std::move(values));
-        }
-        if (query.lastError().isValid()) // next() also returns false when a row fails.
-            return sqlError(query.lastError());
+            rows.values.push_back(std::move(row));
+            return {};
+        }));
+        if (!count)
+            return count.error();
         return rows;
     }
 
-    Result<void> ended(bool worked, bool isInTransaction)
+    Result<void> take(Step step)
     {
-        if (!worked)
-            return sqlError(m_database.lastError());
-        m_isInTransaction = isInTransaction;
-        return {};
+        return m_database ? m_database->transaction(step) : Result<void>(closed());
     }
-    // Manual commit mode always has an open transaction, so start the next one.
-    Result<void> next(bool worked) { return ended(worked && m_database.transaction(), true); }
 
-    const bool m_isPostgres;
-    SqliteSandbox m_sandbox;
+    // Manual commit mode always has an open transaction, so start the next one.
+    Result<void> restart(Step end)
+    {
+        if (m_commit == Commit::Each)
+            return {};
+        const Result<void> ended = take(end);
+        return ended ? take(Step::Begin) : ended;
+    }
+
+    std::unique_ptr<ExternalDatabase> m_database; // Null when closed.
     const size_t m_maxResultBytes;
-    QString m_name; // The Qt connection name, or empty when closed.
-    QSqlDatabase m_database;
-    std::optional<StatementCanceler> m_canceler;
-    bool m_isInTransaction = false;
+    Commit m_commit = Commit::Each;
 };
+
+Result<std::unique_ptr<ScriptDatabase>> openScriptDatabase(JdbcUrl url,
+                                                           const ScriptDatabases::Address &address,
+                                                           const std::stop_token &abandoned)
+{
+    // The drivers read certificates and keys only by path. These files exist only in memory.
+    std::list<QFile> files;
+    for (const auto &[name, content] : address.files) {
+        QFile &file = files.emplace_back();
+        const int descriptor = ::memfd_create("certificate", MFD_CLOEXEC);
+        if (descriptor < 0 || !file.open(descriptor, QIODevice::WriteOnly, QFile::AutoCloseHandle)
+            || !file.setPermissions(QFile::ReadOwner) || file.write(content) != content.size()
+            || !file.flush())
+            return Error{ErrorCode::Io, u"The certificates could not be passed to the driver"_s};
+        if (const auto applied = url.apply(name, u"/proc/self/fd/%1"_s.arg(descriptor)); !applied)
+            return applied.error();
+    }
+    auto database = ExternalDatabase::open(
+        url, address.fileFilter ? address.fileFilter : address.access.fileFilter(), abandoned);
+    if (!database)
+        return database.error();
+    return std::unique_ptr<ScriptDatabase>(
+        std::make_unique<SqlScriptDatabase>(std::move(*database), address.maxResultBytes));
+}
 
 } // namespace
 
@@ -274,27 +250,10 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
         url->user = address.user;
     if (!address.password.isEmpty())
         url->password = address.password;
-    for (const QString &text : {url->database, url->host, url->user, url->password}) {
-        if (text.contains(QChar()))
-            return Error{ErrorCode::Invalid, u"The connection settings contain a NUL character"_s};
-    }
-    if (url->driver == JdbcUrl::Driver::PostgreSql
-        && !QSqlDatabase::isDriverAvailable(u"QPSQL"_s)) {
-        return Error{ErrorCode::NotFound,
-                     u"PostgreSQL needs Qt's driver for it, which is not installed "
-                     "(Debian: libqt6sql6-psql)"_s};
-    }
     if (const Result<void> restricted = restrictCredentials(*url, address.access); !restricted)
         return restricted.error();
-    const auto openReal =
-        [target = *url,
-         address](std::stop_token abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        auto real = std::make_unique<SqlScriptDatabase>(target, address.access,
-                                                        address.maxResultBytes);
-        if (const auto opened = real->open(); !opened)
-            return opened.error();
-        real->cancelOn(std::move(abandoned));
-        return std::unique_ptr<ScriptDatabase>(std::move(real));
+    const auto openReal = [target = *url, address](const std::stop_token &abandoned) {
+        return openScriptDatabase(target, address, abandoned);
     };
     auto database = std::make_unique<CancelableDatabase>(std::move(isCanceled));
     if (const auto opened = database->open(openReal); !opened)

@@ -5,14 +5,12 @@
 
 namespace millrace {
 
-/// Connects scripts to the user's SQLite and PostgreSQL databases through Qt SQL, for
-/// DatabaseConnectionFactory. Independent of the workspace's own database.
-///
-/// Thread-safe, but each connection must stay on the thread that opened it.
+/// Connects scripts and connectors to an ExternalDatabase, which runs on a thread of its own so
+/// that every call can be interrupted. Thread-safe.
 class SqlScriptDatabases final : public ScriptDatabases
 {
 public:
-    /// Fails with Invalid for an unsupported URL, NotFound if Qt's driver is not installed, and Io
+    /// Fails with Invalid for an unsupported URL, NotFound if the driver is not installed, and Io
     /// if the database cannot be opened.
     Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address,
                                                     std::function<bool()> isCanceled) override;

@@ -58,7 +58,9 @@ const std::vector<Module> modules = {
      {"QtCore", "QtSql"}},
     {"engine/channel/spi/", belowSpi, {"QtCore"}},
     {"engine/channel/", belowChannel, {"QtCore"}},
-    {"engine/connectors/database/", belowConnectors, {"QtCore", "QtSql"}},
+    {"engine/connectors/database/",
+     belowConnectors + QStringList{"engine/db/jdbc_url.h", "engine/script_database/"},
+     {"QtCore", "QtSql"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
     {"engine/authoring/",
      belowConnectors + QStringList{"engine/channel_xml/", "engine/connectors/"},
@@ -99,6 +101,7 @@ struct Owned
 const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^sqlite3"), "engine/db/"},
     {QRegularExpression("^libpq"), "engine/db/"},
+    {QRegularExpression("^(mysql|errmsg|sql|sqlext)\\.h"), "engine/db/external/"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
@@ -159,6 +162,8 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
         if (!ours.isEmpty() && ours != theirs)
             return "a connector includes no other connector";
     }
+    if (from.startsWith("engine/connectors/") && header.startsWith("engine/connectors/"))
+        return {}; // Also for a connector that has a row of its own.
     const Module *included = moduleOf(header);
     const bool isBelow = included && included < &module;
     if (header.startsWith(module.path) || (isBelow && startsWithAny(header, module.mayInclude)))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests DatabaseConnectionFactory with SQLite.
 #include "engine/base/literals.h"
+#include "engine/db/external/drivers.h"
+#include "engine/db/external/sql_text.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "tests/script/script_fixture.h"
@@ -217,11 +219,11 @@ private Q_SLOTS:
         ScriptFixture f;
         f.context.services.databases = &m_databases;
         const QString text = f.returned(
-            "try { DatabaseConnectionFactory.createDatabaseConnection('com.mysql.cj.jdbc.Driver', "
-            "'jdbc:mysql://h/db', 'u', 'p'); }"
+            "try { DatabaseConnectionFactory.createDatabaseConnection('com.ibm.db2.jcc.DB2Driver', "
+            "'jdbc:db2://h/db', 'u', 'p'); }"
             " catch (e) { return String(e); }");
-        QVERIFY(text.contains(QLatin1String("com.mysql.cj.jdbc.Driver"))
-                && text.contains(QLatin1String("jdbc:mysql")));
+        QVERIFY(text.contains(QLatin1String("com.ibm.db2.jcc.DB2Driver"))
+                && text.contains(QLatin1String("jdbc:db2")));
         ScriptFixture none;
         QVERIFY(none.returned("return DatabaseConnectionFactory.createDatabaseConnection('', "
                               "'jdbc:sqlite:');")
@@ -243,6 +245,47 @@ private Q_SLOTS:
                                   "sslfactory=a.B", "sslmode=require&sslmode=disable"})
             QCOMPARE(options(query), u"refused"_s);
         QVERIFY(!JdbcUrl::parse(u"jdbc:sqlite:a.db?cipher=aes"_s, {}));
+    }
+
+    void findsPlaceholdersOutsideQuotesAndComments()
+    {
+        const auto marked = [](const char *sql, SqlSyntax syntax) {
+            const auto statements = splitSql(QString::fromUtf8(sql), syntax, 1);
+            QStringList texts;
+            for (const QStringList &pieces : statements ? *statements : std::vector<QStringList>())
+                texts << pieces.join(u'@');
+            return texts.join(u'|').toUtf8();
+        };
+        QCOMPARE(marked("'\\' ? E'\\'?' $a$;?$a$ /*/*?*/?*/ --?\n; a ?? b;", SqlSyntax::PostgreSql),
+                 QByteArray("'\\' @ E'\\'?' $a$;?$a$ /*/*?*/?*/ --?\n| a ? b"));
+        QCOMPARE(marked("'\\'?' `?` 1--? #?", SqlSyntax::MySql), QByteArray("'\\'?' `?` 1--@ #?"));
+        QCOMPARE(marked("'\\' ?", SqlSyntax::MySqlWithoutBackslashes), QByteArray("'\\' @"));
+        QCOMPARE(marked("VALUES ('?')", SqlSyntax::MySql), QByteArray());
+    }
+
+    void translatesUrlsForOdbc()
+    {
+        const auto translated = [](const char *text, const char *driver) {
+            const auto url = JdbcUrl::parse(QString::fromUtf8(text), {});
+            const auto result = url ? odbcConnectionString(*url, {QString::fromUtf8(driver)})
+                                    : Result<QString>(url.error());
+            return (result ? *result : result.error().message).toUtf8();
+        };
+        const char *verified =
+            "jdbc:sqlserver://h:14;DatabaseName=lab;encrypt=true;password={a;}}b};";
+        QCOMPARE(translated(verified, "ODBC Driver 18 for SQL Server"),
+                 QByteArray("DRIVER={ODBC Driver 18 for SQL "
+                            "Server};Server=h,14;Database=lab;Encrypt=yes;TrustServerCertificate="
+                            "no;PWD={a;}}b};"));
+        QVERIFY(translated(verified, "FreeTDS").contains("msodbcsql18"));
+        QVERIFY(translated("jdbc:jtds:sqlserver://h/lab;ssl=require", "FreeTDS")
+                    .contains("Server=h;Port=1433;Database=lab;Encryption=require;"));
+        QVERIFY(translated("jdbc:sqlserver://h", "").contains("tdsodbc"));
+        QVERIFY(translated("jdbc:sqlserver://h;trustStore=a", "FreeTDS").contains("not supported"));
+        QCOMPARE(translated("jdbc:oracle:thin:ann/p@ss@//h:1521/lab", "Oracle 21"),
+                 QByteArray("DRIVER={Oracle 21};DBQ=//h:1521/lab;UID=ann;PWD=p@ss;"));
+        QVERIFY(translated("jdbc:oracle:thin:@h:1521:lab", "Oracle 21").contains("(SID=lab)"));
+        QVERIFY(translated("jdbc:odbc:Driver=/tmp/a.so", "").contains("must have the form"));
     }
 
     void urls()

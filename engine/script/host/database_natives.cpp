@@ -71,6 +71,15 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
     return result;
 }
 
+// A Long in a script is a double, which would round a large key. Its text is exact.
+JSValue cellToScript(Host &host, const Value &value)
+{
+    constexpr qint64 maxExact = qint64(1) << 53;
+    const qint64 *number = value.get<qint64>();
+    const bool isInexact = number && (*number > maxExact || *number < -maxExact);
+    return valueToScript(host, isInexact ? Value(value.toText()) : value);
+}
+
 // [names of the columns, rows]
 JSValue rowsToScript(JSContext *context, const ScriptDatabase::Rows &rows)
 {
@@ -86,7 +95,7 @@ JSValue rowsToScript(JSContext *context, const ScriptDatabase::Rows &rows)
         uint32_t column = 0;
         for (const Value &value : values)
             JS_DefinePropertyValueUint32(context, row, column++,
-                                         valueToScript(Host::of(context), value), JS_PROP_C_W_E);
+                                         cellToScript(Host::of(context), value), JS_PROP_C_W_E);
         JS_DefinePropertyValueUint32(context, list, index++, row, JS_PROP_C_W_E);
     }
     const JSValue result = JS_NewArray(context);

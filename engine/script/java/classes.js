@@ -37,7 +37,11 @@ const files = new Map(
             javaIo: ['java.io', 'java.nio.charset'],
             javaNio: ['java.nio.file', 'java.nio.file.attribute'],
             javaZip: ['java.util.zip'],
-            javaSql: ['java.sql', 'org.postgresql', 'org.postgresql.util', 'org.sqlite'],
+            javaSql: [
+                'java.sql', 'org.postgresql', 'org.postgresql.util', 'org.sqlite', 'com.mysql.jdbc',
+                'com.mysql.cj.jdbc', 'org.mariadb.jdbc', 'com.microsoft.sqlserver.jdbc',
+                'net.sourceforge.jtds.jdbc', 'oracle.jdbc', 'oracle.jdbc.driver'
+            ],
             javaSecurity: ['java.security', 'javax.crypto', 'javax.crypto.spec'],
             javaNet: ['java.net'],
             javaHttp: [

@@ -273,6 +273,13 @@ java.define({
     'java.sql.Timestamp': Timestamp,
     'java.sql.Date': SqlDate,
     // Placeholders for Class.forName() and registerDriver(); the drivers are built in.
+    'com.microsoft.sqlserver.jdbc.SQLServerDriver': class {},
+    'com.mysql.cj.jdbc.Driver': class {},
+    'com.mysql.jdbc.Driver': class {},
+    'net.sourceforge.jtds.jdbc.Driver': class {},
+    'oracle.jdbc.OracleDriver': class {},
+    'oracle.jdbc.driver.OracleDriver': class {},
+    'org.mariadb.jdbc.Driver': class {},
     'org.postgresql.Driver': class {},
     'org.sqlite.JDBC': class {},
     'org.postgresql.util.PGobject': PGobject,
