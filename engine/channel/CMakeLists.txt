@@ -51,6 +51,7 @@ millrace_add_module(millrace_channel
         spi/poll_schedule.cpp
         spi/polling_source.cpp
         spi/rendered_text.cpp
+        spi/sql_template.cpp
         spi/template_text.cpp
         spi/template_values.cpp
         store_outage.cpp

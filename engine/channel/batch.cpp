@@ -54,6 +54,7 @@ DispatchResult answerOf(const DispatchResult &result)
     answer.messageId = result.messageId;
     answer.sourceStatus = result.sourceStatus;
     answer.response = result.response;
+    answer.merged = result.merged;
     answer.delivered = [](const QString &) {}; // As in OIE, this delivery is not recorded.
     answer.notDelivered = [] {};
     return answer;

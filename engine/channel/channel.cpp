@@ -122,34 +122,44 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
     return std::unique_ptr<Channel>(new Channel(std::move(build.parts)));
 }
 
-Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
+Result<void> Channel::dispatchSeries(const ConnectorContext::Series &series)
 {
     const auto visit = enterBatch(Admission::Normal);
     if (!visit)
         return visit.error();
-    Result<std::vector<RawMessage>> messages = fetch();
-    if (!messages)
-        return messages.error();
-    const size_t count = messages->size();
-    size_t lost = 0;
-    Error why;
-    for (RawMessage &message : *messages) {
+    return series([this](RawMessage message) {
         message.outputDurability = Durability::Durable;
         message.duringOutage = DuringOutage::Wait;
-        const auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
-        if (!result) {
-            ++lost;
-            why = result.error();
-        } else if (result->response) {
+        auto result = dispatchPayload(std::move(message), Admission::NextOfBatch);
+        if (result && result->response)
             result->notDelivered();
+        return result;
+    });
+}
+
+Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
+{
+    return dispatchSeries([&fetch](const ConnectorContext::DispatchNext &next) -> Result<void> {
+        Result<std::vector<RawMessage>> messages = fetch();
+        if (!messages)
+            return messages.error();
+        size_t lost = 0;
+        Error why;
+        for (RawMessage &message : *messages) {
+            if (const auto result = next(std::move(message)); !result) {
+                ++lost;
+                why = result.error();
+            }
         }
-    }
-    if (lost == 0)
-        return {};
-    // The code tells the log whether the text may quote a message. Stopped would not be reported.
-    return Error{why.code == ErrorCode::Stopped ? ErrorCode::Io : why.code,
-                 u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost).arg(count).arg(
-                     why.message)};
+        if (lost == 0)
+            return {};
+        // The code tells the log whether the text may quote a message. Stopped would not be
+        // reported.
+        return Error{why.code == ErrorCode::Stopped ? ErrorCode::Io : why.code,
+                     u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost)
+                         .arg(messages->size())
+                         .arg(why.message)};
+    });
 }
 
 Result<void> Channel::runDeployScript()
@@ -670,6 +680,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     result.messageId = path->source().messageId;
     result.sourceStatus = path->source().status;
     result.response = path->response();
+    result.merged = [path] { return path->mergedMessage(); };
     if (m_sourceQueue)
         permit->release(); // With a source queue, the permit covers only storing.
     result.permit = std::move(*permit);

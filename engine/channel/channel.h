@@ -88,6 +88,8 @@ public:
                                           const StreamOptions &options);
     /// Implements ConnectorContext::dispatchAll().
     Result<void> dispatchAll(const ConnectorContext::Fetch &fetch);
+    /// Implements ConnectorContext::dispatchSeries().
+    Result<void> dispatchSeries(const ConnectorContext::Series &series);
 
     /// Stops the source for `reason`, or ends that if it is empty; see SourceSwitch. Thread-safe.
     void holdSource(const QString &reason) { m_source.setHold(reason); }

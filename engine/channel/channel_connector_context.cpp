@@ -52,6 +52,16 @@ Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)
     return channel().dispatchAll(fetch);
 }
 
+Result<void> ChannelConnectorContext::dispatchSeries(const Series &series)
+{
+    return channel().dispatchSeries(series);
+}
+
+std::stop_token ChannelConnectorContext::haltToken() const
+{
+    return channel().haltToken();
+}
+
 Splitting ChannelConnectorContext::splitting() const
 {
     const std::optional<Batching> &batching = channel().parts().batching;
@@ -80,13 +90,11 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     auto outcome = channel().parts().scripts->runReader(*script, scope);
     if (!outcome.failure)
         return std::move(*outcome.value);
-    const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
-    return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script,
-                 outcome.failure->text(config().transportName)};
+    return sourceScriptError(*outcome.failure);
 }
 
 std::optional<Response> ChannelConnectorContext::runDestinationScript(
-    const QByteArray &key, const OutgoingMessage &message)
+    const QByteArray &key, const OutgoingMessage &message, const ScriptResponses &responses)
 {
     const QString &transport = config().transportName;
     const auto failure = [&transport](const QString &error) {
@@ -102,12 +110,58 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
     if (!script->valid())
         return std::nullopt;
     ScriptContext scope = message.scriptScope();
-    const auto outcome = channel().parts().scripts->runWriter(*script, scope);
-    if (!outcome.failure)
+    auto outcome = channel().parts().scripts->runWriter(*script, scope);
+    if (!outcome.failure) {
+        if (!outcome.value->isScriptsOwn && !responses.successText.isEmpty())
+            outcome.value->response.statusMessage = responses.successText;
         return outcome.value->response;
+    }
     Response response = failure(outcome.failure->text(transport));
+    response.status = responses.failureStatus;
     response.errorLocation = outcome.failure->location;
     return response;
+}
+
+Result<ScriptRows> ChannelConnectorContext::runRowQuery(const QByteArray &key)
+{
+    const Result<ScriptId> script = findScript(key);
+    if (!script)
+        return script.error();
+    if (!script->valid())
+        return ScriptRows();
+    ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
+    auto outcome = channel().parts().scripts->runRowQuery(*script, scope);
+    if (outcome.failure)
+        return sourceScriptError(*outcome.failure);
+    return std::move(*outcome.value);
+}
+
+Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const ProcessedRows &rows,
+                                                   ConnectorMessage *message)
+{
+    const Result<ScriptId> script = findScript(key);
+    if (!script)
+        return script.error();
+    if (!script->valid())
+        return {};
+    ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
+    scope.processedRows = rows;
+    if (message) {
+        scope.connectorMessage = message;
+        scope.maps.source = &message->sourceMap;
+        scope.maps.connector = &message->connectorMap;
+        scope.maps.channel = &message->channelMap;
+        scope.maps.response = &message->responseMap;
+    }
+    const auto outcome = channel().parts().scripts->runRowUpdate(*script, scope);
+    return outcome.failure ? Result<void>(sourceScriptError(*outcome.failure)) : Result<void>();
+}
+
+Error ChannelConnectorContext::sourceScriptError(const ScriptFailure &failure) const
+{
+    const bool isStopped = failure.kind == ScriptFailure::Kind::Stopped;
+    return {isStopped ? ErrorCode::Stopped : ErrorCode::Script,
+            failure.text(config().transportName)};
 }
 
 ScriptMaps ChannelConnectorContext::sharedMaps() const

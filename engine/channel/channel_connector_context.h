@@ -31,10 +31,16 @@ public:
                                           const StreamOptions &options) override;
     void forgetInput(const QString &inputId) override;
     Result<void> dispatchAll(const Fetch &fetch) override;
+    Result<void> dispatchSeries(const Series &series) override;
+    std::stop_token haltToken() const override;
     Splitting splitting() const override;
     Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) override;
     std::optional<Response> runDestinationScript(const QByteArray &key,
-                                                 const OutgoingMessage &message) override;
+                                                 const OutgoingMessage &message,
+                                                 const ScriptResponses &responses) override;
+    Result<ScriptRows> runRowQuery(const QByteArray &key) override;
+    Result<void> runRowUpdate(const QByteArray &key, const ProcessedRows &rows,
+                              ConnectorMessage *message) override;
     ScriptMaps sharedMaps() const override;
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override;
@@ -44,6 +50,7 @@ public:
 private:
     Channel &channel() const;
     Result<ScriptId> findScript(const QByteArray &key) const;
+    Error sourceScriptError(const ScriptFailure &failure) const;
 
     Channel *m_channel = nullptr;
     std::map<QByteArray, ScriptId> m_scripts;

@@ -54,6 +54,8 @@ public:
 
     /// Returns the response for the sender, if any, after run(), enqueue() or resume().
     const std::optional<Response> &response() const { return m_response; }
+    /// Returns the source's message with the maps of all destinations.
+    ConnectorMessage mergedMessage() const;
     const ConnectorMessage &source() const { return m_source; }
 
     /// Records the delivery of the reply. The caller must wait for the returned commits.
@@ -76,7 +78,6 @@ private:
     void reply();
     Result<void> waitForFinalCommits();
     std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
-    ConnectorMessage mergedMessage() const;
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;
     bool halted() const { return m_processing.stop.stop_requested(); }

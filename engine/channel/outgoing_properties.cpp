@@ -87,6 +87,17 @@ void insertCredentials(PropertyTree &stored, const PropertyTree &current, Templa
     }
 }
 
+void bindSql(PropertyTree &properties, const QByteArray &key, const SqlTemplate &sql,
+             const TemplateScope &scope)
+{
+    properties.set(key, sql.statement());
+    properties.set(SqlTemplate::parametersKey, {});
+    std::vector<PropertyTree> &parameters = properties.find(SqlTemplate::parametersKey)->children;
+    parameters.clear();
+    for (const Value &value : sql.values(scope))
+        parameters.push_back({"string", {}, value.toText().toUtf8(), {}});
+}
+
 QByteArray urlOrigin(const QByteArray &url)
 {
     const UrlLayout layout(url);
@@ -100,6 +111,10 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
 {
     for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
+        if (element && spec.target == TemplateTarget::Sql) {
+            addSql(spec, element->text);
+            continue;
+        }
         const bool isTemplate = spec.use == PropertyUse::Template;
         if (!element || (!isTemplate && spec.kind != PropertyKind::Password))
             continue;
@@ -126,6 +141,16 @@ void OutgoingProperties::addTemplates(Setting &setting, const PropertyTree &elem
     TemplateText text(element.text);
     if (text.hasReferences())
         setting.templates.push_back({children, std::move(text)});
+}
+
+void OutgoingProperties::addSql(const PropertySpec &spec, const QByteArray &text)
+{
+    if (spec.kind == PropertyKind::Script) { // It usually contains the database's password.
+        m_settings.push_back({spec, TemplateTarget::Password});
+        return;
+    }
+    m_settings.push_back({spec, TemplateTarget::Sql, {}, std::make_shared<SqlTemplate>(text)});
+    m_contentKeys.emplace_back(SqlTemplate::parametersKey);
 }
 
 // Channel files also carry the passwords of plugins and protocols that are not in use.
@@ -183,6 +208,8 @@ Result<PropertyTree> OutgoingProperties::render(const TemplateScope &scope) cons
 {
     PropertyTree properties = m_configured;
     for (const Setting &setting : m_settings) {
+        if (setting.sql)
+            bindSql(properties, setting.spec.key, *setting.sql, scope);
         if (setting.templates.empty())
             continue;
         Result<PropertyTree> element = renderSetting(setting, scope);

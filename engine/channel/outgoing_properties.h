@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/spi/sql_template.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/connector_type_info.h"
 
@@ -56,10 +57,12 @@ private:
         PropertySpec spec;
         TemplateTarget target = TemplateTarget::Undeclared;
         std::vector<Template> templates = {}; ///< Only the texts that have references.
+        std::shared_ptr<const SqlTemplate> sql = {}; ///< Replaces `templates` for an SQL setting.
     };
 
     static void addTemplates(Setting &setting, const PropertyTree &element,
                              std::vector<size_t> &children);
+    void addSql(const PropertySpec &spec, const QByteArray &text);
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope) const;

@@ -3,6 +3,8 @@
 
 #include "engine/connectors/channel/channel_reader.h"
 #include "engine/connectors/channel/channel_writer.h"
+#include "engine/connectors/database/database_reader.h"
+#include "engine/connectors/database/database_writer.h"
 #include "engine/connectors/file/file_reader.h"
 #include "engine/connectors/file/file_writer.h"
 #include "engine/connectors/http/http_sender.h"
@@ -16,9 +18,12 @@ namespace millrace {
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
 {
     std::vector<ConnectorType> types = {
-        TcpListener::descriptor(),      ChannelReader::descriptor(),    FileReader::descriptor(),
-        JavaScriptReader::descriptor(), ChannelWriter::descriptor(),    FileWriter::descriptor(),
-        HttpSender::descriptor(),       JavaScriptWriter::descriptor(), TcpSender::descriptor(),
+        TcpListener::descriptor(),      ChannelReader::descriptor(),
+        DatabaseReader::descriptor(),   FileReader::descriptor(),
+        JavaScriptReader::descriptor(), ChannelWriter::descriptor(),
+        DatabaseWriter::descriptor(),   FileWriter::descriptor(),
+        HttpSender::descriptor(),       JavaScriptWriter::descriptor(),
+        TcpSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

@@ -2,6 +2,7 @@
 #include "engine/model/credentials.h"
 
 #include <QByteArrayList>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -50,6 +51,27 @@ QByteArray credentialPrefix(const QByteArray &parameter)
                                                                    : QByteArray();
 }
 
+// Replaces each credential in a JDBC URL with what `replacement` returns for it.
+template<typename Replacement>
+QByteArray replaceJdbcCredentials(const QByteArray &url, Replacement replacement)
+{
+    static const QRegularExpression credential(
+        QStringLiteral(R"(^\s*jdbc:oracle:\w+:\K.+(?=@)|://\K[^?;]+(?=@))"
+                       R"(|[?&]([\w.]*(?:password|pwd|secret|token)\d?)=\K[^&]+)"
+                       R"(|;\s*(?1)\s*=\s*\K(?:\{(?:[^}]|\}\})*\}|[^;]+))"),
+        QRegularExpression::CaseInsensitiveOption);
+    QByteArray result;
+    qsizetype copied = 0;
+    const QString text = QString::fromLatin1(url); // Keeps the offsets.
+    for (auto matches = credential.globalMatch(text); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        result += url.sliced(copied, match.capturedStart() - copied);
+        result += replacement(match.captured().toLatin1());
+        copied = match.capturedEnd();
+    }
+    return result + url.sliced(copied);
+}
+
 } // namespace
 
 bool isCredentialName(const QByteArray &name)
@@ -72,8 +94,21 @@ bool isCredentialName(const QByteArray &name)
                                [&plain](const char *each) { return plain.endsWith(each); });
 }
 
+bool isJdbcUrl(const QByteArray &url)
+{
+    return url.trimmed().startsWith("jdbc:");
+}
+
 UrlLayout::UrlLayout(const QByteArray &url)
 {
+    if (isJdbcUrl(url)) { // Without "://", everything after the credentials names the server.
+        query = firstOfOrEnd(url, "?;", 0);
+        const qsizetype slashes = url.first(query).indexOf("://");
+        authority = slashes < 0 ? 0 : slashes + 3;
+        host = std::max(authority, url.first(query).lastIndexOf('@') + 1);
+        path = slashes < 0 ? query : firstOfOrEnd(url, "/?;", host);
+        return;
+    }
     const qsizetype colon = firstOfOrEnd(url, ":/?#", 0);
     authority = url.mid(colon, 3) == "://" ? colon + 3 : 0;
     path = firstOfOrEnd(url, "/?#", authority);
@@ -83,6 +118,8 @@ UrlLayout::UrlLayout(const QByteArray &url)
 
 QByteArray maskedUrl(const QByteArray &url)
 {
+    if (isJdbcUrl(url))
+        return replaceJdbcCredentials(url, [](const QByteArray &) { return credentialMask; });
     SplitUrl split(url);
     if (!split.userInfo.isEmpty())
         split.userInfo = QByteArray(credentialMask) + '@';
@@ -95,6 +132,16 @@ QByteArray maskedUrl(const QByteArray &url)
 
 QByteArray unmaskedUrl(const QByteArray &masked, const QByteArray &current)
 {
+    if (isJdbcUrl(masked)) {
+        QByteArrayList found;
+        replaceJdbcCredentials(current, [&found](const QByteArray &text) {
+            found.append(text);
+            return text;
+        });
+        return replaceJdbcCredentials(masked, [&found](const QByteArray &) {
+            return found.isEmpty() ? QByteArray() : found.takeFirst();
+        });
+    }
     SplitUrl split(masked);
     SplitUrl source(current);
     if (!split.userInfo.isEmpty())

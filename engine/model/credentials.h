@@ -16,6 +16,9 @@ inline constexpr char credentialMask[] = "********";
 /// "Authorization", "X-Api-Key" and "client_secret" do.
 bool isCredentialName(const QByteArray &name);
 
+/// Returns whether `url` is a JDBC URL. These do not follow RFC 3986.
+bool isJdbcUrl(const QByteArray &url);
+
 /// The byte offsets at which the components of a URL begin (RFC 3986, section 3). A missing
 /// component begins where the next one does.
 struct UrlLayout

@@ -71,6 +71,7 @@ enum class TemplateTarget {
     Password, ///< Resolved when sending, and never stored.
     Headers, ///< A table of header names and values.
     Parameters, ///< A table whose names and values the connector encodes.
+    Sql, ///< A statement whose references become bound parameters; see SqlTemplate.
     Folder,
     FileName, ///< A path below a folder.
     Url,

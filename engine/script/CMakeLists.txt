@@ -44,6 +44,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/raw_messages.cpp
         host/reader_object.cpp
         host/response_object.cpp
+        host/result_rows.cpp
         host/rtf_text.cpp
         host/runtime_code.cpp
         host/service_natives.cpp

@@ -7,6 +7,7 @@
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
+#include "engine/script/host/result_rows.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/run_resources.h"
 #include "engine/script/native_guard.h"
@@ -477,6 +478,7 @@ ScriptOutcome<JavaScriptWriterResult> QuickJsPool::runWriter(ScriptId id, Script
             JavaScriptWriterResult output;
             if (const Response *response = responseOf(result)) {
                 output.response = *response;
+                output.isScriptsOwn = true;
                 return output;
             }
             output.response.statusMessage = u"JavaScript evaluation successful."_s;
@@ -520,6 +522,29 @@ ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runBatchScript(ScriptId id
                                        plainValue(realm.host(), it.value()));
             return optionalText(realm, functions);
         });
+}
+
+ScriptOutcome<ScriptRows> QuickJsPool::runRowQuery(ScriptId id, ScriptContext &context)
+{
+    return run<ScriptRows>(
+        id, context, ScriptStage::Reader, "db-connector",
+        [](ScriptRealm &realm, const CompiledScript *,
+           JSValueConst functions) -> std::optional<ScriptRows> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            return result.isException() ? std::nullopt : scriptRowsFromResult(realm.host(), result);
+        });
+}
+
+ScriptOutcome<bool> QuickJsPool::runRowUpdate(ScriptId id, ScriptContext &context)
+{
+    return run<bool>(id, context, ScriptStage::Reader, "db-connector",
+                     [&context](ScriptRealm &realm, const CompiledScript *,
+                                JSValueConst functions) -> std::optional<bool> {
+                         if (!defineRowVariables(realm.host(), context.processedRows))
+                             return std::nullopt;
+                         const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+                         return result.isException() ? std::nullopt : std::optional(true);
+                     });
 }
 
 ScriptOutcome<bool> QuickJsPool::runLifecycle(ScriptId id, ScriptContext &context)

@@ -42,6 +42,8 @@ public:
     ScriptOutcome<std::vector<RawMessage>> runReader(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id, ScriptContext &context,
                                                             TextReader &reader) override;
+    ScriptOutcome<ScriptRows> runRowQuery(ScriptId id, ScriptContext &context) override;
+    ScriptOutcome<bool> runRowUpdate(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) override;
 
     void requestStop() override { m_stop = true; }

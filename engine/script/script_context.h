@@ -10,6 +10,7 @@
 #include <QHash>
 #include <QString>
 
+#include <algorithm>
 #include <functional>
 #include <limits>
 #include <memory>
@@ -159,6 +160,29 @@ struct DestinationName
     QString name;
 };
 
+/// What the query script of a Database Reader returned.
+struct ScriptRows
+{
+    std::vector<ValueObject> rows = {}; ///< Column names are in lower case.
+    bool isList = false; ///< A list of maps, rather than a result set.
+};
+
+/// What the post-process step of a Database Reader runs for. Each member may be null.
+struct ProcessedRows
+{
+    const ValueObject *row = nullptr; ///< The variable `resultMap`, with names in lower case.
+    const std::vector<ValueObject> *all = nullptr; ///< The variable `results`.
+
+    /// Returns the value in `row` of the column `name`, in any case, or null.
+    const Value *column(const QString &name) const
+    {
+        if (!row)
+            return nullptr;
+        const auto found = std::ranges::find(*row, name.toLower(), &ValueObject::value_type::first);
+        return found == row->end() ? nullptr : &found->second;
+    }
+};
+
 /// The environment of one script run. The caller owns everything that the raw pointers refer to and
 /// keeps it alive during the run. Used by one thread.
 struct ScriptContext
@@ -182,6 +206,7 @@ struct ScriptContext
     ValueMap variables; ///< Extra variables that the data type gives a batch script.
     /// If Durable, the files that the script changed are synced before its run ends.
     Durability fileDurability = Durability::Durable;
+    ProcessedRows processedRows = {}; ///< `$()` searches the row after all maps.
 
     void reportError(ErrorEventType type, const QString &error) const
     {

@@ -92,6 +92,7 @@ struct FilterTransformerOutput
 struct JavaScriptWriterResult
 {
     Response response; ///< SENT unless the script returned another status.
+    bool isScriptsOwn = false; ///< The script returned a whole Response.
 };
 
 /// The result of a script run. Exactly one member is set.
@@ -154,6 +155,10 @@ public:
     virtual ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id,
                                                                     ScriptContext &context,
                                                                     TextReader &reader) = 0;
+    /// Runs the query script of a Database Reader.
+    virtual ScriptOutcome<ScriptRows> runRowQuery(ScriptId id, ScriptContext &context) = 0;
+    /// Runs the post-process script of a Database Reader for `context.processedRows`.
+    virtual ScriptOutcome<bool> runRowUpdate(ScriptId id, ScriptContext &context) = 0;
     /// Runs a deploy or undeploy script.
     virtual ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) = 0;
 

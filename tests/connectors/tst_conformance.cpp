@@ -82,6 +82,7 @@ Attack attackOn(TemplateTarget target)
     case TemplateTarget::Channel: return {"${value}", {lines, nul}};
     case TemplateTarget::Undeclared:
     case TemplateTarget::Content:
+    case TemplateTarget::Sql:
     case TemplateTarget::Parameters: break;
     }
     return {};

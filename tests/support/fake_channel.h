@@ -55,6 +55,8 @@ private:
         }
         void forgetInput(const QString &) override {}
         Result<void> dispatchAll(const Fetch &) override { return needsRealChannel(); }
+        Result<void> dispatchSeries(const Series &) override { return needsRealChannel(); }
+        std::stop_token haltToken() const override { return {}; }
         Splitting splitting() const override
         {
             return m_fake.dispatchStream ? Splitting::Connections : Splitting::Off;
@@ -63,12 +65,18 @@ private:
         {
             return needsRealChannel();
         }
-        std::optional<Response> runDestinationScript(const QByteArray &,
-                                                     const OutgoingMessage &) override
+        std::optional<Response> runDestinationScript(const QByteArray &, const OutgoingMessage &,
+                                                     const ScriptResponses &) override
         {
             if (!m_fake.destinationScript)
                 return std::nullopt;
             return m_fake.destinationScript();
+        }
+        Result<ScriptRows> runRowQuery(const QByteArray &) override { return needsRealChannel(); }
+        Result<void> runRowUpdate(const QByteArray &, const ProcessedRows &,
+                                  ConnectorMessage *) override
+        {
+            return needsRealChannel();
         }
         ScriptMaps sharedMaps() const override { return m_fake.maps; }
         Result<std::optional<Response>> routeMessage(const ChannelId &target,

@@ -11,6 +11,7 @@
 #include "engine/text/charset.h"
 
 #include <functional>
+#include <stop_token>
 
 namespace millrace {
 
@@ -27,6 +28,13 @@ struct ConnectorLimits
 
     /// The default of checkPath.
     static Result<void> allowAnyPath(const QByteArray &) { return {}; }
+};
+
+/// What a destination's script yields unless it returns a Response.
+struct ScriptResponses
+{
+    QString successText = {}; ///< The status message; if empty, that of the JavaScript Writer.
+    MessageStatus failureStatus = MessageStatus::Error; ///< For a script that throws.
 };
 
 /// How a channel splits the payloads that its source dispatches.
@@ -74,6 +82,16 @@ public:
     /// channel is not running; with the error of `fetch`; or with another code if messages were
     /// lost.
     virtual Result<void> dispatchAll(const Fetch &fetch) = 0;
+    /// Works like dispatch(), for input that is discarded afterwards: it waits out an outage of the
+    /// store, syncs the output, and stores the response as not sent.
+    using DispatchNext = std::function<Result<DispatchResult>(RawMessage)>;
+    /// Fetches messages and passes them to `dispatch` one at a time.
+    using Series = std::function<Result<void>(const DispatchNext &dispatch)>;
+    /// Runs `series` and returns its result. Until then the channel accepts its messages, even if
+    /// it is asked to stop. Fails with Stopped if the channel is not running.
+    virtual Result<void> dispatchSeries(const Series &series) = 0;
+    /// Returns a token that is triggered by a halt, but not by a stop. Valid until the next start.
+    virtual std::stop_token haltToken() const = 0;
     virtual Splitting splitting() const = 0;
 
     // Scripts. Every property of kind Script is compiled at deployment and is named by its key.
@@ -82,9 +100,16 @@ public:
     /// Fails with Script, Stopped (halted), or NotFound if `key` is not a script property.
     virtual Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) = 0;
     /// Runs a destination's script on `message` and returns its result, or nothing if the script is
-    /// empty. A script failure or an unknown `key` gives a response with status ERROR.
+    /// empty. An unknown `key` gives a response with status ERROR.
     virtual std::optional<Response> runDestinationScript(const QByteArray &key,
-                                                         const OutgoingMessage &message) = 0;
+                                                         const OutgoingMessage &message,
+                                                         const ScriptResponses &responses = {}) = 0;
+    /// Runs a source's script that returns database rows. Fails like runSourceScript().
+    virtual Result<ScriptRows> runRowQuery(const QByteArray &key) = 0;
+    /// Runs a source's script for `rows`, with the maps of `message` unless that is null. Fails
+    /// like runSourceScript().
+    virtual Result<void> runRowUpdate(const QByteArray &key, const ProcessedRows &rows,
+                                      ConnectorMessage *message) = 0;
 
     // Maps
 

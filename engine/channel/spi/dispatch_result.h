@@ -23,6 +23,8 @@ public:
     std::function<void(const QString &deliveryError)> delivered;
     /// Call this instead of `delivered` to store a response that is not sent.
     std::function<void()> notDelivered;
+    /// Returns the source's message with the maps of all destinations. May be null.
+    std::function<ConnectorMessage()> merged = {};
     /// Declared last so that it is released while the callbacks still keep the channel running.
     FairSemaphore::Permit permit;
 };

@@ -56,6 +56,7 @@ Result<void> PollingSource::start()
     m_thread = std::jthread([this](const std::stop_token &stop) {
         const ThreadName name(m_threadName);
         run(stop);
+        pollingEnded();
     });
     return {};
 }

@@ -34,6 +34,8 @@ protected:
     /// Performs one poll. An error is logged and reported once until it changes, and polling
     /// continues. When `stop` is requested, return as soon as that loses no message.
     virtual Result<void> poll(const std::stop_token &stop) = 0;
+    /// Called on the polling thread after the last poll, to close kept connections.
+    virtual void pollingEnded() {}
 
     /// Reports the Receiving connection state. Call from poll() when it has found something.
     void receiving();

@@ -139,8 +139,25 @@ Result<void> checkUrlSpan(const QByteArray &url, const UrlLayout &layout, Render
     return {};
 }
 
+// Each driver has its own delimiters, so data may contain none of them.
+Result<void> checkJdbcUrlData(const QByteArray &url, const DataSpans &spans)
+{
+    const bool isFile = url.trimmed().startsWith("jdbc:sqlite:");
+    for (const RenderedText::Span &span : spans) {
+        const QByteArray value = clipped(url, span, 0, url.size());
+        if (containsAnyOf(value, "?&;") || (!isFile && containsAnyOf(value, "=@/\\#%,(){}")))
+            return dataError("would change the server or the connection properties");
+    }
+    const UrlLayout layout(url);
+    if (!isFile)
+        return checkHostData(url, spans, layout.host, layout.path);
+    return checkPathData(url.first(layout.query).replace(':', '/'), spans);
+}
+
 Result<void> checkUrlData(const QByteArray &url, const DataSpans &spans)
 {
+    if (isJdbcUrl(url))
+        return checkJdbcUrlData(url, spans);
     const UrlLayout layout(url);
     for (const RenderedText::Span &span : spans) {
         if (const Result<void> checked = checkUrlSpan(url, layout, span); !checked)

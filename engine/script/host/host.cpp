@@ -22,8 +22,8 @@ constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerabl
 
 constexpr std::array<const char *, hostHelperCount> helperNames{
     "kindOf",    "unwrap",        "javaDate",       "javaMap",       "javaList",
-    "javaBytes", "javaException", "messageContent", "mergedMessage", "passes",
-    "outgoing",  "legacyRegExp",  "rawMessages"};
+    "javaBytes", "javaException", "messageContent", "mergedMessage", "flatRows",
+    "resultMap", "passes",        "outgoing",       "legacyRegExp",  "rawMessages"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
     "sourceMap",        "connectorMap", "channelMap",      "responseMap",

@@ -82,12 +82,14 @@ enum class HostHelper {
     JavaException,
     MessageContent,
     MergedMessage,
+    FlatRows,
+    ResultMap,
     Passes,
     Outgoing,
     LegacyRegExp,
     RawMessages
 };
-inline constexpr int hostHelperCount = 13;
+inline constexpr int hostHelperCount = 15;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment

@@ -470,6 +470,10 @@ JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
             if (map.exists() && map.contains(name))
                 return map.get(name);
         }
+        Host &host = Host::of(context);
+        if (const Value *column = host.run() ? host.run()->context->processedRows.column(key)
+                                             : nullptr)
+            return valueToScript(host, *column);
     }
     return JS_NewStringLen(context, "", 0);
 }

@@ -3,8 +3,8 @@
 (function(kit) {
 'use strict';
 
-const {native, javaException, JavaDate} = kit;
-const {Date, Math, Number, Object, String} = kit.builtIns;
+const {native, javaException, JavaDate, JavaMap} = kit;
+const {Array, Date, Math, Number, Object, String, TypeError} = kit.builtIns;
 const {javaString, kindOfJava, javaNumberText} = native;
 
 const fail = (message) => { throw javaException('java.sql.SQLException', message); };
@@ -102,5 +102,41 @@ class RowSet {
     }
 }
 Object.freeze(RowSet.prototype);
-return {RowSet};
+
+// Returns the rows of a Database Reader's script, each as alternating names and values.
+const flatRows = (result) => {
+    const refuse =
+        () => { throw new TypeError('The script must return a ResultSet or a List of Maps'); };
+    const rows = [];
+    const add = (pairs) =>
+        rows.push(pairs.flatMap(([name, value]) => [String(name).toLowerCase(), value ?? null]));
+    if (result instanceof RowSet) {
+        const columns = result.getMetaData();
+        const labels =
+            Array.from({length: columns.getColumnCount()}, (_, i) => columns.getColumnLabel(i + 1));
+        while (result.next())
+            add(labels.map((label, i) => [label, result.getObject(i + 1)]));
+    } else if (Array.isArray(result)) {
+        for (const map of result) {
+            if (map?.isJavaMap === true)
+                add(Array.from(map.entrySet(), (entry) => [entry.getKey(), entry.getValue()]));
+            else if (map && Object.getPrototypeOf(map) === Object.prototype)
+                add(Object.entries(map));
+            else
+                refuse();
+        }
+    } else if (result !== null && result !== undefined) {
+        refuse();
+    }
+    return rows;
+};
+
+// A row for the post-process script. Its keys are in lower case and match in any case.
+class ResultMap extends JavaMap {
+    get(key) { return super.get(String(key).toLowerCase()); }
+    containsKey(key) { return super.containsKey(String(key).toLowerCase()); }
+}
+Object.freeze(ResultMap.prototype);
+
+return {RowSet, ResultMap, flatRows};
 })

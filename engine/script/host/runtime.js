@@ -254,6 +254,8 @@ return {
         toString: () => String(content),
     }),
     mergedMessage: (source) => source,
+    flatRows: (result) => kit.rowSet().flatRows(result),
+    resultMap: (flat) => new (kit.rowSet().ResultMap)(flat),
     // A rule passes if its result == true. An XML result never passes.
     passes: (result) => !isXml(result) && result == true,
     outgoing,

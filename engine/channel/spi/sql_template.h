@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/template_text.h"
+
+#include <atomic>
+
+namespace millrace {
+
+/// An SQL statement in which each `${…}` is a bound parameter, so that message data cannot act as
+/// SQL. Nothing else in it is a template. Cannot fail. Thread-safe.
+class SqlTemplate
+{
+public:
+    /// The element in which a destination receives the rendered parameters, as its children.
+    static constexpr char parametersKey[] = "parameters";
+
+    explicit SqlTemplate(const QByteArray &text);
+
+    /// Returns the statement with `?` for each parameter.
+    const QByteArray &statement() const { return m_statement; }
+    /// Returns whether a parameter names a column of `rows`.
+    bool usesColumnOf(const ProcessedRows &rows) const;
+    /// Returns the value of each parameter: the column that it names, or else its rendered text. As
+    /// in OIE, an unset variable yields its own reference; the first one is logged.
+    ValueList values(const TemplateScope &scope, const ProcessedRows &rows = {}) const;
+
+private:
+    struct Parameter
+    {
+        QByteArray reference;
+        QString name;
+        TemplateText text;
+    };
+
+    QByteArray m_statement;
+    std::vector<Parameter> m_parameters;
+    mutable std::atomic<bool> m_hasWarned = false;
+};
+
+} // namespace millrace

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/database/database_reader.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
+#include "engine/connectors/database/database_settings.h"
+#include "engine/connectors/database/row_formatter.h"
+#include "engine/connectors/shared_properties.h"
+
+namespace millrace {
+
+namespace {
+
+std::vector<PropertySpec> databaseReaderSpecs()
+{
+    return {
+        {.key = "select",
+         .kind = PropertyKind::MultiLine,
+         .defaultValue = "",
+         .label = SpecText::tr("SQL"),
+         .help = SpecText::tr("The query. A script must return a result set or a list of maps."),
+         .syntax = PropertySyntax::Sql,
+         .scriptWhenKey = "useScript"},
+        {.key = "update",
+         .kind = PropertyKind::MultiLine,
+         .defaultValue = "",
+         .label = SpecText::tr("Post-process SQL"),
+         .help = SpecText::tr("Marks rows as read, even if their message was filtered or failed. "
+                              "SQL can use ${column}, and a script resultMap."),
+         .shownWhenKey = "updateMode",
+         .shownWhenValues = {"3", "2"},
+         .syntax = PropertySyntax::Sql,
+         .scriptWhenKey = "useScript"},
+        useScriptSpec(),
+        {.key = "aggregateResults",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Aggregate results"),
+         .help = SpecText::tr("Puts all rows of a poll into one message.")},
+        {.key = "cacheResults",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Cache results"),
+         .help = SpecText::tr("Keeps a small result in memory. A large one always goes to an "
+                              "encrypted temporary file."),
+         .shownWhenKey = "useScript",
+         .shownWhenValues = {"false"},
+         .rank = PropertyRank::Rare},
+        {.key = "keepConnectionOpen",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Keep connection open"),
+         .help = SpecText::tr("Reuses the connection for the next poll."),
+         .shownWhenKey = "useScript",
+         .shownWhenValues = {"false"}},
+        {.key = "updateMode",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "1",
+         .label = SpecText::tr("Run post-process SQL"),
+         .help = SpecText::tr("When to run the statement that marks rows as read."),
+         .choices = {{"1", SpecText::tr("Never")},
+                     {"3", SpecText::tr("After each message")},
+                     {"2", SpecText::tr("Once after all messages")}}},
+        {.key = "retryCount",
+         .kind = PropertyKind::Number,
+         .defaultValue = "3",
+         .label = SpecText::tr("Retries on error"),
+         .help = SpecText::tr("How often a failed statement is repeated."),
+         .rank = PropertyRank::Rare},
+        {.key = "retryInterval",
+         .kind = PropertyKind::Duration,
+         .defaultValue = "10000",
+         .label = SpecText::tr("Retry interval"),
+         .help = SpecText::tr("The time before a failed query is repeated."),
+         .rank = PropertyRank::Rare},
+        {.key = "fetchSize",
+         .kind = PropertyKind::Number,
+         .defaultValue = "1000",
+         .label = SpecText::tr("Fetch size"),
+         .help = SpecText::tr("The number of rows to load into memory at a time."),
+         .shownWhenKey = "cacheResults",
+         .shownWhenValues = {"false"},
+         .rank = PropertyRank::Rare},
+        {.key = "encoding",
+         .kind = PropertyKind::Encoding,
+         .defaultValue = "DEFAULT_ENCODING",
+         .label = SpecText::tr("Encoding"),
+         .help = SpecText::tr("The character set of binary columns. DEFAULT_ENCODING is UTF-8.")},
+    };
+}
+
+std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &properties)
+{
+    if (properties.flag("useScript", false) || properties.number("updateMode", 1) != 3
+        || properties.value("update").contains("${"))
+        return {};
+    return {
+        {ProblemSeverity::Warning, "update",
+         u"it does not refer to the row, as in WHERE id = ${id}, so it can mark rows that have not been read."_s}};
+}
+
+// Such a failure must not keep the other rows from being read.
+bool concernsOneRow(const Error &error)
+{
+    return error.code == ErrorCode::Invalid || error.code == ErrorCode::Script
+        || error.code == ErrorCode::Exhausted;
+}
+
+} // namespace
+
+ConnectorType DatabaseReader::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"Database Reader"_s;
+    type.mode = ConnectorMode::Source;
+    type.propertiesClass = "com.mirth.connect.connectors.jdbc.DatabaseReceiverProperties";
+    type.properties = joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(),
+                                 databaseConnectionSpecs(PropertyUse::Literal),
+                                 databaseReaderSpecs()});
+    type.overriddenSettings = databaseReaderWarnings;
+    type.createSource = create;
+    addDatabaseFeatures(type);
+    return type;
+}
+
+Result<std::unique_ptr<SourceConnector>> DatabaseReader::create(ConnectorContext &context)
+{
+    const PropertyTree &settings = context.config().properties;
+    if (const Result<void> checked = checkDatabaseSettings(settings); !checked)
+        return checked.error();
+    Result<PollSchedule> schedule = PollSchedule::from(settings);
+    if (!schedule)
+        return schedule.error();
+    const Result<Charset> charset = Charset::named(settings.trimmed("encoding"));
+    if (!charset)
+        return Error{ErrorCode::Invalid, u"encoding: %1"_s.arg(charset.error().message)};
+    return std::unique_ptr<SourceConnector>(
+        std::make_unique<DatabaseReader>(context, std::move(*schedule), *charset));
+}
+
+DatabaseReader::DatabaseReader(ConnectorContext &context, PollSchedule schedule,
+                               const Charset &charset)
+    : PollingSource(context, std::move(schedule)), m_charset(charset),
+      m_updateMode(UpdateMode(properties().number("updateMode", 1))),
+      m_source(RowSource::create(context))
+{}
+
+QString DatabaseReader::endpoint() const
+{
+    return databaseSummary(properties());
+}
+
+Result<void> DatabaseReader::poll(const std::stop_token &stop)
+{
+    const Result<void> polled = context().dispatchSeries(
+        [&](const Dispatch &dispatch) -> Result<void> {
+            const Result<RowSource::Rows> rows = selectWithRetries(stop);
+            if (!rows)
+                return rows.error();
+            return rows->canAggregate && properties().flag("aggregateResults", false)
+                ? dispatchTogether(*rows, dispatch)
+                : dispatchEach(*rows, dispatch, stop);
+        });
+    if (!properties().flag("keepConnectionOpen", true))
+        m_source->close();
+    return polled;
+}
+
+Result<RowSource::Rows> DatabaseReader::selectWithRetries(const std::stop_token &stop)
+{
+    const std::chrono::milliseconds interval(properties().number("retryInterval", 10000));
+    for (qint64 retries = properties().number("retryCount", 3);; --retries) {
+        Result<RowSource::Rows> rows = m_source->select(stop);
+        if (rows || retries <= 0 || rows.error().code == ErrorCode::Stopped)
+            return rows;
+        Log::warning("connector.database", u"The query failed and will be retried"_s,
+                     {{"channel", context().channelName()}, Log::reason(rows.error())});
+        if (!sleepUnlessStopped(interval, stop))
+            return rows;
+    }
+}
+
+Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dispatch &dispatch,
+                                          const std::stop_token &stop)
+{
+    static constexpr char declaration[] =
+        "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"no\"?>\n";
+    RowFormatter formatter(m_charset);
+    Result<void> firstFailure;
+    for (;;) {
+        const Result<std::optional<ValueObject>> next = rows.next();
+        if (!next)
+            return next.error();
+        if (!*next)
+            break;
+        const ValueObject &row = **next;
+        // Otherwise the next poll could skip or repeat rows, so the result is finished.
+        const bool canResume = m_updateMode == UpdateMode::Each && m_source->identifies(row);
+        if (canResume && stop.stop_requested())
+            break;
+        const Result<QByteArray> xml = formatter.format(row);
+        if (!xml)
+            return xml.error();
+        Result<ConnectorMessage> message = dispatchXml(declaration + *xml, dispatch);
+        Result<void> done;
+        if (!message)
+            done = message.error();
+        else if (m_updateMode == UpdateMode::Each)
+            done = update({&row}, &*message);
+        if (!done && !concernsOneRow(done.error()) && (canResume || !message))
+            return done;
+        if (firstFailure.ok())
+            firstFailure = done;
+    }
+    return firstFailure.ok() && m_updateMode == UpdateMode::Once ? update({}, nullptr)
+                                                                 : firstFailure;
+}
+
+Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const Dispatch &dispatch)
+{
+    RowFormatter formatter(m_charset);
+    std::vector<ValueObject> all;
+    QByteArray elements;
+    for (;;) {
+        Result<std::optional<ValueObject>> next = rows.next();
+        if (!next)
+            return next.error();
+        if (!*next)
+            break;
+        const Result<QByteArray> xml = formatter.format(**next, "    ");
+        if (!xml)
+            return xml.error();
+        elements += *xml;
+        if (elements.size() > context().limits().maxFrameBytes) {
+            return Error{
+                ErrorCode::Exhausted,
+                u"The aggregated result exceeds %1 bytes. Limit the rows of the query or turn off Aggregate results."_s
+                    .arg(context().limits().maxFrameBytes)};
+        }
+        if (m_updateMode != UpdateMode::Never)
+            all.push_back(std::move(**next));
+    }
+    if (elements.isEmpty()) { // As in OIE, SQL runs even then, but a script relies on `results`.
+        const bool runs = m_updateMode == UpdateMode::Once
+            && !properties().flag("useScript", false);
+        return runs ? update({}, nullptr) : Result<void>();
+    }
+    elements.prepend("<results>\n").append("</results>\n");
+    Result<ConnectorMessage> message = dispatchXml(std::move(elements), dispatch);
+    if (!message)
+        return message.error();
+    if (m_updateMode == UpdateMode::Once)
+        return update({.all = &all}, &*message);
+    for (const ValueObject &row : all) {
+        if (const Result<void> updated = update({&row}, &*message); !updated)
+            return updated;
+    }
+    return {};
+}
+
+Result<ConnectorMessage> DatabaseReader::dispatchXml(QByteArray xml, const Dispatch &dispatch)
+{
+    receiving();
+    RawMessage raw;
+    raw.content = std::move(xml);
+    const Result<DispatchResult> result = dispatch(std::move(raw));
+    if (!result)
+        return result.error();
+    if (m_updateMode == UpdateMode::Never)
+        return ConnectorMessage();
+    if (result->messageId == 0)
+        return Error{ErrorCode::Invalid, u"Process Batch found no message in the result"_s};
+    if (result->sourceStatus == MessageStatus::Error) {
+        Log::warning("connector.database", u"A row is marked as read although its message failed"_s,
+                     {{"channel", context().channelName()},
+                      {"message", QString::number(result->messageId)}});
+    }
+    return result->merged();
+}
+
+Result<void> DatabaseReader::update(const ProcessedRows &rows, ConnectorMessage *message)
+{
+    const Result<void> updated = m_source->update(rows, message);
+    if (updated)
+        return {};
+    return Error{updated.error().code,
+                 u"The post-process step failed, so rows may be read again: %1"_s.arg(
+                     updated.error().message)};
+}
+
+} // namespace millrace

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/database/database_settings.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/database/database_connection.h"
+#include "engine/connectors/database/statement_generator.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+#include "engine/db/jdbc_url.h"
+#include "engine/model/credentials.h"
+
+#include <QFileInfo>
+
+namespace millrace {
+
+namespace {
+
+struct DriverChoice
+{
+    const char *className;
+    const char *label;
+    const char *urlTemplate;
+};
+
+constexpr DriverChoice driverChoices[] = {
+    {"com.mysql.cj.jdbc.Driver", "MySQL", "jdbc:mysql://host:port/dbname"},
+    {"oracle.jdbc.driver.OracleDriver", "Oracle", "jdbc:oracle:thin:@host:port:dbname"},
+    {"org.postgresql.Driver", "PostgreSQL", "jdbc:postgresql://host:port/dbname"},
+    {"net.sourceforge.jtds.jdbc.Driver", "SQL Server (jTDS)",
+     "jdbc:jtds:sqlserver://host:port/dbname"},
+    {"com.microsoft.sqlserver.jdbc.SQLServerDriver", "Microsoft SQL Server",
+     "jdbc:sqlserver://host:port;databaseName=dbname"},
+    {"org.sqlite.JDBC", "SQLite", "jdbc:sqlite:dbfile.db"},
+};
+
+Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
+{
+    for (const DriverChoice &driver : driverChoices) {
+        if (request.properties.value("driver").trimmed() == driver.className)
+            return ActionOutcome{.changes = {SettingChange{"url", driver.urlTemplate}}};
+    }
+    return Error{ErrorCode::Invalid, u"Select one of the listed drivers first."_s};
+}
+
+// Connects for an action, which must not create a SQLite file, and lists the columns.
+Result<ScriptDatabase::Rows> readCatalog(const ActionRequest &request)
+{
+    const Result<JdbcUrl> url = JdbcUrl::parse(request.properties.trimmed("url"), {});
+    if (url && url->driver == JdbcUrl::Driver::Sqlite && url->database != ":memory:"_L1
+        && !QFileInfo::exists(url->database))
+        return Error{ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(url->database)};
+    DatabaseConnection connection(request.context);
+    const Result<ScriptDatabase *> database = connection.open(request.properties, request.stop);
+    if (!database)
+        return database.error();
+    return (*database)->listColumns();
+}
+
+Result<ActionOutcome> testDatabaseConnection(const ActionRequest &request)
+{
+    if (const auto catalog = readCatalog(request); !catalog)
+        return catalog.error();
+    return ActionOutcome{.message = u"Connected to %1."_s.arg(QString::fromUtf8(
+                             maskedUrl(request.properties.value("url").trimmed())))};
+}
+
+ActionHandler generatorOf(StatementKind kind, const QByteArray &key)
+{
+    return [kind, key](const ActionRequest &request) -> Result<ActionOutcome> {
+        const Result<ScriptDatabase::Rows> catalog = readCatalog(request);
+        if (!catalog)
+            return catalog.error();
+        return generateStatement(kind, key, request, catalog->values);
+    };
+}
+
+std::vector<ExternalResource> databaseResources(const PropertyTree &properties)
+{
+    if (databaseSummary(properties).isEmpty())
+        return {};
+    ExternalResource resource{.kind = ExternalResource::Kind::Connects, .key = "url"};
+    if (properties.trimmed("url").startsWith("jdbc:sqlite:"_L1)) {
+        resource.kind = ExternalResource::Kind::WritesFolder;
+    } else if (const Result<JdbcUrl> url = JdbcUrl::parse(fixedText(properties, "url"), {})) {
+        resource.host = url->host;
+        resource.port = quint16(url->port);
+    }
+    return {resource};
+}
+
+} // namespace
+
+std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
+{
+    std::vector<PropertyChoice> drivers;
+    for (const DriverChoice &driver : driverChoices)
+        drivers.push_back({driver.className, QString::fromLatin1(driver.label)});
+    return {
+        {.key = "driver",
+         .defaultValue = "Please Select One",
+         .label = SpecText::tr("Driver"),
+         .help = SpecText::tr(
+             "The JDBC driver that OIE uses. Millrace selects its own by the URL."),
+         .choices = drivers},
+        {.key = "url",
+         .defaultValue = "",
+         .label = SpecText::tr("URL"),
+         .help = SpecText::tr("The JDBC URL, such as jdbc:postgresql://host:5432/name."),
+         .use = use,
+         .target = TemplateTarget::Url},
+        {.key = "username",
+         .defaultValue = "",
+         .label = SpecText::tr("Username"),
+         .help = SpecText::tr("The database user."),
+         .use = use,
+         .target = TemplateTarget::UserName},
+        {.key = "password",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The password of the database user."),
+         .use = use},
+    };
+}
+
+PropertySpec useScriptSpec()
+{
+    return {.key = "useScript",
+            .kind = PropertyKind::Flag,
+            .defaultValue = "false",
+            .label = SpecText::tr("Use JavaScript"),
+            .help = SpecText::tr(
+                "Runs JavaScript instead of SQL. The script opens its own connection.")};
+}
+
+void addDatabaseFeatures(ConnectorType &type)
+{
+    type.iconName = u"database"_s;
+    type.summary = databaseSummary;
+    type.externalResources = databaseResources;
+    type.addAction(
+        {.id = "insert-url-template",
+         .label = SpecText::tr("Insert URL Template"),
+         .help = SpecText::tr("Replaces the URL with the pattern for the selected driver."),
+         .afterKey = "url"},
+        insertUrlTemplate);
+    type.addAction(testConnectionAction("password"), testDatabaseConnection);
+    const QString help = SpecText::tr(
+        "Replaces the statement with one for a table of the database.");
+    if (type.mode == ConnectorMode::Source) {
+        type.addAction({"generate-select", SpecText::tr("Generate SELECT"), help, "select"},
+                       generatorOf(StatementKind::Select, "select"));
+    } else {
+        type.addAction({"generate-insert", SpecText::tr("Generate INSERT"), help, "query"},
+                       generatorOf(StatementKind::Insert, "query"));
+    }
+    addTlsSettings(type, {TlsRole::Client});
+}
+
+Result<void> checkDatabaseSettings(const PropertyTree &properties)
+{
+    const bool usesScript = properties.flag("useScript", false);
+    if (usesScript && isTlsEnabled(properties)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"useScript: the TLS settings do not apply to a script's connection. Request TLS in its URL instead."_s};
+    }
+    const QString text = fixedText(properties, "url");
+    if (usesScript || text.isEmpty())
+        return {};
+    const Result<JdbcUrl> url = JdbcUrl::parse(text, properties.trimmed("driver"));
+    return url ? Result<void>()
+               : Result<void>(Error{ErrorCode::Invalid, u"url: %1"_s.arg(url.error().message)});
+}
+
+QString databaseSummary(const PropertyTree &properties)
+{
+    return properties.flag("useScript", false)
+        ? QString()
+        : QString::fromUtf8(maskedUrl(properties.value("url").trimmed()));
+}
+
+} // namespace millrace

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/database/row_spool.h"
+
+#include "engine/base/literals.h"
+
+#include <QDataStream>
+#include <QDir>
+
+namespace millrace {
+
+namespace {
+
+constexpr qint64 maxSpoolBlockBytes = 4 << 20;
+
+enum class SpooledType : quint8 { Null, Boolean, Integer, Long, Double, Bytes, Text };
+
+void writeSpooled(QDataStream &out, const Value &value)
+{
+    if (value.isNull())
+        out << SpooledType::Null;
+    else if (const auto *flag = value.get<bool>())
+        out << SpooledType::Boolean << *flag;
+    else if (const auto *small = value.get<qint32>())
+        out << SpooledType::Integer << *small;
+    else if (const auto *large = value.get<qint64>())
+        out << SpooledType::Long << *large;
+    else if (const auto *real = value.get<double>())
+        out << SpooledType::Double << *real;
+    else if (const auto *bytes = value.get<QByteArray>())
+        out << SpooledType::Bytes << *bytes;
+    else
+        out << SpooledType::Text << value.toText();
+}
+
+template<typename T>
+T readSpooled(QDataStream &in)
+{
+    T value = {};
+    in >> value;
+    return value;
+}
+
+Value readSpooledValue(QDataStream &in)
+{
+    switch (SpooledType(readSpooled<quint8>(in))) {
+    case SpooledType::Null: break;
+    case SpooledType::Boolean: return readSpooled<bool>(in);
+    case SpooledType::Integer: return readSpooled<qint32>(in);
+    case SpooledType::Long: return readSpooled<qint64>(in);
+    case SpooledType::Double: return readSpooled<double>(in);
+    case SpooledType::Bytes: return readSpooled<QByteArray>(in);
+    case SpooledType::Text: return readSpooled<QString>(in);
+    }
+    return {};
+}
+
+Error spoolError(const QString &reason)
+{
+    return {ErrorCode::Io,
+            u"The result could not be buffered in %1: %2"_s.arg(QDir::tempPath(), reason)};
+}
+
+} // namespace
+
+Result<void> RowSpool::append(ValueList row)
+{
+    for (const Value &value : row)
+        m_newestBytes += qint64(sizeof(Value)) + value.memoryUse();
+    m_newest.push_back(std::move(row));
+    return m_newest.size() == m_rowsPerBlock || m_newestBytes >= maxSpoolBlockBytes
+        ? writeBlock()
+        : Result<void>();
+}
+
+Result<std::optional<ValueList>> RowSpool::take()
+{
+    if (m_oldest.empty() && m_readOffset < m_writeOffset) {
+        if (const Result<void> read = readBlock(); !read)
+            return read.error();
+    }
+    if (m_oldest.empty())
+        m_oldest.swap(m_newest);
+    std::optional<ValueList> row;
+    if (!m_oldest.empty()) {
+        row = std::move(m_oldest.front());
+        m_oldest.pop_front();
+    }
+    return row;
+}
+
+Result<void> RowSpool::writeBlock()
+{
+    QByteArray plain;
+    QDataStream out(&plain, QIODevice::WriteOnly);
+    for (const ValueList &row : std::exchange(m_newest, {})) {
+        out << quint32(row.size());
+        for (const Value &value : row)
+            writeSpooled(out, value);
+    }
+    m_newestBytes = 0;
+    const Result<QByteArray> block = m_key.encrypt(plain, QByteArray::number(m_writeOffset));
+    if (!block)
+        return block.error();
+    if (!m_file.isOpen() && !m_file.open())
+        return spoolError(m_file.errorString());
+    QDataStream file(&m_file);
+    file << *block;
+    if (file.status() != QDataStream::Ok || !m_file.flush())
+        return spoolError(m_file.errorString());
+    m_writeOffset = m_file.pos();
+    return {};
+}
+
+Result<void> RowSpool::readBlock()
+{
+    if (!m_file.seek(m_readOffset))
+        return spoolError(m_file.errorString());
+    QDataStream file(&m_file);
+    const Result<QByteArray> plain = m_key.decrypt(readSpooled<QByteArray>(file),
+                                                   QByteArray::number(m_readOffset));
+    if (!plain)
+        return spoolError(plain.error().message);
+    m_readOffset = m_file.pos();
+    for (QDataStream in(*plain); !in.atEnd();) {
+        for (Value &value : m_oldest.emplace_back(size_t(readSpooled<quint32>(in))))
+            value = readSpooledValue(in);
+    }
+    return {};
+}
+
+} // namespace millrace
