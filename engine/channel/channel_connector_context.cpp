@@ -93,6 +93,24 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     return sourceScriptError(*outcome.failure);
 }
 
+Result<ScriptVerdict> ChannelConnectorContext::runAuthenticationScript(const QByteArray &key,
+                                                                       ValueMap sourceMap)
+{
+    const Result<ScriptId> script = findScript(key);
+    if (!script)
+        return script.error();
+    if (!script->valid())
+        return ScriptVerdict();
+    ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
+    scope.maps.source = &sourceMap;
+    const auto outcome = channel().parts().scripts->runAuthenticator(*script, scope);
+    if (!outcome.failure)
+        return *outcome.value;
+    const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
+    return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script,
+                 outcome.failure->text(u"Authentication script"_s)};
+}
+
 std::optional<Response> ChannelConnectorContext::runDestinationScript(
     const QByteArray &key, const OutgoingMessage &message, const ScriptResponses &responses)
 {

@@ -35,6 +35,8 @@ public:
     std::stop_token haltToken() const override;
     Splitting splitting() const override;
     Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) override;
+    Result<ScriptVerdict> runAuthenticationScript(const QByteArray &key,
+                                                  ValueMap sourceMap) override;
     std::optional<Response> runDestinationScript(const QByteArray &key,
                                                  const OutgoingMessage &message,
                                                  const ScriptResponses &responses) override;

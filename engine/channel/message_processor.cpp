@@ -610,7 +610,8 @@ ConnectorMessage MessageProcessor::mergedMessage() const
     merged.connectorMap.clear();
     for (const ConnectorMessage *message : destinationMessages()) {
         merge(merged.channelMap, message->channelMap);
-        merge(merged.responseMap, message->responseMap);
+        if (!m_finished) // By then the source has these entries, and the postprocessor's changes.
+            merge(merged.responseMap, message->responseMap);
     }
     return merged;
 }

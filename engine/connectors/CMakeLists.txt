@@ -4,8 +4,12 @@ millrace_add_module(millrace_connector_support
         millrace_channel
         millrace_net
     SOURCES
+        http_authentication_properties.cpp
+        http_authenticator.cpp
+        http_source.cpp
         name_values.cpp
         shared_properties.cpp
+        tcp_connect.cpp
         tls_plugins.cpp
         tls_properties.cpp
 )

@@ -7,6 +7,7 @@
 #include "engine/connectors/database/database_writer.h"
 #include "engine/connectors/file/file_reader.h"
 #include "engine/connectors/file/file_writer.h"
+#include "engine/connectors/http/http_listener.h"
 #include "engine/connectors/http/http_sender.h"
 #include "engine/connectors/javascript/javascript_reader.h"
 #include "engine/connectors/javascript/javascript_writer.h"
@@ -18,12 +19,10 @@ namespace millrace {
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
 {
     std::vector<ConnectorType> types = {
-        TcpListener::descriptor(),      ChannelReader::descriptor(),
-        DatabaseReader::descriptor(),   FileReader::descriptor(),
-        JavaScriptReader::descriptor(), ChannelWriter::descriptor(),
-        DatabaseWriter::descriptor(),   FileWriter::descriptor(),
-        HttpSender::descriptor(),       JavaScriptWriter::descriptor(),
-        TcpSender::descriptor(),
+        TcpListener::descriptor(),   ChannelReader::descriptor(),    DatabaseReader::descriptor(),
+        FileReader::descriptor(),    HttpListener::descriptor(),     JavaScriptReader::descriptor(),
+        ChannelWriter::descriptor(), DatabaseWriter::descriptor(),   FileWriter::descriptor(),
+        HttpSender::descriptor(),    JavaScriptWriter::descriptor(), TcpSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

@@ -127,6 +127,24 @@ ConnectorActionInfo testConnectionAction(const QByteArray &afterKey)
             .afterKey = afterKey};
 }
 
+std::vector<PropertySpec> listenerConnectorSpecs(const QByteArray &defaultPort)
+{
+    return {
+        {.key = "listenerConnectorProperties/host",
+         .kind = PropertyKind::HostName,
+         .defaultValue = "0.0.0.0",
+         .label = SpecText::tr("Local address"),
+         .help = SpecText::tr("The address to listen on. 0.0.0.0 accepts connections on all "
+                              "interfaces, 127.0.0.1 only from this computer.")},
+        {.key = "listenerConnectorProperties/port",
+         .kind = PropertyKind::Port,
+         .defaultValue = defaultPort,
+         .label = SpecText::tr("Local port"),
+         .help = SpecText::tr("The port senders connect to."),
+         .validate = numberBetween(1, 65535)},
+    };
+}
+
 std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
 {
     return {

@@ -26,6 +26,8 @@ struct DestinationDefaults
     QByteArray validateResponse = "false";
 };
 
+/// Returns the specs of `<listenerConnectorProperties>`.
+std::vector<PropertySpec> listenerConnectorSpecs(const QByteArray &defaultPort);
 /// Returns the specs of `<sourceConnectorProperties>`, which every source has.
 std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults = {});
 /// Returns the specs of `<pollConnectorProperties>`, which PollSchedule reads.

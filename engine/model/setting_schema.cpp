@@ -16,7 +16,7 @@ constexpr int maxProblemsPerSeverity = 50;
 
 bool isPluginList(const PropertyTree &element)
 {
-    return element.name == "pluginProperties"
+    return element.name == "pluginProperties" || element.name == "connectorPluginProperties"
         || element.name == "responseConnectorPluginProperties";
 }
 

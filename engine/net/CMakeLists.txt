@@ -3,17 +3,24 @@ millrace_add_module(millrace_net
     DEPENDS
         millrace_base
         millrace_text
+        millrace_xml
         millrace_model
     PRIVATE_DEPENDS
+        Boost::headers
         PkgConfig::libcurl
         PkgConfig::libssl
     SOURCES
         certificates.cpp
         connection_pool.cpp
         curl_session.cpp
+        digest_verifier.cpp
         http_authentication.cpp
         http_client.cpp
+        http_connection.cpp
         http_content.cpp
+        http_exchange.cpp
+        http_parser.cpp
+        http_server.cpp
         key_store.cpp
         mime.cpp
         openssl_objects.cpp
@@ -21,3 +28,6 @@ millrace_add_module(millrace_net
         socket.cpp
         tls.cpp
 )
+
+# Keeps Boost.Beast, which is slow to compile, out of the other sources.
+set_source_files_properties(http_parser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -8,6 +8,8 @@
 #include <QCryptographicHash>
 #include <QRegularExpression>
 
+#include <openssl/crypto.h>
+
 namespace millrace {
 
 namespace {
@@ -75,6 +77,13 @@ std::optional<QByteArray> digestResponse(const AuthenticationParameters &paramet
     if (qop.isEmpty())
         return hash({secret, nonce, target});
     return hash({secret, nonce, parameters.value("nc"), clientNonce, qop, target});
+}
+
+bool secretsMatch(const QByteArray &a, const QByteArray &b)
+{
+    const QByteArray first = QCryptographicHash::hash(a, QCryptographicHash::Sha256);
+    const QByteArray second = QCryptographicHash::hash(b, QCryptographicHash::Sha256);
+    return CRYPTO_memcmp(first.constData(), second.constData(), size_t(first.size())) == 0;
 }
 
 QByteArray basicAuthorization(const HttpCredentials &credentials)

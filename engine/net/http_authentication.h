@@ -28,6 +28,9 @@ std::optional<QByteArray> digestResponse(const AuthenticationParameters &paramet
                                          const QByteArray &password, const QByteArray &method,
                                          const QByteArray &body);
 
+/// Compares two secrets in a time that does not reveal where they differ.
+bool secretsMatch(const QByteArray &a, const QByteArray &b);
+
 /// Returns the Authorization header value for Basic.
 QByteArray basicAuthorization(const HttpCredentials &credentials);
 /// Returns whether the headers of a 401 response contain a challenge for `scheme`.

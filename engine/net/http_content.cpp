@@ -2,9 +2,9 @@
 #include "engine/net/http_content.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/deflate.h"
-
-#include <QRegularExpression>
+#include "engine/xml/xml_encoding.h"
 
 #include <algorithm>
 #include <cctype>
@@ -30,19 +30,13 @@ QByteArrayList splitParameters(const QByteArray &text)
     return parts;
 }
 
-// Follows XML 1.0, appendix F, except that valid UTF-8 outranks a declaration, which is often
-// wrong.
+// For XML and JSON. Valid UTF-8 outranks an XML declaration, which is often wrong.
 QByteArray structuredTextToUtf8(const QByteArray &body)
 {
-    if (body.startsWith("\xfe\xff") || body.startsWith("\xff\xfe"))
-        return Charset::named(u"UTF-16"_s).value().toUtf8(body);
     if (body.isValidUtf8())
         return body;
-    static const QRegularExpression declaration(uR"(^<\?xml[^>]+encoding\s*=\s*["']([\w.:-]+))"_s);
-    const QString start = QString::fromLatin1(body.left(200));
-    const QString name = declaration.match(start).captured(1);
-    const std::optional<Charset> declared = name.isEmpty() ? std::nullopt : Charset::find(name);
-    return declared ? declared->toUtf8(body) : headerTextToUtf8(body);
+    const Result<QByteArray> declared = xmlToUtf8(body, {});
+    return declared ? withoutByteOrderMark(*declared) : headerTextToUtf8(body);
 }
 
 } // namespace

@@ -16,7 +16,7 @@ struct HttpRequestHead
     QByteArray query; ///< Percent-encoded, without the "?".
     QByteArray protocol; ///< "HTTP/1.1" or "HTTP/1.0".
     QByteArray origin; ///< How the client addressed the server, as in "https://lab.test:8443".
-    HttpHeaders headers;
+    HttpHeaders headers; ///< In UTF-8.
     SocketAddress local;
     SocketAddress peer;
 };
@@ -53,7 +53,10 @@ public:
     /// of more than `maxBytes` with 413, and one that cannot be read with 400, 408 or 503.
     virtual Result<QByteArray, HttpRefusal> readBody(qint64 maxBytes) = 0;
 
-    /// Sends the response; call it once. Fails with Timeout, Stopped or Io.
+    /// Adds `headers` to whichever response is sent. Their names must be valid.
+    virtual void addResponseHeaders(const HttpHeaders &headers) = 0;
+    /// Sends the response; call it once. Fails with Timeout, Stopped or Io, or with Invalid for a
+    /// malformed header name, in which case nothing was sent.
     virtual Result<void> respond(const HttpReply &reply) = 0;
     /// Like respond(), but the body is the first `size` bytes of `content`. If those cannot be
     /// read, the connection is closed.
@@ -62,5 +65,16 @@ public:
     /// the server. The reason is sent to the client only if its code is Invalid.
     virtual void refuse(const HttpRefusal &refusal) = 0;
 };
+
+/// Like HttpExchange::readBody(), but also removes the Content-Encoding.
+Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 maxBytes);
+
+/// Returns whether the body of `request` holds parameters instead of content.
+bool hasFormBody(const HttpRequestHead &request);
+/// Returns the parameters of the query, followed by those of a form body of up to 4 MiB.
+Result<HttpHeaders, HttpRefusal> readParameters(HttpExchange &exchange);
+
+/// Compresses the body of `reply` if it has no Content-Encoding yet and `request` allows it.
+void compressIfAccepted(HttpReply &reply, const HttpRequestHead &request);
 
 } // namespace millrace

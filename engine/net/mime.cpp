@@ -238,16 +238,4 @@ QByteArray mimeQuoted(QByteArray text)
     return '"' + text.replace('\\', "\\\\").replace('"', "\\\"") + '"';
 }
 
-QByteArray mimeBase64(const QByteArray &bytes)
-{
-    const QByteArray encoded = bytes.toBase64();
-    QByteArray out;
-    out.reserve(encoded.size() + 2 * (encoded.size() / encodedLineLength + 1));
-    for (qsizetype at = 0; at < encoded.size(); at += encodedLineLength) {
-        out.append(encoded.constData() + at, std::min(encodedLineLength, encoded.size() - at));
-        out.append("\r\n");
-    }
-    return out;
-}
-
 } // namespace millrace

@@ -6,6 +6,7 @@
 /// SOAP. The functions can be called from any thread.
 
 #include "engine/base/result.h"
+#include "engine/text/base64.h"
 
 #include <QByteArray>
 
@@ -49,8 +50,5 @@ QByteArray newMimeBoundary();
 
 /// Returns `text` as a quoted string for a header (RFC 5322, section 3.2.4).
 QByteArray mimeQuoted(QByteArray text);
-
-/// Returns `bytes` as Base64 in lines of 76 characters. Every line ends with CRLF.
-QByteArray mimeBase64(const QByteArray &bytes);
 
 } // namespace millrace

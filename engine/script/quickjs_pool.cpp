@@ -547,6 +547,34 @@ ScriptOutcome<bool> QuickJsPool::runRowUpdate(ScriptId id, ScriptContext &contex
                      });
 }
 
+ScriptOutcome<ScriptVerdict> QuickJsPool::runAuthenticator(ScriptId id, ScriptContext &context)
+{
+    return run<ScriptVerdict>(
+        id, context, ScriptStage::Reader, "js-connector",
+        [](ScriptRealm &realm, const CompiledScript *,
+           JSValueConst functions) -> std::optional<ScriptVerdict> {
+            Host &host = realm.host();
+            for (const char *status : {"CHALLENGED", "SUCCESS", "FAILURE"})
+                host.setGlobal(status, JS_NewString(realm.context(), status));
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            if (result.isException())
+                return std::nullopt;
+            JSValueConst arguments[] = {result};
+            const js::Owned pair(realm.context(),
+                                 JS_Call(realm.context(), host.helper(HostHelper::Verdict),
+                                         JS_UNDEFINED, 1, arguments));
+            if (pair.isException())
+                return std::nullopt;
+            const js::Owned accepts(realm.context(),
+                                    JS_GetPropertyUint32(realm.context(), pair, 0));
+            const js::Owned map(realm.context(), JS_GetPropertyUint32(realm.context(), pair, 1));
+            const std::optional<Value> headers = valueFromScript(host, map);
+            if (!headers)
+                return std::nullopt;
+            return ScriptVerdict{JS_ToBool(realm.context(), accepts) == 1, *headers};
+        });
+}
+
 ScriptOutcome<bool> QuickJsPool::runLifecycle(ScriptId id, ScriptContext &context)
 {
     return run<bool>(id, context, ScriptStage::Lifecycle, "deploy",

@@ -44,6 +44,7 @@ public:
                                                             TextReader &reader) override;
     ScriptOutcome<ScriptRows> runRowQuery(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<bool> runRowUpdate(ScriptId id, ScriptContext &context) override;
+    ScriptOutcome<ScriptVerdict> runAuthenticator(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) override;
 
     void requestStop() override { m_stop = true; }

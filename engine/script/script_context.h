@@ -183,6 +183,13 @@ struct ProcessedRows
     }
 };
 
+/// The result of a listener's authentication script.
+struct ScriptVerdict
+{
+    bool isAccepted = false;
+    Value headers = {}; ///< For the response: names with a value or a list of values.
+};
+
 /// The environment of one script run. The caller owns everything that the raw pointers refer to and
 /// keeps it alive during the run. Used by one thread.
 struct ScriptContext

@@ -159,6 +159,8 @@ public:
     virtual ScriptOutcome<ScriptRows> runRowQuery(ScriptId id, ScriptContext &context) = 0;
     /// Runs the post-process script of a Database Reader for `context.processedRows`.
     virtual ScriptOutcome<bool> runRowUpdate(ScriptId id, ScriptContext &context) = 0;
+    /// Runs an authentication script. Only true and a successful AuthenticationResult accept.
+    virtual ScriptOutcome<ScriptVerdict> runAuthenticator(ScriptId id, ScriptContext &context) = 0;
     /// Runs a deploy or undeploy script.
     virtual ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) = 0;
 

@@ -6,6 +6,7 @@ millrace_add_module(millrace_text
         PkgConfig::icu
         PkgConfig::zlib
     SOURCES
+        base64.cpp
         byte_order_mark.cpp
         charset.cpp
         deflate.cpp

@@ -93,7 +93,7 @@ void TestAttachmentHandler::extracts_data()
     const auto text = [](const char *latin1) { return QString::fromLatin1(latin1); };
 
     row("none", "None", {}, "a message", "a message");
-    row("none, binary", "None", {}, "\xff\x00", "/w==", true);
+    row("none, binary", "None", {}, "\xff\x00", "/w==\r\n", true);
 
     row("entire", "Entire Message", {{text("identity.mimetype"), text("text/x")}}, "all \xc3\xa9",
         "<1> [text/x=all \xc3\xa9]");

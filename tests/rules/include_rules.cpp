@@ -105,6 +105,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
+    {QRegularExpression("^boost/"), "engine/net/http_parser.cpp"},
     {QRegularExpression("^CLI/"), "app/command_line.cpp"},
     {QRegularExpression("^qt6keychain/"), "app/desktop_keyring.cpp"},
     {QRegularExpression("^curl/"), "engine/net/"},

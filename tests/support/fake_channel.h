@@ -65,6 +65,10 @@ private:
         {
             return needsRealChannel();
         }
+        Result<ScriptVerdict> runAuthenticationScript(const QByteArray &, ValueMap) override
+        {
+            return needsRealChannel();
+        }
         std::optional<Response> runDestinationScript(const QByteArray &, const OutgoingMessage &,
                                                      const ScriptResponses &) override
         {

@@ -6,6 +6,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/text/base64.h"
 #include "engine/text/java_regex.h"
 
 #include <QRegularExpression>
@@ -41,7 +42,8 @@ public:
     Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &,
                               ScriptContext &) const override
     {
-        return Extracted{textOf(raw), {}};
+        return Extracted{raw.form == ContentForm::Binary ? mimeBase64(raw.content) : raw.content,
+                         {}};
     }
 };
 

@@ -99,6 +99,10 @@ public:
     /// Runs a source's script and returns the messages it produced; an empty script produces none.
     /// Fails with Script, Stopped (halted), or NotFound if `key` is not a script property.
     virtual Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) = 0;
+    /// Runs a listener's authentication script. An empty one rejects. Fails as runSourceScript()
+    /// does.
+    virtual Result<ScriptVerdict> runAuthenticationScript(const QByteArray &key,
+                                                          ValueMap sourceMap) = 0;
     /// Runs a destination's script on `message` and returns its result, or nothing if the script is
     /// empty. An unknown `key` gives a response with status ERROR.
     virtual std::optional<Response> runDestinationScript(const QByteArray &key,

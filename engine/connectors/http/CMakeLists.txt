@@ -4,7 +4,10 @@ millrace_add_module(millrace_connector_http
         millrace_connector_support
         millrace_net
     SOURCES
+        http_listener.cpp
+        http_reply_builder.cpp
         http_request_builder.cpp
         http_sender.cpp
         http_xml.cpp
+        static_resources.cpp
 )

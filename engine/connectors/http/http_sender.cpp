@@ -6,6 +6,8 @@
 #include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tcp_connect.h"
+#include "engine/connectors/tls_properties.h"
 #include "engine/model/credentials.h"
 #include "engine/model/multi_map.h"
 #include "engine/net/mime.h"
@@ -48,7 +50,6 @@ std::vector<PropertySpec> requestSpecs()
          .label = SpecText::tr("URL"),
          .help = SpecText::tr("The request URL, starting with http:// or https://."),
          .use = PropertyUse::Template,
-         .validate = notEmpty,
          .target = TemplateTarget::Url},
         {.key = "useProxyServer",
          .kind = PropertyKind::Flag,
@@ -273,6 +274,27 @@ std::vector<PropertySpec> contentSpecs()
     };
 }
 
+// OIE deploys such a destination, which is often one that no message reaches.
+std::vector<SettingProblem> warnOfEmptyUrl(const PropertyTree &properties)
+{
+    if (!properties.trimmed("host").isEmpty())
+        return {};
+    return {{ProblemSeverity::Warning, "host", u"the URL is empty, so every message will fail."_s}};
+}
+
+Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
+{
+    const PropertyTree &properties = request.properties;
+    if (properties.flag("useProxyServer", false))
+        return testUrlConnection(
+            "http://" + hostAndPort(properties, "proxyAddress", "proxyPort").toUtf8(), {},
+            request.stop);
+    const Result<SharedTls> tls = loadTls(properties, request.context.limits(), TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    return testUrlConnection(properties.value("host"), *tls, request.stop);
+}
+
 } // namespace
 
 ConnectorType HttpSender::descriptor()
@@ -282,6 +304,8 @@ ConnectorType HttpSender::descriptor()
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "com.mirth.connect.connectors.http.HttpDispatcherProperties";
     type.properties = propertySpecs();
+    type.elementClasses["headers"] = "linked-hash-map";
+    type.elementClasses["parameters"] = "linked-hash-map";
     type.iconName = u"globe"_s;
     type.summary = [](const PropertyTree &properties) {
         return u"%1 %2"_s.arg(properties.trimmed("method", u"post"_s).toUpper(),
@@ -290,6 +314,9 @@ ConnectorType HttpSender::descriptor()
     type.payloadKey = "content";
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.overriddenSettings = warnOfEmptyUrl;
+    type.addAction(testConnectionAction("host"), testHttpConnection);
+    addTlsSettings(type, {TlsRole::Client});
     return type;
 }
 
@@ -331,6 +358,15 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
     return std::unique_ptr<DestinationConnector>(std::make_unique<HttpSender>(context));
 }
 
+Result<void> HttpSender::start()
+{
+    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    m_tls = *tls;
+    return {};
+}
+
 void HttpSender::stop()
 {
     m_clients.clear();
@@ -346,15 +382,20 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     Result<HttpRequest> request = buildHttpRequest(context(), message);
     if (!request)
         return failure(MessageStatus::Error, request.error().message);
+    request->tls = m_tls;
     context().connectionChanged(ConnectionState::Sending, endpoint());
     std::unique_ptr<HttpClient> client = m_clients.take();
-    const Result<HttpResponse> answer = client->send(std::move(*request), {.token = stop});
+    Result<HttpResponse> answer = client->send(std::move(*request), {.token = stop});
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
     if (!answer && answer.error().code == ErrorCode::Stopped)
         return failure(MessageStatus::Queued, u"the channel was halted"_s);
     if (!answer)
         return failure(MessageStatus::Queued, answer.error().message);
     context().connectionChanged(ConnectionState::Idle, endpoint());
+    if (hasHeader(answer->headers, "Content-Encoding")) { // These describe the compressed body.
+        for (const char *name : {"Content-Encoding", "Content-Length", "Content-MD5"})
+            removeHeader(answer->headers, name);
+    }
     return responseOf(*answer, message);
 }
 

@@ -14,7 +14,7 @@ namespace millrace {
 /// authentication challenges. A status below 400 is SENT. Other statuses, connection failures and
 /// oversized responses are QUEUED; a request that cannot be built is ERROR.
 ///
-/// send() is thread-safe. Connections are reused between sends.
+/// send() is thread-safe. Connections and cookies are kept between sends.
 class HttpSender : public DestinationConnector
 {
 public:
@@ -23,6 +23,7 @@ public:
 
     using DestinationConnector::DestinationConnector;
 
+    Result<void> start() override;
     void stop() override;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
     QString endpoint() const override;
@@ -35,6 +36,7 @@ private:
     Response responseOf(const HttpResponse &answer, const OutgoingMessage &message) const;
     Response failure(MessageStatus status, const QString &detail);
 
+    SharedTls m_tls; ///< Set by start().
     HttpClientPool m_clients;
 };
 

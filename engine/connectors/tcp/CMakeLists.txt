@@ -7,7 +7,6 @@ millrace_add_module(millrace_connector_tcp
         frame_codec.cpp
         frame_source.cpp
         tcp_clients.cpp
-        tcp_connect.cpp
         tcp_listener.cpp
         tcp_sender.cpp
         tcp_settings.cpp

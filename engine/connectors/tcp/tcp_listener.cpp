@@ -7,8 +7,8 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/frame_source.h"
-#include "engine/connectors/tcp/tcp_connect.h"
 #include "engine/connectors/tcp/tcp_settings.h"
+#include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
 
 #include <QScopeGuard>
@@ -124,20 +124,6 @@ ConnectorType TcpListener::descriptor()
 
 std::vector<PropertySpec> TcpListener::propertySpecs()
 {
-    const std::vector<PropertySpec> address = {
-        {.key = "listenerConnectorProperties/host",
-         .kind = PropertyKind::HostName,
-         .defaultValue = "0.0.0.0",
-         .label = SpecText::tr("Local address"),
-         .help = SpecText::tr("The address to listen on. 0.0.0.0 accepts connections on all "
-                              "interfaces, 127.0.0.1 only from this computer.")},
-        {.key = "listenerConnectorProperties/port",
-         .kind = PropertyKind::Port,
-         .defaultValue = "6661",
-         .label = SpecText::tr("Local port"),
-         .help = SpecText::tr("The port senders connect to."),
-         .validate = numberBetween(1, 65535)},
-    };
     const std::vector<PropertySpec> own = {
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
@@ -242,7 +228,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .rank = PropertyRank::Rare},
     };
     return joinSpecs(
-        {address,
+        {listenerConnectorSpecs("6661"),
          sourceConnectorSpecs({.responseVariable = "Auto-generate (After source transformer)",
                                .firstResponse = "true"}),
          frameSpecs(), own});

@@ -8,6 +8,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/native_guard.h"
+#include "engine/text/base64.h"
 
 #include <algorithm>
 
@@ -173,14 +174,7 @@ JSValue encodeMime(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const auto bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;
     if (!bytes)
         return JS_ThrowTypeError(context, "only bytes can be encoded");
-    constexpr qsizetype lineSize = 76;
-    const QByteArray base64 = bytes->toBase64();
-    QByteArray lines;
-    lines.reserve(base64.size() + 2 * (base64.size() / lineSize + 1));
-    for (qsizetype at = 0; at < base64.size(); at += lineSize)
-        lines.append(QByteArrayView(base64).sliced(at, std::min(lineSize, base64.size() - at)))
-            .append("\r\n");
-    return bytesToScript(Host::of(context), lines);
+    return bytesToScript(Host::of(context), mimeBase64(*bytes));
 }
 
 JSValue decodeBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)

@@ -5,6 +5,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/rtf_text.h"
 #include "engine/script/host/values.h"
+#include "engine/text/base64.h"
 
 #include <QCryptographicHash>
 
@@ -28,11 +29,7 @@ JSValue base64Lines(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const std::optional<QByteArray> bytes = bytesArgument(context, argc, argv);
     if (!bytes)
         return JS_EXCEPTION;
-    const QByteArray encoded = bytes->toBase64();
-    QByteArray lines;
-    for (qsizetype i = 0; i < encoded.size(); i += 76)
-        lines += encoded.mid(i, 76) + "\r\n";
-    return js::newUtf8(context, lines);
+    return js::newUtf8(context, mimeBase64(*bytes));
 }
 
 struct Digest

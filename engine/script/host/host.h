@@ -85,11 +85,12 @@ enum class HostHelper {
     FlatRows,
     ResultMap,
     Passes,
+    Verdict,
     Outgoing,
     LegacyRegExp,
     RawMessages
 };
-inline constexpr int hostHelperCount = 15;
+inline constexpr int hostHelperCount = 16;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment

@@ -178,7 +178,8 @@ const lazyNames = [
         utilities,
         [
             'contextFactory', 'ContextFactory', 'EncryptionUtil', 'FileUtil', 'HashUtil',
-            'HTTPUtil', 'NCPDPUtil', 'MessageHeaders', 'MessageParameters', 'ContentType'
+            'HTTPUtil', 'NCPDPUtil', 'MessageHeaders', 'MessageParameters', 'ContentType',
+            'AuthenticationResult', 'AuthStatus'
         ]
     ],
     [xmlJson, ['XmlUtil', 'JsonUtil']],
@@ -258,6 +259,7 @@ return {
     resultMap: (flat) => new (kit.rowSet().ResultMap)(flat),
     // A rule passes if its result == true. An XML result never passes.
     passes: (result) => !isXml(result) && result == true,
+    verdict: (result) => utilities().verdictOf(result),
     outgoing,
     // A JavaScript Reader returns one message or a list. Empty strings are skipped.
     rawMessages: (result) =>

@@ -215,6 +215,57 @@ class MessageParameters extends MultiMap {
 kit.define(MessageHeaders.prototype, {[kit.multiMapKind]: 'Headers'});
 kit.define(MessageParameters.prototype, {[kit.multiMapKind]: 'Parameters'});
 
+const AuthStatus =
+    Object.freeze({CHALLENGED: 'CHALLENGED', SUCCESS: 'SUCCESS', FAILURE: 'FAILURE'});
+
+// What the authentication script of a listener returns.
+class AuthenticationResult {
+    constructor(status) {
+        this.setStatus(status);
+        this.setUsername('');
+        this.setRealm('');
+        this.setResponseHeaders(null);
+    }
+    static Success(username, realm) {
+        const result = new AuthenticationResult(AuthStatus.SUCCESS);
+        result.setUsername(username);
+        result.setRealm(realm);
+        return result;
+    }
+    static Challenged(header) {
+        const result = new AuthenticationResult(AuthStatus.CHALLENGED);
+        result.addResponseHeader('WWW-Authenticate', header ?? '');
+        return result;
+    }
+    static Failure() { return new AuthenticationResult(AuthStatus.FAILURE); }
+    getStatus() { return this.status; }
+    setStatus(status) {
+        if (!Object.values(AuthStatus).includes(status))
+            throw kit.javaException('java.lang.IllegalArgumentException', 'Not an AuthStatus');
+        this.status = status;
+    }
+    getUsername() { return this.username; }
+    setUsername(username) { this.username = text(username ?? '').trim(); }
+    getRealm() { return this.realm; }
+    setRealm(realm) { this.realm = text(realm ?? '').trim(); }
+    getResponseHeaders() { return this.responseHeaders; }
+    setResponseHeaders(map) {
+        this.responseHeaders = map ?? javaClass('java.util.LinkedHashMap')();
+    }
+    addResponseHeader(name, value) {
+        if (!this.responseHeaders.containsKey(name))
+            this.responseHeaders.put(name, listOf([]));
+        this.responseHeaders.get(name).add(String(value));
+    }
+}
+
+// Returns whether a script's result accepts the request, and the headers for the response.
+const verdictOf = (result) => {
+    if (result instanceof AuthenticationResult)
+        return [result.status === AuthStatus.SUCCESS, result.responseHeaders];
+    return [(native.isJava(result) ? result.valueOf() : result) === true, null];
+};
+
 // A number whose last digit carries the sign: { A … I are 0 to 9, } J … R are -0 to -9.
 const NCPDPUtil = Object.freeze({
     formatNCPDPNumber(number, decimals) {
@@ -269,6 +320,9 @@ return {
     NCPDPUtil,
     MessageHeaders,
     MessageParameters,
+    AuthenticationResult,
+    AuthStatus,
+    verdictOf,
     ContentType
 };
 })

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/connectors/tcp/tcp_connect.h"
+#include "engine/connectors/tcp_connect.h"
 
 #include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/model/credentials.h"
 
 #include <QDeadlineTimer>
+#include <QUrl>
 
 namespace millrace {
 
@@ -16,6 +18,23 @@ constexpr Socket::Timeout testConnectionTimeout{10000};
 Socket::Timeout finiteTlsTimeout(Socket::Timeout configured)
 {
     return configured.count() > 0 ? configured : tlsHandshakeTimeout;
+}
+
+Result<ActionOutcome> tryConnection(const ConnectionKey &key, const SharedTls &tls,
+                                    const std::stop_token &token)
+{
+    StopSignal stop;
+    const std::stop_callback wake(token, [&stop] { stop.raise(); });
+    Result<Socket> socket = openTcpConnection(key, tls, TcpTraffic::SendOnly, testConnectionTimeout,
+                                              stop);
+    if (!socket) {
+        return Error{
+            socket.error().code,
+            u"Could not connect to %1: %2"_s.arg(key.remote.text(), socket.error().message)};
+    }
+    socket->finishSending();
+    return ActionOutcome{
+        (tls ? u"Connected to %1 with TLS."_s : u"Connected to %1."_s).arg(key.remote.text())};
 }
 
 } // namespace
@@ -62,19 +81,29 @@ Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArray
     const Result<SharedTls> tls = loadTls(properties, request.context.limits(), TlsRole::Client);
     if (!tls)
         return tls.error();
+    return tryConnection(key, *tls, request.stop);
+}
 
-    StopSignal stop;
-    const std::stop_callback wake(request.stop, [&stop] { stop.raise(); });
-    Result<Socket> socket = openTcpConnection(key, *tls, TcpTraffic::SendOnly,
-                                              testConnectionTimeout, stop);
-    if (!socket) {
-        return Error{
-            socket.error().code,
-            u"Could not connect to %1: %2"_s.arg(key.remote.text(), socket.error().message)};
+Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
+                                        const std::stop_token &stop)
+{
+    const QUrl server = QUrl::fromEncoded(url.first(UrlLayout(url).path).trimmed());
+    const bool isSecure = server.scheme() == "https"_L1;
+    if (!server.isValid() || server.host().isEmpty() || (!isSecure && server.scheme() != "http"_L1))
+        return Error{ErrorCode::Invalid,
+                     u"The URL must start with http:// or https:// and a fixed host."_s};
+    if (tls && !isSecure)
+        return Error{ErrorCode::Invalid,
+                     u"TLS is enabled, but the URL does not start with https://"_s};
+    if (isSecure && !tls) {
+        const Result<SharedTls> defaults = TlsContext::create({}, TlsRole::Client);
+        if (!defaults)
+            return defaults.error();
+        tls = *defaults;
     }
-    socket->finishSending();
-    return ActionOutcome{
-        (*tls ? u"Connected to %1 with TLS."_s : u"Connected to %1."_s).arg(key.remote.text())};
+    ConnectionKey key;
+    key.remote = {server.host(QUrl::FullyEncoded), quint16(server.port(isSecure ? 443 : 80))};
+    return tryConnection(key, tls, stop);
 }
 
 } // namespace millrace

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Outgoing connections of the TCP Listener and TCP Sender. The functions block and can be called
+/// Opens and tests the TCP connections of connectors. The functions block and can be called
 /// from any thread.
 
 #include "engine/channel/spi/connector_type.h"
@@ -26,5 +26,9 @@ void awaitTlsClose(Socket &socket, Socket::Timeout timeout, const StopSignal &st
 /// Implements Test Connection for `remoteAddress` and `remotePort`. `localHostKey` is the setting
 /// that Override Local Binding enables.
 Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArrayView localHostKey);
+/// Implements Test Connection for the server of an HTTP or HTTPS `url`. No request is sent, because
+/// the server might take it for a message.
+Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
+                                        const std::stop_token &stop);
 
 } // namespace millrace

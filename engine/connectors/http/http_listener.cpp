@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/http/http_listener.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/http_authenticator.h"
+#include "engine/connectors/shared_properties.h"
+
+namespace millrace {
+
+namespace {
+
+std::vector<PropertySpec> listenerMessageSpecs()
+{
+    return {
+        {.key = "xmlBody",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "false",
+         .label = SpecText::tr("Message content"),
+         .help = SpecText::tr("An XML body wraps the request in an <HttpRequest> element."),
+         .choices = {{"false", SpecText::tr("Plain body")}, {"true", SpecText::tr("XML body")}},
+         .group = PropertyGroup::Content},
+        {.key = "parseMultipart",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Parse multipart"),
+         .help = SpecText::tr("Creates a separate element for each part."),
+         .shownWhenKey = "xmlBody",
+         .shownWhenValues = {"true"},
+         .group = PropertyGroup::Content},
+        {.key = "includeMetadata",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Include metadata"),
+         .help = SpecText::tr(
+             "Includes the URL, parameters and headers of the request in the XML."),
+         .shownWhenKey = "xmlBody",
+         .shownWhenValues = {"true"},
+         .group = PropertyGroup::Content},
+        {.key = "binaryMimeTypes",
+         .defaultValue = BinaryMimeTypes::defaultPattern,
+         .label = SpecText::tr("Binary MIME types"),
+         .help = SpecText::tr("Requests of these types are encoded as Base64."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
+        {.key = "binaryMimeTypesRegex",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Regular expression"),
+         .help = SpecText::tr("If off, the MIME types are a comma-separated list of prefixes."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
+    };
+}
+
+std::vector<PropertySpec> listenerResponseSpecs()
+{
+    return {
+        {.key = "responseContentType",
+         .defaultValue = "text/plain",
+         .label = SpecText::tr("Response content type"),
+         .help = SpecText::tr("The character set is appended unless one is specified."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Response,
+         .target = TemplateTarget::Line},
+        {.key = "responseDataTypeBinary",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Binary data"),
+         .help = SpecText::tr("Decodes the content from Base64 before sending it."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Response},
+        {.key = "responseStatusCode",
+         .defaultValue = "",
+         .label = SpecText::tr("Response status code"),
+         .help = SpecText::tr(
+             "If this gives no number, the status is 200, or 500 for an error response."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Response,
+         .target = TemplateTarget::Line},
+        {.key = "responseHeaders",
+         .kind = PropertyKind::NameValues,
+         .defaultValue = "",
+         .label = SpecText::tr("Response headers"),
+         .help = SpecText::tr("Sent with the response to each message."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "useResponseHeadersVariable",
+         .shownWhenValues = {"false"},
+         .group = PropertyGroup::Response,
+         .target = TemplateTarget::Headers},
+        {.key = "responseHeadersVariable",
+         .defaultValue = "",
+         .label = SpecText::tr("Headers variable"),
+         .help = SpecText::tr("The name of the map variable."),
+         .shownWhenKey = "useResponseHeadersVariable",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Response},
+        {.key = "useResponseHeadersVariable",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use map for headers"),
+         .help = SpecText::tr("Reads the headers from a map variable that maps each name to a "
+                              "value or a list of values."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Response},
+        {.key = "charset",
+         .kind = PropertyKind::Encoding,
+         .defaultValue = "UTF-8",
+         .label = SpecText::tr("Encoding"),
+         .help = SpecText::tr("The character set of responses. Requests declare their own."),
+         .group = PropertyGroup::Response},
+    };
+}
+
+std::vector<PropertySpec> listenerPathSpecs()
+{
+    return {
+        {.key = "contextPath",
+         .defaultValue = "",
+         .label = SpecText::tr("Base context path"),
+         .help = SpecText::tr("Requests outside this path get status 404.")},
+        {.key = "timeout",
+         .kind = PropertyKind::Duration,
+         .defaultValue = "30000",
+         .label = SpecText::tr("Receive timeout"),
+         .help = SpecText::tr(
+             "Milliseconds for which a connection may be idle. 0 means no timeout.")},
+        {.key = "staticResources",
+         .kind = PropertyKind::Records,
+         .defaultValue = "",
+         .label = SpecText::tr("Static resources"),
+         .help = SpecText::tr(
+             "Texts and files that answer GET requests without creating a message."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Response,
+         .target = TemplateTarget::Content,
+         .itemName = "com.mirth.connect.connectors.http.HttpStaticResource",
+         .columns = {{"contextPath", SpecText::tr("Context path")},
+                     {"resourceType",
+                      SpecText::tr("Resource type"),
+                      PropertyKind::Choice,
+                      {{"FILE", SpecText::tr("File")},
+                       {"DIRECTORY", SpecText::tr("Directory")},
+                       {"CUSTOM", SpecText::tr("Custom")}}},
+                     {"value", SpecText::tr("Value")},
+                     {"contentType", SpecText::tr("Content type")}}},
+    };
+}
+
+ValueMap sourceMapOf(const HttpRequestHead &request, const HttpHeaders &parameters)
+{
+    ValueMap map = requestVariables(request, parameters);
+    map.insert(u"contextPath"_s, QString::fromUtf8(request.path));
+    map.insert(u"query"_s, QString::fromUtf8(request.query));
+    map.insert(u"uri"_s, QString::fromUtf8(request.target));
+    map.insert(u"url"_s, QString::fromUtf8(request.origin + request.path));
+    return map;
+}
+
+} // namespace
+
+ConnectorType HttpListener::descriptor()
+{
+    ConnectorType type = describe(
+        "80", joinSpecs({listenerMessageSpecs(), listenerResponseSpecs(), listenerPathSpecs()}));
+    type.transportName = u"HTTP Listener"_s;
+    type.propertiesClass = "com.mirth.connect.connectors.http.HttpReceiverProperties";
+    type.elementClasses["responseHeaders"] = "linked-hash-map";
+    // OIE takes these from the resource's context path, whatever the file says.
+    type.otherSettings.opaque({"staticResources/*/queryParameters"});
+    type.externalResources = [shared = type.externalResources](const PropertyTree &values) {
+        std::vector<ExternalResource> resources = shared(values);
+        for (const ExternalResource &folder : StaticResources::folders(values))
+            resources.push_back(folder);
+        return resources;
+    };
+    type.sourceMapKeys = sourceMapOf({}, {}).keys();
+    type.createSource = create;
+    return type;
+}
+
+Result<std::unique_ptr<SourceConnector>> HttpListener::create(ConnectorContext &context)
+{
+    if (const Result<void> checked = checkSettings(context); !checked)
+        return checked.error();
+    const PropertyTree &values = context.config().properties;
+    if (values.flag("xmlBody", false) && SourceSettings::from(values).processBatch)
+        return Error{
+            ErrorCode::Invalid,
+            u"xmlBody is true, but only a plain body can be split into messages (processBatch is true)"_s};
+    const Result<Charset> charset = Charset::named(values.trimmed("charset"));
+    if (!charset)
+        return Error{ErrorCode::Invalid,
+                     u"charset: unknown character set \"%1\""_s.arg(values.trimmed("charset"))};
+    const Result<BinaryMimeTypes> binaryTypes = BinaryMimeTypes::from(
+        values.trimmed("binaryMimeTypes", QString::fromLatin1(BinaryMimeTypes::defaultPattern)),
+        values.flag("binaryMimeTypesRegex", true));
+    if (!binaryTypes)
+        return Error{ErrorCode::Invalid, u"binaryMimeTypes is "_s + binaryTypes.error().message};
+    return std::unique_ptr<SourceConnector>(
+        std::make_unique<HttpListener>(context, *charset, *binaryTypes));
+}
+
+HttpListener::HttpListener(ConnectorContext &context, const Charset &charset,
+                           BinaryMimeTypes binaryTypes)
+    : HttpSource(context), m_charset(charset),
+      m_contextPath(normalizedContextPath(properties().value("contextPath"))),
+      m_wrapsInXml(properties().flag("xmlBody", false)),
+      m_content{std::move(binaryTypes), properties().flag("parseMultipart", true),
+                properties().flag("includeMetadata", false)},
+      m_replies(context, charset)
+{}
+
+HttpListener::~HttpListener()
+{
+    halt();
+}
+
+Result<void> HttpListener::start()
+{
+    Result<StaticResources> resources = StaticResources::load(context(), m_charset);
+    if (!resources)
+        return resources.error();
+    m_resources = std::move(*resources);
+    return HttpSource::start();
+}
+
+void HttpListener::handle(HttpExchange &exchange)
+{
+    const HttpRequestHead &request = exchange.request();
+    const std::optional<QByteArray> path = percentDecoded(request.path);
+    if (!path || path->contains('\0') || (*path + '/').contains("/../"))
+        return exchange.refuse({400, {ErrorCode::Invalid, u"the path is malformed"_s}});
+    if (!(*path + '/').startsWith(m_contextPath + '/')) {
+        (void)exchange.respond({.statusCode = 404});
+        return;
+    }
+    const auto parameters = readParameters(exchange);
+    if (!parameters)
+        return exchange.refuse(parameters.error());
+    ValueMap sourceMap = sourceMapOf(request, *parameters);
+    if (m_resources->serve(exchange, path->mid(m_contextPath.size()), sourceMap))
+        return;
+    // Clients drop the body when they follow this redirect, so other methods are accepted as is.
+    if (*path == m_contextPath && (request.method == "GET" || request.method == "HEAD")) {
+        HttpReply redirect{.statusCode = 302};
+        redirect.headers.emplace_back("Location", withQuery(request.path + '/', request.query));
+        (void)exchange.respond(redirect);
+        return;
+    }
+    receive(exchange, *parameters, std::move(sourceMap));
+}
+
+Result<RawMessage, HttpRefusal> HttpListener::toMessage(const HttpRequestHead &request,
+                                                        const HttpHeaders &parameters,
+                                                        const QByteArray &body) const
+{
+    RawMessage message;
+    const HttpContentType type = HttpContentType::of(request.headers);
+    if (!m_wrapsInXml && m_content.binaryTypes.contains(type.mimeType)) {
+        if (context().splitting() != Splitting::Off)
+            return HttpRefusal(
+                415, {ErrorCode::Invalid, u"a binary body cannot be split into messages"_s});
+        message.content = body;
+        message.form = ContentForm::Binary;
+        return message;
+    }
+    const Result<QByteArray> text = m_wrapsInXml ? requestXml(request, parameters, body, m_content)
+                                                 : requestTextToUtf8(body, type);
+    if (!text)
+        return HttpRefusal(400, text.error());
+    message.content = *text;
+    return message;
+}
+
+void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters,
+                           ValueMap sourceMap)
+{
+    const HttpRequestHead &request = exchange.request();
+    // Even a batch is read completely first, so that a failed upload can be repeated safely.
+    const auto body = readContent(exchange);
+    if (!body)
+        return exchange.refuse(body.error());
+    auto message = toMessage(request, parameters, hasFormBody(request) ? QByteArray("") : *body);
+    if (!message)
+        return exchange.refuse(message.error());
+    message->sourceMap = std::move(sourceMap);
+    Result<DispatchResult> result = context().dispatch(std::move(*message));
+    if (!result)
+        return exchange.refuse(notAccepted(result.error()));
+    if (context().splitting() != Splitting::Off && result->messageId == 0 && !body->isEmpty())
+        return exchange.refuse({400, {ErrorCode::Invalid, u"the batch contains no message"_s}});
+    result->permit.release(); // A client that reads slowly must not hold up the others.
+    deliver(exchange, *result);
+}
+
+void HttpListener::deliver(HttpExchange &exchange, const DispatchResult &result)
+{
+    Result<HttpReply> reply = m_replies.build(result);
+    if (reply)
+        compressIfAccepted(*reply, exchange.request());
+    const Result<void> sent = reply ? exchange.respond(*reply) : Result<void>(reply.error());
+    QString failure;
+    if (!sent) {
+        failure = u"the message was stored, but its response was not sent: "_s
+            + sent.error().message;
+        exchange.refuse({500, {sent.error().code, failure}});
+    }
+    if (result.delivered && (result.response || !sent))
+        result.delivered(failure);
+}
+
+} // namespace millrace

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/http/http_reply_builder.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/base64_text.h"
+#include "engine/connectors/name_values.h"
+#include "engine/net/http_content.h"
+
+namespace millrace {
+
+namespace {
+
+int replyStatusCode(QByteArray configured, const std::optional<Response> &response)
+{
+    if (configured.endsWith(".0")) // A JavaScript number.
+        configured.chop(2);
+    bool isNumber = false;
+    const int code = configured.toInt(&isNumber);
+    if (isNumber)
+        return code;
+    return response && response->status == MessageStatus::Error ? 500 : 200;
+}
+
+} // namespace
+
+HttpReplyBuilder::HttpReplyBuilder(const ConnectorContext &context, const Charset &charset)
+    : m_context(context), m_charset(charset), m_charsetName(charset.name())
+{
+    const PropertyTree &properties = context.config().properties;
+    m_statusCode = TemplateText(properties.value("responseStatusCode"));
+    m_contentType = TemplateText(properties.value("responseContentType"));
+    m_isBinary = properties.flag("responseDataTypeBinary", false);
+    if (properties.flag("useResponseHeadersVariable", false)) {
+        m_headersVariable = properties.trimmed("responseHeadersVariable");
+    } else {
+        for (const auto &[name, value] : nameValues(properties.find("responseHeaders")))
+            m_headers.emplace_back(TemplateText(name), TemplateText(value));
+    }
+    m_needsMessage = m_statusCode.hasReferences() || m_contentType.hasReferences()
+        || m_headersVariable || !m_headers.empty();
+}
+
+Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
+{
+    ConnectorMessage message;
+    message.messageId = result.messageId;
+    if (m_needsMessage && result.merged)
+        message = result.merged();
+    const TemplateScope scope{&message, m_context.sharedMaps()};
+
+    HttpReply reply;
+    reply.statusCode = replyStatusCode(m_statusCode.render(scope).trimmed(), result.response);
+    if (reply.statusCode < 200 || reply.statusCode > 999)
+        return Error{ErrorCode::Invalid, u"the response status code is not from 200 to 999"_s};
+    if (m_headersVariable)
+        reply.headers = nameValues(m_context.variable(message, *m_headersVariable));
+    for (const auto &[name, value] : m_headers)
+        reply.headers.emplace_back(name.render(scope).trimmed(), value.render(scope));
+
+    QByteArray typeText = hasHeader(reply.headers, "Content-Type")
+        ? headerValue(reply.headers, "Content-Type")
+        : m_contentType.render(scope).trimmed();
+    if (typeText.isEmpty())
+        typeText = "text/plain";
+    const QByteArray text = result.response ? result.response->message : QByteArray();
+    if (m_isBinary) {
+        const std::optional<QByteArray> bytes = bytesFromBase64(text);
+        if (!bytes)
+            return Error{ErrorCode::Invalid, u"the binary response is not Base64"_s};
+        reply.body = *bytes;
+    } else {
+        const HttpContentType type = HttpContentType::parse(typeText);
+        if (!type.parameters.contains("charset"))
+            typeText += "; charset=" + m_charsetName;
+        reply.body = m_context.encode(text, type.charset(m_charset), &message);
+        // Headers copied from another response may describe a compression that has been undone.
+        removeHeader(reply.headers, "Content-Encoding");
+    }
+    removeHeader(reply.headers, "Content-Type");
+    reply.headers.emplace_back("Content-Type", typeText);
+    return reply;
+}
+
+} // namespace millrace

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/http/static_resources.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/name_values.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/net/http_content.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// Larger files are streamed as they are.
+constexpr qint64 maxCompressedFileBytes = 1 << 20;
+
+class StaticFile final : public ByteSource
+{
+public:
+    explicit StaticFile(QFile &file) : m_file(file) {}
+
+    Result<qsizetype> read(char *buffer, qsizetype size) override
+    {
+        const qsizetype length = m_file.read(buffer, size);
+        if (length < 0)
+            return Error{ErrorCode::Io, m_file.errorString()};
+        return length;
+    }
+
+private:
+    QFile &m_file;
+};
+
+Result<void> sendStaticFile(HttpExchange &exchange, HttpReply reply, const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, file.errorString()};
+    StaticFile content(file);
+    if (file.size() > maxCompressedFileBytes)
+        return exchange.respond(reply, content, file.size());
+    const Result<QByteArray> bytes = readAll(content);
+    if (!bytes)
+        return bytes.error();
+    reply.body = *bytes;
+    compressIfAccepted(reply, exchange.request());
+    return exchange.respond(reply);
+}
+
+std::vector<PropertyTree> configuredResources(const PropertyTree &properties)
+{
+    const PropertyTree *list = properties.find("staticResources");
+    return list ? list->children : std::vector<PropertyTree>();
+}
+
+} // namespace
+
+QByteArray normalizedContextPath(QByteArray path)
+{
+    path = path.trimmed();
+    while (path.endsWith('/'))
+        path.chop(1);
+    return path.isEmpty() || path.startsWith('/') ? path : path.prepend('/');
+}
+
+Result<StaticResources> StaticResources::load(const ConnectorContext &context,
+                                              const Charset &charset)
+{
+    StaticResources all(context, charset);
+    for (const PropertyTree &item : configuredResources(context.config().properties)) {
+        const QByteArray target =
+            context.render(TemplateText(item.value("contextPath")), TemplateTarget::Content)
+                .value();
+        const qsizetype mark = target.contains('?') ? target.indexOf('?') : target.size();
+        const Result<HttpHeaders> parameters = decodedForm(target.mid(mark + 1), Charset());
+        if (!parameters)
+            return Error{ErrorCode::Invalid,
+                         u"staticResources: in \"%1\", %2"_s.arg(QString::fromUtf8(target),
+                                                                 parameters.error().message)};
+        Resource resource;
+        const QByteArray type = item.value("resourceType").trimmed();
+        if (type != "CUSTOM")
+            resource.type = type == "DIRECTORY" ? Type::Directory : Type::File;
+        resource.path = normalizedContextPath(target.left(mark));
+        resource.parameters = *parameters;
+        std::ranges::stable_sort(resource.parameters, {}, &HttpHeaders::value_type::first);
+        resource.value = TemplateText(item.value("value"));
+        resource.contentType = TemplateText(item.value("contentType").trimmed());
+        all.m_resources.push_back(std::move(resource));
+    }
+    std::ranges::stable_sort(all.m_resources, std::greater(), &Resource::path);
+    return all;
+}
+
+std::vector<ExternalResource> StaticResources::folders(const PropertyTree &properties)
+{
+    std::vector<ExternalResource> resources;
+    for (const PropertyTree &item : configuredResources(properties)) {
+        const QByteArray type = item.value("resourceType").trimmed();
+        if (type == "CUSTOM")
+            continue;
+        const QString path = fixedText(item, "value");
+        const bool isFolder = type == "DIRECTORY" || path.isEmpty();
+        resources.push_back({.kind = ExternalResource::Kind::ReadsFolder,
+                             .key = "staticResources",
+                             .target = isFolder ? path : QFileInfo(path).path()});
+    }
+    return resources;
+}
+
+bool StaticResources::serve(HttpExchange &exchange, const QByteArray &path,
+                            const ValueMap &sourceMap) const
+{
+    if (m_resources.empty() || exchange.request().method != "GET")
+        return false;
+    const HttpHeaders parameters = nameValues(sourceMap.value(u"parameters"_s));
+    const QByteArray wanted = normalizedContextPath(path);
+    const QByteArray fileName = wanted.mid(wanted.lastIndexOf('/') + 1);
+    for (const Resource &resource : m_resources) {
+        const bool matches = resource.type == Type::Directory
+            ? wanted == resource.path + '/' + fileName
+            : wanted == resource.path;
+        if (!matches || resource.parameters != parameters)
+            continue;
+        const Result<bool> isSent = send(exchange, resource, fileName, sourceMap);
+        if (!isSent)
+            exchange.refuse({500,
+                             {ErrorCode::Io,
+                              u"static resource \"%1\": %2"_s.arg(QString::fromUtf8(resource.path),
+                                                                  isSent.error().message)}});
+        if (!isSent || *isSent)
+            return true;
+    }
+    return false;
+}
+
+// Returns false if a directory has no such file. Errors omit paths, which may hold request data.
+Result<bool> StaticResources::send(HttpExchange &exchange, const Resource &resource,
+                                   const QByteArray &fileName, const ValueMap &sourceMap) const
+{
+    const bool isCustom = resource.type == Type::Custom;
+    const Result<QByteArray> type = m_context->render(resource.contentType, TemplateTarget::Line,
+                                                      sourceMap);
+    const Result<QByteArray> value = m_context->render(
+        resource.value, isCustom ? TemplateTarget::Content : TemplateTarget::Folder, sourceMap);
+    if (!type || !value)
+        return type ? value.error() : type.error();
+    HttpReply reply;
+    reply.headers.emplace_back("Content-Type",
+                               type->isEmpty() ? "text/plain; charset=" + m_charset.name() : *type);
+    if (isCustom) {
+        reply.body = m_context->encode(*value, HttpContentType::parse(*type).charset(m_charset),
+                                       nullptr);
+        compressIfAccepted(reply, exchange.request());
+        const Result<void> sent = exchange.respond(reply);
+        return sent ? Result<bool>(true) : sent.error();
+    }
+
+    QString path = QFile::decodeName(value->trimmed());
+    if (resource.type == Type::Directory) {
+        if (!QFileInfo(path).isDir())
+            return Error{ErrorCode::NotFound, u"the directory does not exist"_s};
+        path += u'/' + QFile::decodeName(fileName);
+    }
+    if (!QFileInfo(path).isFile()) { // Opening a pipe would block.
+        if (resource.type == Type::Directory)
+            return false;
+        return Error{ErrorCode::NotFound, u"the file does not exist"_s};
+    }
+    if (!m_context->limits().checkPath(QFile::encodeName(path)))
+        return Error{ErrorCode::Invalid, u"connectors may not read this file"_s};
+    const Result<void> sent = sendStaticFile(exchange, std::move(reply), path);
+    return sent ? Result<bool>(true) : sent.error();
+}
+
+} // namespace millrace

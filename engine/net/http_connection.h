@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/net/http_parser.h"
+#include "engine/net/http_server.h"
+
+#include <atomic>
+
+namespace millrace {
+
+/// One connection of an HttpServer, and the exchange in progress on it. This header is private to
+/// engine/net.
+class HttpConnection final : private HttpExchange, private ByteSource
+{
+public:
+    /// `stop` ends receiving and `abort` ends sending. They and `options` must outlive this object.
+    HttpConnection(Socket socket, const HttpServerOptions &options, const StopSignal &stop,
+                   const StopSignal &abort);
+
+    /// Handles requests until the connection ends.
+    void serve();
+    /// Ends the connection if it has been waiting for its client. Returns true at most
+    /// once. Thread-safe.
+    bool evictIfIdle();
+    const SocketAddress &peer() const { return m_head.peer; }
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    const HttpRequestHead &request() const override { return m_head; }
+    ByteSource &body() override;
+    Result<QByteArray, HttpRefusal> readBody(qint64 maxBytes) override;
+    void addResponseHeaders(const HttpHeaders &headers) override;
+    Result<void> respond(const HttpReply &reply) override;
+    Result<void> respond(const HttpReply &reply, ByteSource &content, qint64 size) override;
+    void refuse(const HttpRefusal &refusal) override;
+    Result<qsizetype> read(char *buffer, qsizetype size) override;
+
+    bool waitForRequest();
+    std::optional<HttpRefusal> readHead();
+    void handleRequest();
+    Result<QByteArray> formatHead(const HttpReply &reply, qint64 size) const;
+    Result<void> receive();
+    Result<void> send(const QByteArray &bytes);
+    Error errorOf(SocketOutcome outcome) const;
+    void drain();
+
+    Socket m_socket;
+    const HttpServerOptions &m_options;
+    const StopSignal &m_stop;
+    const StopSignal &m_abort;
+    std::atomic<Clock::time_point> m_idleSince; ///< The maximum unless waiting for the client.
+    std::atomic<bool> m_isEvicted = false;
+    QByteArray m_buffer;
+    QByteArray m_joined; ///< Holds `m_input` if that spans several reads.
+    QByteArrayView m_input; ///< Received, but not parsed yet.
+    bool m_staysOpen = true;
+
+    // The current exchange.
+    std::optional<HttpParser> m_parser;
+    HttpRequestHead m_head;
+    HttpHeaders m_addedHeaders;
+    std::optional<QByteArray> m_wholeBody;
+    std::optional<MemorySource> m_wholeBodySource;
+    bool m_owesContinue = false;
+    bool m_hasResponded = false;
+};
+
+} // namespace millrace

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/net/http_exchange.h"
+
+#include "engine/base/literals.h"
+#include "engine/net/http_content.h"
+#include "engine/text/deflate.h"
+
+namespace millrace {
+
+Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 maxBytes)
+{
+    QByteArrayList codings;
+    for (const auto &[name, value] : exchange.request().headers) {
+        if (name.compare("Content-Encoding", Qt::CaseInsensitive) == 0)
+            codings.append(value.toLower());
+    }
+    const QByteArray coding = codings.join(',');
+    // Some clients put their charset in this header.
+    if (coding.isEmpty() || coding == "identity" || Charset::find(QString::fromLatin1(coding)))
+        return exchange.readBody(maxBytes);
+    if (coding != "gzip" && coding != "x-gzip")
+        return HttpRefusal(415, {ErrorCode::Invalid, u"the Content-Encoding is not gzip"_s});
+    const auto body = exchange.readBody(maxBytes);
+    if (!body)
+        return body.error();
+    const Result<QByteArray> content = gunzipped(*body, maxBytes);
+    if (content)
+        return *content;
+    // OIE answers corrupt data with 500.
+    return HttpRefusal(content.error().code == ErrorCode::Exhausted ? 413 : 500,
+                       {ErrorCode::Invalid, content.error().message});
+}
+
+bool hasFormBody(const HttpRequestHead &request)
+{
+    return (request.method == "POST" || request.method == "PUT")
+        && headerValue(request.headers, "Content-Type")
+               .toLower()
+               .startsWith("application/x-www-form-urlencoded");
+}
+
+Result<HttpHeaders, HttpRefusal> readParameters(HttpExchange &exchange)
+{
+    constexpr qint64 maxFormBytes = 4 << 20; // A form is read before its sender is authenticated.
+    const HttpRequestHead &request = exchange.request();
+    Result<HttpHeaders> parameters = decodedForm(request.query, Charset());
+    if (!parameters)
+        return HttpRefusal(400, parameters.error());
+    if (hasFormBody(request)) {
+        const auto body = readDecodedBody(exchange, maxFormBytes);
+        if (!body)
+            return body.error();
+        const Result<HttpHeaders> fields = decodedForm(
+            *body, HttpContentType::of(request.headers).charset(Charset()));
+        if (!fields)
+            return HttpRefusal(400, fields.error());
+        parameters->insert(parameters->end(), fields->begin(), fields->end());
+    }
+    return std::move(*parameters);
+}
+
+void compressIfAccepted(HttpReply &reply, const HttpRequestHead &request)
+{
+    if (reply.body.isEmpty() || hasHeader(reply.headers, "Content-Encoding")
+        || !acceptsGzip(request.headers))
+        return;
+    reply.body = deflateBytes(reply.body, DeflateFormat::Gzip);
+    reply.headers.emplace_back("Content-Encoding", "gzip");
+    reply.headers.emplace_back("Vary", "Accept-Encoding");
+}
+
+} // namespace millrace
