@@ -2,11 +2,8 @@
 #include "engine/channel_xml/xml_tree.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/charset.h"
+#include "engine/xml/xml_encoding.h"
 #include "engine/xml/xml_reader.h"
-
-#include <QByteArrayList>
-#include <QStringConverter>
 
 namespace millrace {
 
@@ -83,41 +80,11 @@ void TreeReader::endElement()
         m_open.back().children.push_back(std::move(element));
 }
 
-// The encoding that the XML declaration names, in lower case; "utf-8" where it names none.
-QByteArray declaredEncoding(const QByteArray &xml)
-{
-    const qsizetype end = xml.startsWith("<?xml") ? xml.indexOf("?>") : -1;
-    const QByteArray declaration = xml.left(std::max<qsizetype>(end, 0));
-    const qsizetype at = declaration.indexOf("encoding");
-    const QByteArrayList parts = at < 0 ? QByteArrayList()
-                                        : declaration.mid(at).replace('\'', '"').split('"');
-    return parts.size() > 1 ? parts[1].toLower() : QByteArray("utf-8");
-}
-
-Result<QByteArray> toUtf8(const QByteArray &xml)
-{
-    // A byte order mark overrides the declaration. XmlReader skips the mark itself.
-    const auto marked = QStringConverter::encodingForData(xml);
-    const QString name = QString::fromLatin1(
-        marked ? QByteArray(QStringConverter::nameForEncoding(*marked)) : declaredEncoding(xml));
-    const std::optional<Charset> charset = name == "us-ascii"_L1 ? Charset() : Charset::find(name);
-    if (!charset)
-        return Error{ErrorCode::Invalid,
-                     u"The file's encoding \"%1\" is not supported"_s.arg(name)};
-    CharsetDecoder decoder(*charset);
-    const QByteArray utf8 = decoder.decode(xml, CharsetDecoder::Chunk::Last);
-    if (decoder.hasError())
-        return Error{
-            ErrorCode::Invalid,
-            u"The file is not in the encoding %1"_s.arg(QString::fromLatin1(charset->name()))};
-    return utf8;
-}
-
 } // namespace
 
 Result<PropertyTree> readXml(const QByteArray &xml)
 {
-    const Result<QByteArray> utf8 = toUtf8(xml);
+    const Result<QByteArray> utf8 = xmlToUtf8(xml, u"The file"_s);
     if (!utf8)
         return utf8.error();
     return TreeReader(*utf8).read();

@@ -7,6 +7,8 @@ millrace_add_module(millrace_xml
         PkgConfig::libxml2
     SOURCES
         libxml.cpp
+        xml_element.cpp
+        xml_encoding.cpp
         xml_escaping.cpp
         xml_json.cpp
         xml_json_util.cpp
