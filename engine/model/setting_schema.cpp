@@ -310,8 +310,11 @@ bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
         return true;
     const auto found = std::ranges::find(specs, spec.shownWhenKey, &PropertySpec::key);
     const PropertySpec *other = found == specs.end() ? nullptr : &*found;
-    const QByteArray value =
+    QByteArray value =
         (other ? propertyValue(*other, properties) : properties.value(spec.shownWhenKey)).trimmed();
+    if (value.isEmpty() && other
+        && (other->kind == PropertyKind::Flag || other->kind == PropertyKind::Choice))
+        value = other->defaultValue;
     const auto matches = [&](const QByteArray &wanted) {
         return wanted.compare(value, other ? other->choiceCase : Qt::CaseSensitive) == 0;
     };
