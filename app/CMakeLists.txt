@@ -42,3 +42,5 @@ millrace_add_module(millrace_app AUTOMOC
 add_executable(millrace main.cpp)
 target_link_libraries(millrace PRIVATE millrace_app)
 millrace_precompile(millrace)
+
+add_subdirectory(render)

@@ -12,6 +12,7 @@ millrace_add_module(millrace_connector_support
         tcp_connect.cpp
         tls_plugins.cpp
         tls_properties.cpp
+        url_content.cpp
 )
 
 millrace_add_module(millrace_connectors

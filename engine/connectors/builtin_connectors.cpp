@@ -5,6 +5,7 @@
 #include "engine/connectors/channel/channel_writer.h"
 #include "engine/connectors/database/database_reader.h"
 #include "engine/connectors/database/database_writer.h"
+#include "engine/connectors/document/document_writer.h"
 #include "engine/connectors/file/file_reader.h"
 #include "engine/connectors/file/file_writer.h"
 #include "engine/connectors/http/http_listener.h"
@@ -13,16 +14,22 @@
 #include "engine/connectors/javascript/javascript_writer.h"
 #include "engine/connectors/tcp/tcp_listener.h"
 #include "engine/connectors/tcp/tcp_sender.h"
+#include "engine/connectors/web_service/web_service_listener.h"
+#include "engine/connectors/web_service/web_service_sender.h"
 
 namespace millrace {
 
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
 {
     std::vector<ConnectorType> types = {
-        TcpListener::descriptor(),   ChannelReader::descriptor(),    DatabaseReader::descriptor(),
-        FileReader::descriptor(),    HttpListener::descriptor(),     JavaScriptReader::descriptor(),
-        ChannelWriter::descriptor(), DatabaseWriter::descriptor(),   FileWriter::descriptor(),
-        HttpSender::descriptor(),    JavaScriptWriter::descriptor(), TcpSender::descriptor(),
+        TcpListener::descriptor(),        ChannelReader::descriptor(),
+        DatabaseReader::descriptor(),     FileReader::descriptor(),
+        HttpListener::descriptor(),       JavaScriptReader::descriptor(),
+        WebServiceListener::descriptor(), ChannelWriter::descriptor(),
+        DatabaseWriter::descriptor(),     DocumentWriter::descriptor(),
+        FileWriter::descriptor(),         HttpSender::descriptor(),
+        JavaScriptWriter::descriptor(),   TcpSender::descriptor(),
+        WebServiceSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

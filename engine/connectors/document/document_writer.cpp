@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/document/document_writer.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "engine/connectors/document/render_process.h"
+#include "engine/connectors/file_names.h"
+#include "engine/connectors/send_failure.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/url_content.h"
+#include "engine/model/credentials.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
+#include <QTemporaryFile>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+enum class DocumentOutput { File, Attachment, Both };
+
+DocumentOutput outputOf(const PropertyTree &settings)
+{
+    const QString output = settings.trimmed("output").toUpper();
+    if (output == "ATTACHMENT"_L1)
+        return DocumentOutput::Attachment;
+    return output == "BOTH"_L1 ? DocumentOutput::Both : DocumentOutput::File;
+}
+
+DocumentFormat formatOf(const PropertyTree &settings)
+{
+    return settings.trimmed("documentType").toLower() == "rtf"_L1 ? DocumentFormat::Rtf
+                                                                  : DocumentFormat::Pdf;
+}
+
+QString documentPath(const PropertyTree &settings)
+{
+    if (outputOf(settings) == DocumentOutput::Attachment)
+        return {};
+    QString folder = settings.trimmed("host");
+    if (!folder.isEmpty() && !folder.endsWith(u'/'))
+        folder += u'/';
+    return folder + settings.trimmed("outputPattern");
+}
+
+std::optional<QString> positiveLength(const QByteArray &text)
+{
+    if (text.trimmed().toDouble() > 0)
+        return std::nullopt;
+    return u"This must be a number greater than 0."_s;
+}
+
+Result<QSizeF> pageInPoints(const PropertyTree &settings)
+{
+    constexpr qreal minimum = 72;
+    const QString unit = settings.trimmed("pageUnit");
+    QSizeF page(settings.trimmed("pageWidth", u"8.5"_s).toDouble(),
+                settings.trimmed("pageHeight", u"11"_s).toDouble());
+    page *= unit == "MM"_L1 ? 72 / 25.4 : unit == "TWIPS"_L1 ? 0.05 : 72.0;
+    if (!page.isEmpty() && page.width() <= maxPagePoints && page.height() <= maxPagePoints)
+        return page.expandedTo({minimum, minimum});
+    return Error{ErrorCode::Invalid,
+                 u"the page width and height must be numbers that give at most 200 inches"_s};
+}
+
+QSet<QByteArray> fixedLinksOf(const QString &html)
+{
+    static const QRegularExpression link(uR"((?i)\b(?:src|href)\s*=\s*(["'])([^"'$]*+)\1)"_s);
+    QSet<QByteArray> links;
+    for (auto matches = link.globalMatch(html); matches.hasNext();)
+        links.insert(matches.next().captured(2).toUtf8().replace("&amp;", "&"));
+    return links;
+}
+
+std::vector<PropertySpec> documentSpecs()
+{
+    const auto pageSide = [](const char *key, const char *defaultValue, const QString &label) {
+        return PropertySpec{.key = key,
+                            .defaultValue = defaultValue,
+                            .label = label,
+                            .help = SpecText::tr("An @page rule in the template overrides this."),
+                            .use = PropertyUse::Template,
+                            .validate = positiveLength,
+                            .target = TemplateTarget::Line};
+    };
+    return {
+        {.key = "host",
+         .kind = PropertyKind::Folder,
+         .defaultValue = "",
+         .label = SpecText::tr("Directory"),
+         .help = SpecText::tr("Missing directories are created."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "output",
+         .shownWhenValues = {"FILE", "BOTH"},
+         .validate = notEmpty},
+        {.key = "outputPattern",
+         .defaultValue = "",
+         .label = SpecText::tr("File name"),
+         .help = SpecText::tr("An existing file of this name is replaced."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "output",
+         .shownWhenValues = {"FILE", "BOTH"},
+         .validate = notEmpty,
+         .target = TemplateTarget::FileName},
+        {.key = "documentType",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "pdf",
+         .label = SpecText::tr("Document type"),
+         .help = SpecText::tr("The format that the template is converted to."),
+         .choices = {{"pdf", SpecText::tr("PDF")}, {"rtf", SpecText::tr("RTF")}},
+         .choiceCase = Qt::CaseInsensitive},
+        {.key = "encrypt",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Encrypted"),
+         .help = SpecText::tr("Protects a PDF with a password. RTF cannot be encrypted.")},
+        {.key = "output",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "FILE",
+         .label = SpecText::tr("Output"),
+         .help = SpecText::tr("For an attachment, the response is its token."),
+         .choices = {{"FILE", SpecText::tr("File")},
+                     {"ATTACHMENT", SpecText::tr("Attachment")},
+                     {"BOTH", SpecText::tr("Both")}},
+         .choiceCase = Qt::CaseInsensitive},
+        {.key = "password",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The password that opens the PDF."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "encrypt",
+         .shownWhenValues = {"true"},
+         .validate = notEmpty},
+        pageSide("pageWidth", "8.5", SpecText::tr("Page width")),
+        pageSide("pageHeight", "11", SpecText::tr("Page height")),
+        {.key = "pageUnit",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "INCHES",
+         .label = SpecText::tr("Page unit"),
+         .help = SpecText::tr("Letter is 8.5 by 11 inches, and A4 is 210 by 297 millimeters."),
+         .choices = {{"INCHES", SpecText::tr("Inches")},
+                     {"MM", SpecText::tr("Millimeters")},
+                     {"TWIPS", SpecText::tr("Twips")}}},
+        {.key = "template",
+         .kind = PropertyKind::MultiLine,
+         .defaultValue = "",
+         .label = SpecText::tr("HTML template"),
+         .help = SpecText::tr(
+             "Must be well-formed XML. Insert text with ${XmlUtil.encode($name)}."),
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::Content,
+         .syntax = PropertySyntax::Xml},
+    };
+}
+
+Result<ActionOutcome> testDocumentFolder(const ActionRequest &request)
+{
+    const QString folder = fixedText(request.properties, "host");
+    if (folder.isEmpty())
+        return Error{ErrorCode::Invalid, u"The directory is empty or depends on the message."_s};
+    QFileInfo existing(QDir(folder).absolutePath());
+    while (!existing.exists() && existing.path() != existing.filePath())
+        existing.setFile(existing.path());
+    QTemporaryFile probe(existing.filePath() + u"/.millrace"_s);
+    if (!probe.open())
+        return Error{ErrorCode::Io,
+                     u"Cannot write to %1: %2"_s.arg(existing.filePath(), probe.errorString())};
+    return ActionOutcome{.message = u"Documents can be written to %1."_s.arg(folder)};
+}
+
+} // namespace
+
+ConnectorType DocumentWriter::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"Document Writer"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.doc.DocumentDispatcherProperties";
+    type.properties = joinSpecs({destinationConnectorSpecs(), documentSpecs()});
+    type.iconName = u"file"_s;
+    type.summary = documentPath;
+    type.summaryLabel = SpecText::tr("File");
+    type.payloadKey = "template";
+    type.expectsPayload = true;
+    type.externalResources = [](const PropertyTree &settings) -> std::vector<ExternalResource> {
+        if (outputOf(settings) == DocumentOutput::Attachment)
+            return {};
+        return {{.kind = ExternalResource::Kind::WritesFolder,
+                 .key = "host",
+                 .target = fixedText(settings, "host")}};
+    };
+    type.createDestination =
+        [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
+        const PropertyTree &settings = context.config().properties;
+        if (settings.flag("encrypt", false) && formatOf(settings) == DocumentFormat::Rtf)
+            return Error{ErrorCode::Invalid, u"encrypt is on, but RTF cannot be encrypted"_s};
+        return std::unique_ptr<DestinationConnector>(std::make_unique<DocumentWriter>(context));
+    };
+    type.addAction({"test-write", SpecText::tr("Test Write"),
+                    SpecText::tr("Checks that files can be created in the directory."), "host"},
+                   testDocumentFolder);
+    return type;
+}
+
+DocumentWriter::DocumentWriter(ConnectorContext &context)
+    : DestinationConnector(context), m_fixedLinks(fixedLinksOf(properties().string("template")))
+{}
+
+Result<void> DocumentWriter::start()
+{
+    if (const Result<QByteArray> program = findRenderer(); !program)
+        return program.error();
+    return {};
+}
+
+QString DocumentWriter::endpoint() const
+{
+    return documentPath(properties());
+}
+
+Response DocumentWriter::send(const OutgoingMessage &message, std::stop_token stop)
+{
+    const Result<Response> response = write(message, stop);
+    if (response)
+        return *response;
+    const Error &error = response.error();
+    const bool isFinal = error.code == ErrorCode::Invalid || error.code == ErrorCode::Exhausted;
+    return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, u"Document Writer"_s,
+                       u"Error writing document"_s, error.message);
+}
+
+Result<Response> DocumentWriter::write(const OutgoingMessage &message,
+                                       const std::stop_token &stop) const
+{
+    const PropertyTree &settings = *message.properties;
+    const Result<QByteArray> document = render(settings, stop);
+    if (!document)
+        return document.error();
+    Response response;
+    QStringList places;
+    // The file comes first, because a retry replaces it but would add a second attachment.
+    if (outputOf(settings) != DocumentOutput::Attachment) {
+        if (const Result<void> written = writeFile(settings, *document); !written)
+            return written.error();
+        places.append(u"file: "_s + documentPath(settings));
+    }
+    if (outputOf(settings) != DocumentOutput::File) {
+        const Result<QByteArray> token = attach(message, *document);
+        if (!token)
+            return token.error();
+        response.message = *token;
+        places.prepend(u"attachment"_s);
+    }
+    response.statusMessage = u"Document successfully written to "_s + places.join(u" and "_s);
+    return response;
+}
+
+Result<QByteArray> DocumentWriter::render(const PropertyTree &settings,
+                                          const std::stop_token &stop) const
+{
+    const bool encrypts = settings.flag("encrypt", false);
+    const QByteArray password = encrypts ? settings.value("password") : QByteArray();
+    if (encrypts && password.isEmpty())
+        return Error{ErrorCode::Invalid, u"the password is empty"_s};
+    const Result<QSizeF> page = pageInPoints(settings);
+    if (!page)
+        return page.error();
+    const Result<PrintableHtml> html = printableHtml(
+        settings.value("template"), *page,
+        [&](const QByteArray &link) { return loadLink(link, stop); });
+    if (!html)
+        return html.error();
+    return renderDocument(*html, formatOf(settings), password, stop);
+}
+
+Result<QByteArray> DocumentWriter::loadLink(const QByteArray &link,
+                                            const std::stop_token &stop) const
+{
+    const QString shown = QString::fromUtf8(maskedUrl(link).left(200));
+    if (!m_fixedLinks.contains(link))
+        return Error{ErrorCode::Invalid,
+                     u"\"%1\" is not loaded, because it comes from a variable"_s.arg(shown)};
+    HttpRequest options;
+    options.connectTimeout = options.idleTimeout = std::chrono::seconds(30);
+    const QUrl url =
+        QUrl::fromLocalFile(QDir::currentPath() + u'/').resolved(QUrl(QString::fromUtf8(link)));
+    const Result<HttpResponse> content = readUrl(url, options, context().limits(), stop);
+    if (!content)
+        return Error{content.error().code,
+                     u"cannot load %1: %2"_s.arg(shown, content.error().message)};
+    return content->body;
+}
+
+Result<void> DocumentWriter::writeFile(const PropertyTree &settings,
+                                       const QByteArray &document) const
+{
+    const QString folder = settings.trimmed("host");
+    const QString name = settings.trimmed("outputPattern");
+    const QString path = documentPath(settings);
+    if (folder.isEmpty() || name.isEmpty())
+        return Error{ErrorCode::Invalid, u"the directory or the file name is empty"_s};
+    if (const Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
+        !allowed)
+        return Error{ErrorCode::Invalid, allowed.error().message};
+    Result<void> written = createFolders(QFileInfo(path).absolutePath(), FileAccess::Default);
+    if (written)
+        written = writeFileAtomically(path, document, FileAccess::Default);
+    if (!written && isUnusableName(folder, name, u".XXXXXX"_s))
+        return Error{ErrorCode::Invalid, written.error().message};
+    return written;
+}
+
+Result<QByteArray> DocumentWriter::attach(const OutgoingMessage &message,
+                                          const QByteArray &document) const
+{
+    const std::shared_ptr<ScriptAttachments> attachments = message.scriptScope().attachments;
+    const MessageId messageId = message.message->messageId;
+    const bool isPdf = formatOf(*message.properties) == DocumentFormat::Pdf;
+    const Attachment attachment{Attachment::newId(),
+                                isPdf ? u"application/pdf"_s : u"application/rtf"_s,
+                                document.toBase64()};
+    if (const auto stored = attachments->store(context().channelId(), messageId, attachment);
+        !stored)
+        return stored.error();
+    if (outputOf(*message.properties) == DocumentOutput::Attachment) { // It is the only copy.
+        const auto kept = attachments->list(context().channelId(), messageId);
+        if (!kept)
+            return kept.error();
+        if (std::ranges::count(*kept, attachment.id, &AttachmentInfo::id) == 0)
+            return Error{ErrorCode::Invalid, u"the channel does not store attachments"_s};
+    }
+    return "${ATTACH:" + attachment.id.toUtf8() + '}';
+}
+
+} // namespace millrace
