@@ -252,11 +252,15 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
         return message.error();
     if (m_updateMode == UpdateMode::Once)
         return update({.all = &all}, &*message);
+    Result<void> firstFailure;
     for (const ValueObject &row : all) {
-        if (const Result<void> updated = update({&row}, &*message); !updated)
+        const Result<void> updated = update({&row}, &*message);
+        if (!updated && !concernsOneRow(updated.error()))
             return updated;
+        if (firstFailure.ok())
+            firstFailure = updated;
     }
-    return {};
+    return firstFailure;
 }
 
 Result<ConnectorMessage> DatabaseReader::dispatchXml(QByteArray xml, const Dispatch &dispatch)

@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The checks that the Database Reader and Writer must pass on every kind of database."""
+import subprocess
+import xml.etree.ElementTree as ET
+
+from harness import FAST_POLLING, QUEUED, check, expect, until
+from certificates import Authority, tls_plugin
+
+PASSWORD = "s3cr;et"
+HOSTILE = "O'Zoë\\'); -- ? <&> \U0001F600\r\n" + "x" * 9000
+ONE_POLL = {"pollOnStart": True, "pollingFrequency": 3600000}
+UNREAD = "SELECT id FROM t WHERE done = 0 ORDER BY id"
+MARK_EACH = {"updateMode": 3, "update": "UPDATE t SET done = done + 1 WHERE id = ${id}"}
+
+
+class Database:
+    """A subclass starts an empty database, sets `url`, and has sql(), which returns output lines."""
+    binary, timestamp, schema = "BLOB", "TIMESTAMP(6)", ""
+    settings = {"username": "lab", "password": PASSWORD}
+
+    def numbers(self, count):
+        """Returns a table whose column n runs from 1 to `count`."""
+        return f"(WITH RECURSIVE s(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < {count}) SELECT n FROM s) numbers"
+
+    def fill(self, count):
+        self.sql("CREATE TABLE t (id INTEGER PRIMARY KEY, done INTEGER)")
+        self.sql(f"INSERT INTO t SELECT n, 0 FROM {self.numbers(count)}")
+
+    def marked(self):
+        return [int(n) for n in self.sql("SELECT id FROM t WHERE done > 0 ORDER BY id")]
+
+    def reader(self, select, **others):
+        return ("Database Reader", "DatabaseReceiver",
+                {"url": self.url, "select": select, "retryCount": 0} | self.settings | FAST_POLLING | others)
+
+    def writer(self, query, **others):
+        return "Database Writer", "DatabaseDispatcher", {"url": self.url, "query": query} | self.settings | others
+
+
+def output(*command):
+    result = subprocess.run(command, capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+    return result.stdout.splitlines()
+
+
+def rows(box, channel):
+    texts = (m["connectorMessages"][0]["content"]["raw"]["text"] for m in box.engine.messages(channel))
+    return [{column.tag: column.text or "" for column in ET.fromstring(text)} for text in texts]
+
+
+def last_destination(box, channel):
+    return box.engine.messages(channel)[-1]["connectorMessages"][-1]
+
+
+def keeps_values(box, db):
+    db.sql(f"CREATE TABLE v (id BIGINT, a TEXT, b TEXT, c TEXT, d {db.binary}, e {db.timestamp}, f DECIMAL(9, 3), done INTEGER)")
+    insert = "INSERT INTO v VALUES (${id}, ${message.rawData}, ${none}, NULL, 'bytes', ${time}, 1.125, 0); "
+    step = "$c('id', '9007199254740993'); $c('none', ''); $c('time', '2026-01-02 03:04:05.123456');"
+    update = "UPDATE v SET done = 1 WHERE id = ${ID} AND a = ${a} AND d = ${d} AND e = ${e}"
+    box.serve(box.channel("in", destination=db.writer(insert, **QUEUED), step=step),
+              box.channel("quoted", destination=db.writer("INSERT INTO v (a) VALUES ('${message.rawData}')")),
+              box.channel("out", source=db.reader("SELECT * FROM v WHERE done = 0", updateMode=3, update=update,
+                                                  cacheResults=False, fetchSize=1)))
+    box.send("in", HOSTILE.encode())
+    box.wait_for("in", sent=1)
+    until(lambda: db.sql("SELECT done FROM v") == ["1"], "the update")
+    expect(rows(box, "out"), [{"id": "9007199254740993", "a": HOSTILE, "b": "", "d": "bytes",
+                               "e": "2026-01-02 03:04:05.123456", "f": "1.125", "done": "0"}])
+    assert PASSWORD not in str(box.engine.messages("in"))
+    box.send("quoted", b"x")
+    box.wait_for("quoted", error=1)
+
+
+def generates_statements(box, db):
+    db.sql("CREATE TABLE copied (id INTEGER, done INTEGER)")
+    db.fill(3)
+    step = "$c('id', String(/<id>(\\d+)/.exec(msg)[1]));"
+    file = box.channel("c", db.reader("", **ONE_POLL), db.writer(""), step)
+    millrace, data = box.options.millrace, ("--data-dir", box.data)
+    output(millrace, "import", file, *data)
+
+    def act(connector, *arguments):
+        return output(millrace, "connector-action", "--channel", "c", "--connector", connector, *arguments, *data)
+    assert "Connected" in act("1", "test-connection")[0]
+    act("0", "generate-select", db.schema + "t", "id,done", "--save")
+    act("1", "generate-insert", db.schema + "copied", "id", "--save")
+    box.serve(options=["--deploy-all"])
+    box.wait_for("c", sent=3)
+    expect(db.sql("SELECT id FROM copied ORDER BY id"), ["1", "2", "3"])
+
+
+def serves_scripts(box, db):
+    db.fill(2)
+    connect = f"var db = DatabaseConnectionFactory.createDatabaseConnection('', '{db.url}', 'lab', '{PASSWORD}');"
+    select = f"{connect} try {{ return db.executeCachedQuery('{UNREAD}'); }} finally {{ db.close(); }}"
+    update = connect + """db.setAutoCommit(false); db.executeUpdate('DELETE FROM t'); db.rollback();
+        for each (var row in results.toArray()) db.executeUpdate('UPDATE t SET done = ? WHERE id = ?', [1, row.get('ID')]);
+        db.commit(); db.executeUpdate('DELETE FROM t'); db.close();"""
+    box.serve(box.channel("c", db.reader(select, useScript=True, aggregateResults=True, updateMode=2, update=update)))
+    until(lambda: db.marked() == [1, 2], "the update")
+    box.engine.stop()
+    expect((len(rows(box, "c")), db.marked()), (1, [1, 2]))
+
+
+def loses_no_row_when_killed(box, db):
+    kills = box.options.kills
+    count = 60 * kills
+    db.fill(count)
+    channels = [box.channel("c", db.reader(UNREAD, **MARK_EACH), step="java.lang.Thread.sleep(10);")]
+    for _ in range(kills):
+        before = len(db.marked())
+        box.serve(*channels)
+        channels = []
+        until(lambda: len(db.marked()) > before or before == count, "progress")
+        box.kill()
+        assert set(db.marked()) <= {int(row["id"]) for row in rows(box, "c")}, "a marked row has no message"
+    box.serve()
+    until(lambda: len(db.marked()) == count, "all rows")
+    ids = [int(row["id"]) for row in rows(box, "c")]
+    expect((sorted(set(ids)), ids), (list(range(1, count + 1)), sorted(ids)))
+    assert len(ids) <= count + kills, f"{len(ids) - count} duplicates"
+
+
+def streams_a_large_result(box, db):
+    count = box.options.rows
+    db.fill(1)
+    select = f"SELECT n, '{'x' * 400}' AS filler FROM {db.numbers(count)} ORDER BY n"
+    step = "if (/<n>(\\d+)/.exec(msg)[1] == Number($gc('n')) + 1) $gc('n', String(Number($gc('n')) + 1));"
+    source = db.reader(select, updateMode=2, update="UPDATE t SET done = ${n}", **ONE_POLL)
+    box.serve(box.channel("c", source, step=step, settings={"messageStorageMode": "DISABLED"}))
+    until(db.marked, "the end of the poll", 90 + count / 200)
+    expect(db.sql("SELECT done FROM t"), [str(count)])
+    print(f"     {count} rows, peak {box.peak_megabytes():.0f} MB")
+    assert box.peak_megabytes() < 200
+
+
+def reconnects(box, db):
+    db.fill(1)
+    box.serve(box.channel("in", destination=db.writer("INSERT INTO t VALUES (${message.rawData}, 0)", **QUEUED)),
+              box.channel("out", db.reader(UNREAD, **MARK_EACH)))
+    for n in 2, 3:
+        box.send("in", b"%d" % n)
+        until(lambda: len(db.marked()) == n, f"row {n}")
+        box.wait_for("in", sent=n - 1)
+        db.disconnect_clients()
+
+
+def verifies_tls(box, start):
+    """`start` takes the sandbox, a Certificate and the Authority whose clients it requires."""
+    ca, stranger = Authority(box.folder), Authority(box.folder, "stranger")
+    db = start(box, ca.issue("server", hosts=["localhost"]), ca)
+    for certificate in ca, stranger, ca.issue("lab"):
+        certificate.install(box.options.millrace, box.data)
+    named = db.url.replace("127.0.0.1", "localhost")
+    cases = {"good": (named, "lab", "ca"), "untrusted": (named, "lab", "stranger"),
+             "wrong_host": (db.url, "lab", "ca"), "anonymous": (named, "", "ca")}
+    files = []
+    for name, (url, local, trusted) in cases.items():
+        plugins = ET.fromstring(f"<pluginProperties>{tls_plugin(local, [trusted])}</pluginProperties>")
+        writer = db.writer("SELECT 1", url=url, pluginProperties=plugins, queueEnabled=True, sendFirst=True)
+        files.append(box.channel(name, destination=writer))
+    box.serve(*files)
+    for name in cases:
+        box.send(name, b"x")
+        result = last_destination(box, name)
+        assert result["status"] == ("SENT" if name == "good" else "QUEUED"), (name, result)
+        assert name == "good" or any(word in str(result) for word in ("certificate", "SSL", "denied")), result
+
+
+def register(start, *extra):
+    """Registers the common checks and `extra` ones for the Database subclass `start`."""
+    for function in keeps_values, generates_statements, serves_scripts, loses_no_row_when_killed, streams_a_large_result, *extra:
+        def run(box, function=function):
+            function(box, start(box))
+        run.__name__ = f"{start.__name__.lower()}_{function.__name__}"
+        check(run)

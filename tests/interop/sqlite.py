@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3
+"""Tests the Database Reader and Writer on SQLite, including what does not depend on the driver."""
+import contextlib, sqlite3, sys
+
+from harness import expect, main, until
+from database_checks import MARK_EACH, ONE_POLL, UNREAD, Database, last_destination, register, rows
+
+
+class Sqlite(Database):
+    def __init__(self, box):
+        self.file = box.folder / "lab.db"
+        self.url = f"jdbc:sqlite:{self.file}?busy_timeout=60000"
+
+    def sql(self, statement):
+        with contextlib.closing(sqlite3.connect(self.file, timeout=60, isolation_level=None)) as connection:
+            return [str(row[0]) for row in connection.execute(statement)]
+
+
+def marks_nothing_after_a_failed_query(box, db):
+    db.fill(3)
+    overflows = "SELECT abs(-9223372036854775805 - id) FROM t"
+    box.serve(*(box.channel(name, db.reader(select, updateMode=2, update="UPDATE t SET done = 1"))
+                for name, select in (("a", overflows), ("b", "SELECT id, done AS ID FROM t"))))
+    until(lambda: (box.data / "serve.log").read_text().count("could not poll") == 2, "both failures")
+    expect((db.marked(), rows(box, "a"), rows(box, "b")), ([], [], []))
+
+
+def stops_without_loss_or_duplicates(box, db):
+    db.fill(60)
+    db.sql("CREATE TABLE consumed AS SELECT id FROM t")
+    slow = "java.lang.Thread.sleep(20);"
+    box.serve(box.channel("each", db.reader(UNREAD, **MARK_EACH), step=slow),
+              box.channel("consuming", db.reader("DELETE FROM consumed RETURNING id"), step=slow))
+    until(lambda: db.marked() and not db.sql("SELECT id FROM consumed"), "both polls")
+    box.engine.stop()
+    expect([int(row["id"]) for row in rows(box, "each")], db.marked())
+    expect(len(rows(box, "consuming")), 60)
+
+
+def reads_a_list_of_maps(box, db):
+    script = "return Lists.list(Maps.map('A b', new java.lang.String('x').getBytes())).append({c: null});"
+    box.serve(box.channel("c", db.reader(script, useScript=True, aggregateResults=True, **ONE_POLL)))
+    box.wait_for("c", sent=2)
+    expect(rows(box, "c"), [{"a_b": "x"}, {}])
+
+
+def guards_urls(box, db):
+    data = "${message.rawData}"
+    attacks = [(f"jdbc:sqlite:{box.folder}/a/{data}", "../b.db", "message data"),
+               (f"jdbc:sqlite:{data}", f"{box.data}/millrace.db", "do not allow"),
+               (f"jdbc:postgresql://127.0.0.1:1/{data}", "a?sslmode=disable", "message data"),
+               (f"jdbc:sqlserver://127.0.0.1:1;databaseName={data}", "a;encrypt=false", "message data"),
+               ("jdbc:sqlserver://127.0.0.1:1;password={a;hidden}", "x", "Error writing"),
+               ("jdbc:oracle:thin:ann/hidden@127.0.0.1:1:lab", "x", "Error writing")]
+    box.serve(*(box.channel(f"c{i}", destination=db.writer("SELECT 1", url=attack[0])) for i, attack in enumerate(attacks)))
+    for i, (_, value, reason) in enumerate(attacks):
+        box.send(f"c{i}", value.encode())
+        result = last_destination(box, f"c{i}")
+        assert result["status"] == "ERROR" and reason in str(result) and "hidden" not in str(result), result
+
+
+register(Sqlite, marks_nothing_after_a_failed_query, stops_without_loss_or_duplicates, reads_a_list_of_maps, guards_urls)
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__, rows=6000, kills=2))
