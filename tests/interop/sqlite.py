@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3
 """Tests the Database Reader and Writer on SQLite, including what does not depend on the driver."""
-import contextlib, sqlite3, sys
+import contextlib, os, sqlite3, sys
+from unittest import mock
 
-from harness import expect, main, until
+from harness import TESTS, expect, main, until
 from database_checks import MARK_EACH, ONE_POLL, UNREAD, Database, last_destination, register, rows
+from rig import Mllp, accepted, adt, reserve_port
 
 
 class Sqlite(Database):
@@ -61,7 +63,18 @@ def guards_urls(box, db):
         assert result["status"] == "ERROR" and reason in str(result) and "hidden" not in str(result), result
 
 
-register(Sqlite, marks_nothing_after_a_failed_query, stops_without_loss_or_duplicates, reads_a_list_of_maps, guards_urls)
+def runs_the_example(box, db):
+    port, file = reserve_port(), box.folder / "example.xml"
+    file.write_text((TESTS.parent / "resources/examples/hl7_to_database.xml").read_text().replace("6663", str(port)))
+    with mock.patch.dict(os.environ, HOME=str(box.folder)):
+        box.serve(file)
+    assert accepted(Mllp(port).send(adt(b"1")), b"1")
+    db.file = box.folder / "millrace-example.db"
+    expect(db.sql("SELECT id || family || given || born FROM patient"), ["0000100001TESTFAMILYGIVEN19700101"])
+
+
+register(Sqlite, runs_the_example,
+         marks_nothing_after_a_failed_query, stops_without_loss_or_duplicates, reads_a_list_of_maps, guards_urls)
 
 if __name__ == "__main__":
     sys.exit(main(__doc__, rows=6000, kills=2))
