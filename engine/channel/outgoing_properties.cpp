@@ -145,11 +145,10 @@ void OutgoingProperties::addTemplates(Setting &setting, const PropertyTree &elem
 
 void OutgoingProperties::addSql(const PropertySpec &spec, const QByteArray &text)
 {
-    if (spec.kind == PropertyKind::Script) { // It usually contains the database's password.
-        m_settings.push_back({spec, TemplateTarget::Password});
+    m_settings.push_back({spec, TemplateTarget::Sql});
+    if (spec.kind == PropertyKind::Script)
         return;
-    }
-    m_settings.push_back({spec, TemplateTarget::Sql, {}, std::make_shared<SqlTemplate>(text)});
+    m_settings.back().sql = std::make_shared<SqlTemplate>(text);
     m_contentKeys.emplace_back(SqlTemplate::parametersKey);
 }
 
@@ -223,8 +222,11 @@ Result<PropertyTree> OutgoingProperties::render(const TemplateScope &scope) cons
 QByteArray OutgoingProperties::toSent(PropertyTree properties) const
 {
     for (const Setting &setting : m_settings) {
+        // A script in place of SQL usually contains the database's password.
+        const bool isScript = setting.target == TemplateTarget::Sql
+            && properties.flag(setting.spec.scriptWhenKey, false);
         if (PropertyTree *element = properties.find(setting.spec.key))
-            maskSetting(*element, setting.target);
+            maskSetting(*element, isScript ? TemplateTarget::Password : setting.target);
     }
     properties.name = m_configured.attribute("class");
     std::erase_if(properties.attributes,

@@ -304,10 +304,10 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         return withQuery(result, query);
     }
     const QString driver = driverClass.isEmpty() ? QString() : u" (driver %1)"_s.arg(driverClass);
-    return Error{
-        ErrorCode::Invalid,
-        u"No suitable driver for %1%2. The URL must start with jdbc: and one of sqlite, postgresql, mysql, mariadb, sqlserver, jtds:sqlserver, oracle or odbc"_s
-            .arg(url.section(QLatin1Char(':'), 0, 1), driver)};
+    return Error{ErrorCode::Invalid,
+                 u"No suitable driver for %1%2. The URL must start with jdbc: and one of "
+                 "sqlite, postgresql, mysql, mariadb, sqlserver, jtds:sqlserver, oracle or "
+                 "odbc"_s.arg(url.section(QLatin1Char(':'), 0, 1), driver)};
 }
 
 Result<void> JdbcUrl::apply(const QString &name, const QString &value)

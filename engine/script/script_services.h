@@ -141,6 +141,8 @@ public:
         std::function<bool(const QByteArray &path)> fileFilter = {};
         /// Properties that name a file, such as a key, with its content instead of a path.
         std::vector<std::pair<QString, QByteArray>> files = {};
+        /// If set, a statement that leaves a transaction open fails with Invalid.
+        bool requiresCommit = false;
     };
     /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and
     /// all later calls poll `isCanceled` while they block, and fail with Stopped if it is true.

@@ -82,8 +82,10 @@ Value fromVariant(const QVariant &value)
 class SqlScriptDatabase final : public ScriptDatabase
 {
 public:
-    SqlScriptDatabase(std::unique_ptr<ExternalDatabase> database, size_t maxResultBytes)
-        : m_database(std::move(database)), m_maxResultBytes(maxResultBytes)
+    SqlScriptDatabase(std::unique_ptr<ExternalDatabase> database,
+                      const ScriptDatabases::Address &address)
+        : m_database(std::move(database)), m_maxResultBytes(address.maxResultBytes),
+          m_requiresCommit(address.requiresCommit)
     {}
 
     Result<Rows> query(const QString &statement, const ValueList &parameters) override
@@ -166,7 +168,10 @@ private:
         QVariantList values;
         for (const Value &parameter : parameters)
             values << toVariant(parameter);
-        return std::invoke(method, *m_database, statement, values, receiver);
+        const Result<int> count = std::invoke(method, *m_database, statement, values, receiver);
+        if (count && m_requiresCommit && m_database->isInTransaction())
+            return Error{ErrorCode::Invalid, u"The statement does not commit its transaction"_s};
+        return count;
     }
 
     Result<Rows> collect(const std::function<Result<int>(const Receiver &)> &produce) const
@@ -207,6 +212,7 @@ private:
 
     std::unique_ptr<ExternalDatabase> m_database; // Null when closed.
     const size_t m_maxResultBytes;
+    const bool m_requiresCommit;
     Commit m_commit = Commit::Each;
 };
 
@@ -231,7 +237,7 @@ Result<std::unique_ptr<ScriptDatabase>> openScriptDatabase(JdbcUrl url,
     if (!database)
         return database.error();
     return std::unique_ptr<ScriptDatabase>(
-        std::make_unique<SqlScriptDatabase>(std::move(*database), address.maxResultBytes));
+        std::make_unique<SqlScriptDatabase>(std::move(*database), address));
 }
 
 } // namespace

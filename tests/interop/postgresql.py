@@ -69,7 +69,9 @@ class Odbc(Postgres):
 def commits_several_statements_together(box, db):
     db.fill(1)
     query = "UPDATE t SET done = done + length(concat(${message.rawData})); INSERT INTO t VALUES (${message.rawData}, 0)"
-    box.serve(box.channel("c", destination=db.writer(query)))
+    box.serve(box.channel("c", destination=db.writer(query)), box.channel("open", destination=db.writer("BEGIN; DELETE FROM t")))
+    box.send("open", b"x")
+    box.wait_for("open", error=1)
     for content in b"22", b"1":
         box.send("c", content)
     box.wait_for("c", sent=1, error=1)

@@ -45,7 +45,7 @@ ValueList SqlTemplate::values(const TemplateScope &scope, const ProcessedRows &r
             Log::warning("channel",
                          u"An SQL variable is not set, so its name is used as the value"_s,
                          {{"channel", scope.message ? scope.message->channelName : QString()},
-                          {"variable", parameter.name}});
+                          Log::confidential("variable", parameter.name)});
         }
         result.emplace_back(QString::fromUtf8(text.constData(), text.size()));
     }

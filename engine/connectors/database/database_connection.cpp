@@ -34,9 +34,9 @@ Result<void> addTlsProperties(ScriptDatabases::Address &address, JdbcUrl::Driver
 {
     const bool isPostgres = driver == JdbcUrl::Driver::PostgreSql;
     if (!isPostgres && driver != JdbcUrl::Driver::MySql) {
-        return Error{
-            ErrorCode::Invalid,
-            u"The TLS settings apply only to PostgreSQL, MySQL and MariaDB. For other servers, request encryption in the URL."_s};
+        return Error{ErrorCode::Invalid,
+                     u"The TLS settings apply only to PostgreSQL, MySQL and MariaDB. For other "
+                     "servers, request encryption in the URL."_s};
     }
     if (tls.verifiesPeer && tls.allowsExpired)
         return Error{ErrorCode::Invalid, u"Database drivers cannot allow expired certificates"_s};
@@ -82,6 +82,7 @@ Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorCon
     address.fileFilter = [check = context.limits().checkPath](const QByteArray &path) {
         return check(path).ok();
     };
+    address.requiresCommit = true;
     address.maxResultBytes = size_t(context.limits().maxFrameBytes);
     const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
     if (!tls)
@@ -124,6 +125,8 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
 Result<int> DatabaseConnection::update(const PropertyTree &properties, const QByteArray &statement,
                                        const ValueList &parameters, const std::stop_token &stop)
 {
+    if (statement.trimmed().isEmpty()) // PostgreSQL would report success.
+        return Error{ErrorCode::Invalid, u"The SQL statement is empty"_s};
     const Result<ScriptDatabase *> database = open(properties, stop);
     if (!database)
         return database.error();

@@ -95,9 +95,9 @@ std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &propertie
     if (properties.flag("useScript", false) || properties.number("updateMode", 1) != 3
         || properties.value("update").contains("${"))
         return {};
-    return {
-        {ProblemSeverity::Warning, "update",
-         u"it does not refer to the row, as in WHERE id = ${id}, so it can mark rows that have not been read."_s}};
+    return {{ProblemSeverity::Warning, "update",
+             u"it does not refer to the row, as in WHERE id = ${id}, so it can mark rows "
+             "that have not been read."_s}};
 }
 
 // Such a failure must not keep the other rows from being read.
@@ -235,8 +235,8 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
         if (elements.size() > context().limits().maxFrameBytes) {
             return Error{
                 ErrorCode::Exhausted,
-                u"The aggregated result exceeds %1 bytes. Limit the rows of the query or turn off Aggregate results."_s
-                    .arg(context().limits().maxFrameBytes)};
+                u"The aggregated result exceeds %1 bytes. Limit the rows of the query or turn "
+                "off Aggregate results."_s.arg(context().limits().maxFrameBytes)};
         }
         if (m_updateMode != UpdateMode::Never)
             all.push_back(std::move(**next));

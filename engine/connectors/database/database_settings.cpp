@@ -161,9 +161,9 @@ Result<void> checkDatabaseSettings(const PropertyTree &properties)
 {
     const bool usesScript = properties.flag("useScript", false);
     if (usesScript && isTlsEnabled(properties)) {
-        return Error{
-            ErrorCode::Invalid,
-            u"useScript: the TLS settings do not apply to a script's connection. Request TLS in its URL instead."_s};
+        return Error{ErrorCode::Invalid,
+                     u"useScript: the TLS settings do not apply to a script's connection. Request "
+                     "TLS in its URL instead."_s};
     }
     const QString text = fixedText(properties, "url");
     if (usesScript || text.isEmpty())

@@ -50,13 +50,6 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
     // A message that was queued in the other mode is sent as it was prepared, or fails.
     if (message.properties->flag("useScript", false))
         return runScript(message);
-    const auto failure = [this](const QString &reason) {
-        return sendFailure(MessageStatus::Queued, context().config().transportName,
-                           u"Error writing to database"_s, reason);
-    };
-    const QByteArray statement = message.value("query");
-    if (statement.trimmed().isEmpty()) // PostgreSQL would report success.
-        return failure(u"The SQL statement is empty"_s);
     ValueList values;
     if (const PropertyTree *parameters = message.properties->find(SqlTemplate::parametersKey)) {
         for (const PropertyTree &parameter : parameters->children)
@@ -65,9 +58,12 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
     }
 
     std::unique_ptr<DatabaseConnection> connection = takeConnection();
-    const Result<int> count = connection->update(*message.properties, statement, values, stop);
-    if (!count)
-        return failure(count.error().message);
+    const Result<int> count = connection->update(*message.properties, message.value("query"),
+                                                 values, stop);
+    if (!count) {
+        return sendFailure(MessageStatus::Queued, context().config().transportName,
+                           u"Error writing to database"_s, count.error().message);
+    }
     Response response;
     response.statusMessage = u"Database write success"_s;
     if (*count >= 0)
