@@ -306,7 +306,8 @@ void CommandParser::addWorkspaceCommands()
         .option("--disable", "NAME", "Disable this alert (repeatable)")
         .option("--remove", "NAME", "Remove this alert (repeatable)");
     add("settings", "Print or change the workspace settings")
-        .option("--set", "NAME=VALUE", "Change a setting (repeatable)");
+        .option("--set", "NAME=VALUE", "Change a setting (repeatable)")
+        .flag("--send-test-email", "Send an email to smtpFrom with the saved settings");
 }
 
 void CommandParser::addCertificateCommands()

@@ -84,7 +84,7 @@ QJsonObject settingsJson(const WorkspaceSettings &settings)
 {
     QJsonObject values;
     for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        const QString text = setting.text(settings);
+        const QString text = setting.shownText(settings);
         values.insert(setting.name,
                       setting.isFlag()         ? QJsonValue(text == QLatin1String("true"))
                           : setting.isNumber() ? QJsonValue(text.toInt())

@@ -30,6 +30,7 @@ add_end_to_end_test(stored_data rig 900 stored_data.py --flips 100)
 add_end_to_end_test(case_runner cases 300 test_run_cases.py)
 
 add_interop_test(document)
+add_interop_test(mail)
 add_interop_test(web_service)
 add_end_to_end_test(untrusted_imports rig 600 untrusted_imports.py)
 add_end_to_end_test(oie_files rig 600 oie_files.py)

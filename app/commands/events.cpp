@@ -93,6 +93,11 @@ ExitCode settings(const CommandLine &line)
         }
         values.insert(pair.left(equals), pair.mid(equals + 1));
     }
+    const bool testsEmail = line.has(u"--send-test-email"_s);
+    if (testsEmail && !values.isEmpty()) {
+        printError(u"--send-test-email cannot be combined with --set"_s);
+        return ExitCode::Usage;
+    }
     if (!values.isEmpty()) {
         return changeWorkspace(
             line, {{u"command"_s, u"settings"_s}, {u"values"_s, values}},
@@ -101,7 +106,12 @@ ExitCode settings(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    printJson(settingsJson((*engine)->configuration().workspaceSettings()));
+    ConfigurationService &service = (*engine)->configuration();
+    if (testsEmail) {
+        const Result<void> sent = service.sendTestEmail(service.workspaceSettings()).result();
+        return sent ? ExitCode::Done : failed(sent.error());
+    }
+    printJson(settingsJson(service.workspaceSettings()));
     return ExitCode::Done;
 }
 

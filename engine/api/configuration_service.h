@@ -62,6 +62,9 @@ public:
 
     virtual WorkspaceSettings workspaceSettings() const = 0;
     virtual QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) = 0;
+    /// Sends an email to the From address of `settings`, which need not be saved, through their
+    /// mail server. Fails with Invalid, Io or Timeout.
+    virtual QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) = 0;
 
     /// Returns the channels and the configuration, without messages, as an OIE backup file.
     virtual QFuture<Result<QByteArray>> exportWorkspace() = 0;

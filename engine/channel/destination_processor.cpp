@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
@@ -256,10 +257,24 @@ Response DestinationProcessor::send(const PropertyTree &properties)
 Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
 {
     const auto whole = m_destination.withAttachments(m_parts, m_message, properties);
-    if (whole)
-        return m_destination.connector().send(outgoing(*whole ? **whole : properties),
-                                              m_processing.stop);
-    const Error &error = whole.error();
+    Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
+    if (whole) {
+        OutgoingMessage message = outgoing(*whole ? **whole : properties);
+        message.reattach = [this, &reattached](const QByteArray &text) {
+            Result<QByteArray> content = Reattacher(m_parts, m_message)
+                                             .replaceTokens(text,
+                                                            m_settings.reattachAttachments
+                                                                ? Reattach::Contents
+                                                                : Reattach::AbsoluteTokens);
+            if (!content)
+                reattached = content.error();
+            return content;
+        };
+        Response sent = m_destination.connector().send(message, m_processing.stop);
+        if (reattached)
+            return sent;
+    }
+    const Error &error = reattached.error();
     Response response;
     response.status = isOutage(error) ? MessageStatus::Queued : MessageStatus::Error;
     response.statusMessage = u"Attachments can't be reattached"_s;

@@ -551,6 +551,8 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
     }
     if (const PropertyTree *dependencies = configuration.child("channelDependencies"))
         readChannelDependencies(*dependencies, m_file.channels);
+    if (!configuration.trimmed("serverSettings/smtpHost").isEmpty())
+        m_file.smtpSettings = readSmtpSettings(*configuration.child("serverSettings"));
     if (configuration.find("serverSettings/clearGlobalMap"))
         m_file.clearGlobalMap = configuration.flag("serverSettings/clearGlobalMap", true);
     if (const PropertyTree *columns = configuration.find("serverSettings/defaultMetaDataColumns")) {

@@ -38,6 +38,8 @@ struct ImportFile
     std::optional<bool> clearGlobalMap;
     /// The default metadata columns of new channels.
     std::optional<std::vector<MetaDataColumn>> newChannelColumns;
+    /// The settings of the mail server, by WorkspaceSetting::name. Empty if the file names none.
+    std::map<QString, QString> smtpSettings = {};
     std::optional<MillraceSettings> settings; ///< Only in backups written by Millrace.
     QStringList warnings; ///< Messages for the user that name the channel.
     QStringList migration; ///< The report of migrateExport().

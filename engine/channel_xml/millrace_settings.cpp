@@ -90,4 +90,17 @@ PropertyTree writeMillraceSettings(const MillraceSettings &settings)
     return plugins;
 }
 
+std::map<QString, QString> readSmtpSettings(const PropertyTree &serverSettings)
+{
+    std::map<QString, QString> values;
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        if (setting.isSmtp())
+            values[setting.name] = serverSettings.string(setting.name.toUtf8(), setting.text({}));
+    }
+    QString &secure = values[u"smtpSecure"_s];
+    // A new OIE server has "0".
+    secure = secure.isEmpty() || secure == "0"_L1 ? u"none"_s : secure.toLower();
+    return values;
+}
+
 } // namespace millrace

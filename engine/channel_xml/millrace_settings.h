@@ -23,4 +23,8 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
 /// Returns the element that readMillraceSettings() reads. Cannot fail.
 PropertyTree writeMillraceSettings(const MillraceSettings &settings);
 
+/// Returns all settings of the mail server in OIE's `<serverSettings>`, by name. Missing ones get
+/// their defaults, so that an import cannot combine its server with the workspace's password.
+std::map<QString, QString> readSmtpSettings(const PropertyTree &serverSettings);
+
 } // namespace millrace

@@ -71,6 +71,8 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
     if (workspace.newChannelColumns)
         settings.children.push_back(
             list("defaultMetaDataColumns", *workspace.newChannelColumns, writeMetaDataColumn));
+    for (const auto &[name, value] : workspace.smtpSettings)
+        settings.set(name.toUtf8(), value.toUtf8());
     if (!settings.children.empty())
         root.children.push_back(std::move(settings));
     if (workspace.globalScripts)

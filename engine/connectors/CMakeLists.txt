@@ -4,6 +4,7 @@ millrace_add_module(millrace_connector_support
         millrace_channel
         millrace_net
     SOURCES
+        attachment_entries.cpp
         http_authentication_properties.cpp
         http_authenticator.cpp
         http_source.cpp

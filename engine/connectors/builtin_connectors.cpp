@@ -12,6 +12,7 @@
 #include "engine/connectors/http/http_sender.h"
 #include "engine/connectors/javascript/javascript_reader.h"
 #include "engine/connectors/javascript/javascript_writer.h"
+#include "engine/connectors/smtp/smtp_sender.h"
 #include "engine/connectors/tcp/tcp_listener.h"
 #include "engine/connectors/tcp/tcp_sender.h"
 #include "engine/connectors/web_service/web_service_listener.h"
@@ -28,8 +29,8 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
         WebServiceListener::descriptor(), ChannelWriter::descriptor(),
         DatabaseWriter::descriptor(),     DocumentWriter::descriptor(),
         FileWriter::descriptor(),         HttpSender::descriptor(),
-        JavaScriptWriter::descriptor(),   TcpSender::descriptor(),
-        WebServiceSender::descriptor(),
+        JavaScriptWriter::descriptor(),   SmtpSender::descriptor(),
+        TcpSender::descriptor(),          WebServiceSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

@@ -45,7 +45,7 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
 
 bool isActionSupported(const AlertAction &action)
 {
-    return action.protocol == QLatin1String("Channel");
+    return action.protocol == "Channel"_L1 || action.protocol == "Email"_L1;
 }
 
 QStringList alertProblems(const Alert &alert)
@@ -61,8 +61,8 @@ QStringList alertProblems(const Alert &alert)
     for (const AlertActionGroup &group : alert.actionGroups) {
         for (const AlertAction &action : group.actions) {
             if (!isActionSupported(action)) {
-                add(u"the action %1 to \"%2\" is preserved but not run: email alerts "
-                    "are not supported yet"_s.arg(action.protocol, action.recipient));
+                add(u"the action %1 to \"%2\" is preserved but not run: only Email and "
+                    "Channel are supported"_s.arg(action.protocol, action.recipient));
             }
         }
     }

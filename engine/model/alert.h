@@ -75,7 +75,7 @@ struct Alert
     PropertyTree document; ///< The complete `<alertModel>` element.
 };
 
-/// Returns whether Millrace can perform `action`. Only the "Channel" protocol is supported.
+/// Returns whether Millrace can perform `action`. It has no user accounts to send to.
 bool isActionSupported(const AlertAction &action);
 /// Returns one message for each problem of `alert`: an unsupported trigger, an invalid regular
 /// expression or an unsupported action.

@@ -72,6 +72,7 @@ enum class TemplateTarget {
     Headers, ///< A table of header names and values.
     Parameters, ///< A table whose names and values the connector encodes.
     Sql, ///< A statement whose references become bound parameters; see SqlTemplate.
+    MailAddresses, ///< Separated by commas.
     Folder,
     FileName, ///< A path below a folder.
     Url,

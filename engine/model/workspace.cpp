@@ -2,6 +2,7 @@
 #include "engine/model/workspace.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/credentials.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -91,6 +92,21 @@ std::optional<std::vector<MetaDataColumn>> columnsFrom(const QString &text)
     return columns;
 }
 
+Result<void> checkSmtpSettings(const WorkspaceSettings &settings)
+{
+    const auto isFixed = [](const QString &text) {
+        return !text.isEmpty() && !text.contains(u'$');
+    };
+    if (isFixed(settings.smtpPort) && settings.smtpPort.toUShort() == 0)
+        return invalid(u"The SMTP port must be from 1 to 65535"_s);
+    if (isFixed(settings.smtpTimeout) && settings.smtpTimeout != "0"_L1
+        && settings.smtpTimeout.toInt() <= 0)
+        return invalid(u"The SMTP timeout must be a number of milliseconds"_s);
+    if (!QStringList{u"none"_s, u"tls"_s, u"ssl"_s}.contains(settings.smtpSecure))
+        return invalid(u"smtpSecure is none, tls or ssl, not \"%1\""_s.arg(settings.smtpSecure));
+    return {};
+}
+
 } // namespace
 
 const std::vector<WorkspaceSetting> &workspaceSettingList()
@@ -109,6 +125,14 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
          &WorkspaceSettings::newChannelColumns},
+        {u"smtpHost"_s, u"smtp.host"_s, &WorkspaceSettings::smtpHost},
+        {u"smtpPort"_s, u"smtp.port"_s, &WorkspaceSettings::smtpPort},
+        {u"smtpTimeout"_s, u"smtp.timeout"_s, &WorkspaceSettings::smtpTimeout},
+        {u"smtpFrom"_s, u"smtp.from"_s, &WorkspaceSettings::smtpFrom},
+        {u"smtpSecure"_s, u"smtp.secure"_s, &WorkspaceSettings::smtpSecure},
+        {u"smtpAuth"_s, u"smtp.auth"_s, &WorkspaceSettings::smtpAuth},
+        {u"smtpUsername"_s, u"smtp.username"_s, &WorkspaceSettings::smtpUsername},
+        {u"smtpPassword"_s, u"smtp.password"_s, &WorkspaceSettings::smtpPassword},
     };
     return all;
 }
@@ -119,7 +143,16 @@ QString WorkspaceSetting::text(const WorkspaceSettings &settings) const
         return settings.*(*flag) ? u"true"_s : u"false"_s;
     if (const auto *const columns = std::get_if<Columns>(&value))
         return columnsText(settings.*(*columns));
+    if (const auto *const string = std::get_if<Text>(&value))
+        return settings.*(*string);
     return QString::number(settings.*std::get<Number>(value));
+}
+
+QString WorkspaceSetting::shownText(const WorkspaceSettings &settings) const
+{
+    const QString plain = text(settings);
+    return isCredentialName(name.toUtf8()) && !plain.isEmpty() ? QString::fromLatin1(credentialMask)
+                                                               : plain;
 }
 
 bool WorkspaceSetting::set(WorkspaceSettings &settings, const QString &text) const
@@ -136,6 +169,10 @@ bool WorkspaceSetting::set(WorkspaceSettings &settings, const QString &text) con
         if (read)
             settings.*(*columns) = std::move(*read);
         return read.has_value();
+    }
+    if (const auto *const string = std::get_if<Text>(&value)) {
+        settings.*(*string) = text;
+        return true;
     }
     bool ok = false;
     const int number = text.toInt(&ok);
@@ -182,7 +219,7 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
             return invalid(u"\"%1\" is reserved or not a valid column name. "
                            "Use letters, digits and _, beginning with a letter"_s.arg(column.name));
     }
-    return {};
+    return checkSmtpSettings(settings);
 }
 
 const ChannelGroup *groupOf(const std::vector<ChannelGroup> &groups, const ChannelId &channel)

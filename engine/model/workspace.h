@@ -88,25 +88,39 @@ struct WorkspaceSettings
     std::vector<MetaDataColumn> newChannelColumns = {
         {u"SOURCE"_s, MetaDataColumnType::String, u"mirth_source"_s},
         {u"TYPE"_s, MetaDataColumnType::String, u"mirth_type"_s}};
+    // The mail server for alerts and scripts. Texts may use the global and configuration maps.
+    QString smtpHost = {};
+    QString smtpPort = u"25"_s;
+    QString smtpTimeout = u"5000"_s; ///< In milliseconds.
+    QString smtpFrom = {};
+    QString smtpSecure = u"none"_s; ///< "none", "tls" (STARTTLS) or "ssl".
+    bool smtpAuth = false;
+    QString smtpUsername = {};
+    QString smtpPassword = {};
 
     bool operator==(const WorkspaceSettings &) const = default;
 };
 
-/// Gives access to one member of WorkspaceSettings as text: "true" or "false", a number, or columns
-/// as `[{"mapping":"mirth_type","name":"TYPE","type":"STRING"}]`.
+/// Gives access to one member of WorkspaceSettings as text: "true" or "false", a number, a string,
+/// or columns as `[{"mapping":"mirth_type","name":"TYPE","type":"STRING"}]`.
 struct WorkspaceSetting
 {
     using Flag = bool WorkspaceSettings::*;
     using Number = int WorkspaceSettings::*;
+    using Text = QString WorkspaceSettings::*;
     using Columns = std::vector<MetaDataColumn> WorkspaceSettings::*;
 
     QString name; ///< The name on the command line.
     QString storedName; ///< The name in the database and in backups; OIE's if it has one.
-    std::variant<Flag, Number, Columns> value;
+    std::variant<Flag, Number, Text, Columns> value;
 
     bool isFlag() const { return std::holds_alternative<Flag>(value); }
     bool isNumber() const { return std::holds_alternative<Number>(value); }
+    /// Returns whether this describes the mail server. `name` is then also OIE's element name.
+    bool isSmtp() const { return name.startsWith(u"smtp"_s); }
     QString text(const WorkspaceSettings &settings) const;
+    /// Like text(), but masks a password.
+    QString shownText(const WorkspaceSettings &settings) const;
     /// Parses `text` into `settings`. Returns false and changes nothing if it is malformed.
     bool set(WorkspaceSettings &settings, const QString &text) const;
 };
@@ -118,8 +132,8 @@ std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
 /// The inverse of settingValues(). Missing or invalid values are taken from `known`.
 WorkspaceSettings settingsFrom(const std::map<QString, QString> &values,
                                WorkspaceSettings known = {});
-/// Fails with Invalid if a time limit is negative, a memory limit is below its minimum, or
-/// a column name is invalid, reserved or not unique (ignoring case).
+/// Fails with Invalid if a time limit is negative, a memory limit is below its minimum, an SMTP
+/// setting is malformed, or a column name is invalid, reserved or not unique (ignoring case).
 Result<void> checkSettings(const WorkspaceSettings &settings);
 
 /// Returns a pointer to the group that contains `channel`, or null.

@@ -22,6 +22,7 @@ millrace_add_module(millrace_net
         http_parser.cpp
         http_server.cpp
         key_store.cpp
+        mail.cpp
         mime.cpp
         openssl_objects.cpp
         smtp.cpp

@@ -3,136 +3,209 @@
 
 #include "engine/base/literals.h"
 #include "engine/net/curl_session.h"
-#include "engine/text/charset.h"
 
-#include <QDateTime>
-#include <QLocale>
+#include <QUrl>
 
 #include <algorithm>
+#include <limits>
+#include <mutex>
+
+#include <fcntl.h>
+#include <sys/socket.h>
 
 namespace millrace {
 
 namespace {
 
-bool isPlain(const QString &text)
+QByteArray smtpUrl(const SmtpServer &server)
 {
-    return std::all_of(text.begin(), text.end(),
-                       [](QChar c) { return c.unicode() >= 0x20 && c.unicode() < 0x7F; });
+    QUrl url;
+    url.setScheme(server.security == SmtpServer::Security::Tls ? u"smtps"_s : u"smtp"_s);
+    url.setHost(server.address.host);
+    url.setPort(server.address.port);
+    return url.host().isEmpty() ? QByteArray() : url.toEncoded();
 }
 
-// RFC 2047: words of at most 75 characters.
-QByteArray headerText(const QString &text)
+// One connection to a server, from its greeting to QUIT.
+class SmtpDialog
 {
-    if (isPlain(text))
-        return text.toLatin1();
-    QByteArray result;
-    QString word;
-    const auto flush = [&] {
-        if (!word.isEmpty())
-            result += (result.isEmpty() ? "" : "\r\n ") + QByteArray("=?UTF-8?B?")
-                + word.toUtf8().toBase64() + "?=";
-        word.clear();
-    };
-    for (const QChar c : text) {
-        if (word.toUtf8().size() > 40 && !c.isLowSurrogate())
-            flush();
-        word += c;
+public:
+    explicit SmtpDialog(const SmtpServer &server)
+        : m_transfer(m_session, smtpUrl(server), "smtp,smtps")
+    {
+        if (server.security != SmtpServer::Security::None) {
+            m_transfer.set(CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
+            m_transfer.setTls(server.tls);
+        }
+        if (!server.user.isEmpty()) {
+            m_transfer.setText(CURLOPT_USERNAME, server.user.toUtf8());
+            m_transfer.setText(CURLOPT_PASSWORD, server.password.toUtf8());
+            // libcurl would prefer Kerberos, which does not use the password.
+            m_transfer.setText(CURLOPT_LOGIN_OPTIONS,
+                               "AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM");
+        }
+        if (!server.localAddress.host.isEmpty())
+            m_transfer.setText(CURLOPT_INTERFACE, "host!" + server.localAddress.host.toUtf8());
+        m_transfer.set(CURLOPT_LOCALPORT, long(server.localAddress.port));
+
+        // libcurl takes zero for its own default.
+        constexpr long longest = std::numeric_limits<int>::max() / 2;
+        const long millis = server.timeout.count() > 0
+            ? std::min(long(server.timeout.count()), longest)
+            : longest;
+        m_transfer.set(CURLOPT_CONNECTTIMEOUT_MS, millis);
+        m_transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, (millis + 999) / 1000);
+        m_transfer.setIdleTimeout(server.timeout);
+        m_transfer.set(CURLOPT_FORBID_REUSE, 1L); // Sends QUIT while the timeouts still apply.
+        m_transfer.set(CURLOPT_SOCKOPTFUNCTION, &onSocket);
+        m_transfer.set(CURLOPT_SOCKOPTDATA, this);
+        m_transfer.set(CURLOPT_HEADERFUNCTION, &onReply);
+        m_transfer.set(CURLOPT_HEADERDATA, this);
     }
-    flush();
-    return result;
-}
 
-// The address in "Name <a@b>".
-QByteArray bareAddress(const QString &address)
-{
-    const qsizetype open = address.lastIndexOf(QLatin1Char('<'));
-    const qsizetype close = address.indexOf(QLatin1Char('>'), open);
-    return (open >= 0 && close > open ? address.mid(open + 1, close - open - 1) : address)
-        .trimmed()
-        .toUtf8();
-}
+    Result<void> send(const ComposedMail &mail, const Cancellation &cancellation)
+    {
+        m_unsent = mail.text;
+        m_transfer.setText(CURLOPT_MAIL_FROM, mail.sender);
+        m_transfer.setList(CURLOPT_MAIL_RCPT, mail.recipients);
+        m_transfer.set(CURLOPT_UPLOAD, 1L);
+        m_transfer.set(CURLOPT_READFUNCTION, &onRead);
+        m_transfer.set(CURLOPT_READDATA, this);
+        return perform(cancellation);
+    }
 
-size_t readMail(char *buffer, size_t size, size_t count, void *context)
-{
-    auto &unsent = *static_cast<QByteArrayView *>(context);
-    const qsizetype length = std::min(qsizetype(size * count), unsent.size());
-    std::copy_n(unsent.data(), length, buffer);
-    unsent = unsent.sliced(length);
-    return size_t(length);
-}
+    Result<void> check(const Cancellation &cancellation)
+    {
+        m_transfer.setText(CURLOPT_CUSTOMREQUEST, "NOOP");
+        m_transfer.set(CURLOPT_NOBODY, 1L);
+        return perform(cancellation);
+    }
 
-size_t dropReply(char *, size_t size, size_t count, void *)
-{
-    return size * count;
-}
+    bool hasLoggedIn() const { return m_hasLoggedIn; }
+
+private:
+    Result<void> perform(const Cancellation &cancellation)
+    {
+        // libcurl blocks for the last two replies, and notices a stop only once per second.
+        const std::stop_callback interrupt(cancellation.token, [this] {
+            const std::lock_guard lock(m_mutex);
+            for (const FileDescriptor &socket : m_sockets)
+                ::shutdown(socket.get(), SHUT_RDWR);
+        });
+        const Result<void> done = m_transfer.perform(cancellation);
+        if (!done && cancellation.token.stop_requested())
+            return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
+        if (done || m_refusal.isEmpty())
+            return done;
+        return Error{done.error().code,
+                     u"%1 (the server replied: %2)"_s.arg(done.error().message, m_refusal)};
+    }
+
+    static int onSocket(void *self, curl_socket_t socket, curlsocktype)
+    {
+        auto &dialog = *static_cast<SmtpDialog *>(self);
+        const int on = 1; // A fixed local port is still in TIME_WAIT from the previous mail.
+        setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+        const bool isKept = dialog.m_transfer.runGuarded([&] {
+            const std::lock_guard lock(dialog.m_mutex);
+            dialog.m_sockets.push_back(FileDescriptor(fcntl(socket, F_DUPFD_CLOEXEC, 0)));
+        });
+        return isKept ? CURL_SOCKOPT_OK : CURL_SOCKOPT_ERROR;
+    }
+
+    static size_t onReply(char *line, size_t, size_t size, void *self)
+    {
+        auto &dialog = *static_cast<SmtpDialog *>(self);
+        const bool isRead = dialog.m_transfer.runGuarded([&] {
+            dialog.m_transfer.noteActivity();
+            dialog.m_hasLoggedIn |= QByteArrayView(line, qsizetype(size)).startsWith("235");
+            if (size > 0 && (line[0] == '4' || line[0] == '5'))
+                dialog.m_refusal = QString::fromUtf8(line, qsizetype(size)).left(200).simplified();
+        });
+        return isRead ? size : 0;
+    }
+
+    static size_t onRead(char *buffer, size_t size, size_t count, void *self)
+    {
+        QByteArrayView &unsent = static_cast<SmtpDialog *>(self)->m_unsent;
+        const qsizetype length = std::min(qsizetype(size * count), unsent.size());
+        std::copy_n(unsent.data(), length, buffer);
+        unsent = unsent.sliced(length);
+        return size_t(length);
+    }
+
+    std::mutex m_mutex;
+    // Duplicates, which stay valid when libcurl closes its own. Guarded by m_mutex.
+    std::vector<FileDescriptor> m_sockets;
+    QByteArrayView m_unsent;
+    QString m_refusal;
+    bool m_hasLoggedIn = false;
+    CurlSession m_session;
+    CurlTransfer m_transfer;
+};
 
 } // namespace
 
-Result<QByteArray> mailText(const Mail &mail, const QString &date)
+Result<SmtpServer> SmtpServer::from(const Settings &settings)
 {
-    if (mail.to.isEmpty() && mail.cc.isEmpty())
-        return Error{ErrorCode::Invalid, u"The mail has no recipient"_s};
-    QStringList headers = mail.to + mail.cc;
-    headers << mail.from << mail.subject;
-    for (const QString &header : std::as_const(headers)) {
-        if (header.contains(QLatin1Char('\r')) || header.contains(QLatin1Char('\n')))
-            return Error{ErrorCode::Invalid, u"An address or the subject contains a line break"_s};
+    SmtpServer server;
+    const QString mode = settings.security.trimmed().toLower();
+    if (mode == "ssl"_L1)
+        server.security = Security::Tls;
+    else if (mode == "tls"_L1 || mode == "starttls"_L1)
+        server.security = Security::StartTls;
+    else if (!mode.isEmpty() && mode != "none"_L1)
+        return Error{ErrorCode::Invalid, u"the SMTP encryption must be none, TLS or SSL"_s};
+
+    server.address = {settings.host.trimmed(), settings.port.toUShort()};
+    if (settings.port.trimmed().isEmpty())
+        server.address.port = server.security == Security::Tls ? 465 : 25;
+    if (smtpUrl(server).isEmpty())
+        return Error{ErrorCode::Invalid, u"the SMTP host is empty or invalid"_s};
+    if (server.address.port == 0)
+        return Error{ErrorCode::Invalid, u"the SMTP port must be from 1 to 65535"_s};
+
+    bool isNumber = true;
+    if (!settings.timeout.trimmed().isEmpty())
+        server.timeout = std::chrono::milliseconds(settings.timeout.toUInt(&isNumber));
+    if (!isNumber)
+        return Error{ErrorCode::Invalid, u"the SMTP timeout must be a number of milliseconds"_s};
+
+    if (settings.authenticates) {
+        if (settings.user.isEmpty())
+            return Error{ErrorCode::Invalid, u"SMTP authentication requires a user name"_s};
+        server.user = settings.user;
+        server.password = settings.password;
     }
-    for (const QString &address : mail.to + mail.cc + QStringList{mail.from}) {
-        // Whatever followed the bracket would become parameters of the SMTP command.
-        if (bareAddress(address).contains('>'))
-            return Error{ErrorCode::Invalid, u"An address contains an unmatched \">\""_s};
-    }
-    const std::optional<Charset> charset = Charset::find(mail.charset);
-    if (!charset)
-        return Error{ErrorCode::Invalid, u"The character set %1 is not known"_s.arg(mail.charset)};
-    const QByteArray encoded = charset->fromUtf8(mail.body.toUtf8()).toBase64();
-    QByteArray text = "Date: " + date.toLatin1() + "\r\nFrom: " + headerText(mail.from) + "\r\n";
-    if (!mail.to.isEmpty())
-        text += "To: " + headerText(mail.to.join(u", "_s)) + "\r\n";
-    if (!mail.cc.isEmpty())
-        text += "Cc: " + headerText(mail.cc.join(u", "_s)) + "\r\n";
-    text += "Subject: " + headerText(mail.subject)
-        + "\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; charset=" + mail.charset.toLatin1()
-        + "\r\nContent-Transfer-Encoding: base64\r\n\r\n";
-    for (qsizetype i = 0; i < encoded.size(); i += 76)
-        text += encoded.mid(i, 76) + "\r\n";
-    return text;
+    return server;
 }
 
-Result<void> sendMail(const SmtpServer &server, const Mail &mail, const Cancellation &cancellation)
+Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
+                            const Cancellation &cancellation)
 {
-    const Result<QByteArray> text = mailText(
-        mail, QDateTime::currentDateTime().toString(Qt::RFC2822Date));
-    if (!text)
-        return text.error();
-    QByteArrayView unsent = *text;
-    const QByteArray sender = '<' + bareAddress(mail.from) + '>';
-    QByteArrayList recipients;
-    for (const QString &address : mail.to + mail.cc)
-        recipients.append('<' + bareAddress(address) + '>');
-    const char *scheme = server.security == SmtpServer::Security::Tls ? "smtps" : "smtp";
-    const QByteArray url = QByteArray(scheme) + "://" + server.host.toUtf8() + ':'
-        + QByteArray::number(server.port);
+    const Result<ComposedMail> composed = composeMail(mail, QDateTime::currentDateTime());
+    if (!composed)
+        return composed.error();
+    if (const Result<void> sent = SmtpDialog(server).send(*composed, cancellation); !sent)
+        return sent.error();
+    return composed->messageId;
+}
 
-    CurlSession session;
-    CurlTransfer transfer(session, url, scheme);
-    if (server.security == SmtpServer::Security::StartTls)
-        transfer.set(CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
-    if (!server.user.isEmpty()) {
-        transfer.setText(CURLOPT_USERNAME, server.user.toUtf8());
-        transfer.setText(CURLOPT_PASSWORD, server.password.toUtf8());
-    }
-    transfer.setText(CURLOPT_MAIL_FROM, sender);
-    transfer.setList(CURLOPT_MAIL_RCPT, recipients);
-    transfer.set(CURLOPT_UPLOAD, 1L);
-    transfer.set(CURLOPT_READFUNCTION, &readMail);
-    transfer.set(CURLOPT_READDATA, &unsent);
-    transfer.set(CURLOPT_WRITEFUNCTION, &dropReply);
-    transfer.set(CURLOPT_TIMEOUT_MS, long(std::max(0, server.timeoutMillis)));
-    if (const Result<void> sent = transfer.perform(cancellation); !sent)
-        return Error{sent.error().code, u"The mail was not sent: %1"_s.arg(sent.error().message)};
-    return {};
+Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation)
+{
+    SmtpDialog dialog(server);
+    const Result<void> checked = dialog.check(cancellation);
+    if (checked && !server.user.isEmpty() && !dialog.hasLoggedIn())
+        return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
+    return checked;
+}
+
+Mail testMail(const QString &from, const QString &to)
+{
+    return {.from = from,
+            .to = to,
+            .subject = u"Millrace Test Email"_s,
+            .body = {"Millrace can send email with these settings.\r\n"}};
 }
 
 } // namespace millrace

@@ -1,45 +1,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/literals.h"
 #include "engine/base/result.h"
 #include "engine/net/cancellation.h"
+#include "engine/net/mail.h"
+#include "engine/net/socket.h"
+#include "engine/net/tls.h"
 
-#include <QByteArray>
-#include <QString>
-#include <QStringList>
+#include <chrono>
 
 namespace millrace {
 
 /// The address and login of a mail server. StartTls and Tls never fall back to plain text.
 struct SmtpServer
 {
-    QString host;
-    int port = 25;
     enum class Security { None, StartTls, Tls };
+
+    /// The settings as users write them. An empty port or timeout means the default.
+    struct Settings
+    {
+        QString host;
+        QString port;
+        QString timeout; ///< In milliseconds.
+        QString security; ///< In any case: none, TLS or STARTTLS for StartTls, or SSL for Tls.
+        bool authenticates = false;
+        QString user;
+        QString password;
+    };
+    /// Fails with Invalid, naming the setting.
+    static Result<SmtpServer> from(const Settings &settings);
+
+    SocketAddress address;
+    SocketAddress localAddress; ///< The system chooses the parts that are empty or 0.
     Security security = Security::None;
+    SharedTls tls; ///< If null, the system's certificate authorities are trusted.
     QString user; ///< Empty to send without logging in.
     QString password;
-    int timeoutMillis = 60000;
+    /// For connecting and logging in, and then for each reply. Zero means none.
+    std::chrono::milliseconds timeout{60000};
 };
 
-/// A plain-text email. Addresses may have the form "Name <user@host>".
-struct Mail
-{
-    QString from;
-    QStringList to;
-    QStringList cc;
-    QString subject;
-    QString body;
-    QString charset = u"UTF-8"_s;
-};
+/// Sends `mail`, waits for the server to accept it, and returns its Message-ID. If the server
+/// refuses one recipient, nobody gets the mail. Fails with Invalid (see composeMail()), Io, Timeout
+/// or Stopped. Can be called from any thread.
+Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
+                            const Cancellation &cancellation);
 
-/// Formats `mail` as an RFC 5322 message. Fails with Invalid if it has no recipient, a line break
-/// in a header, or an unknown charset.
-Result<QByteArray> mailText(const Mail &mail, const QString &date);
+/// Connects and logs in like sendMail(), but sends no mail.
+Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation);
 
-/// Sends `mail` and waits for the server to accept it. Fails with Invalid (see mailText()), Io,
-/// Timeout or Stopped. Can be called from any thread.
-Result<void> sendMail(const SmtpServer &server, const Mail &mail, const Cancellation &cancellation);
+/// Returns the mail with which users try their settings.
+Mail testMail(const QString &from, const QString &to);
 
 } // namespace millrace

@@ -160,6 +160,16 @@ public:
     virtual Result<QByteArray> encryptionKey() = 0;
 };
 
+/// Supplies the workspace's mail server, for SMTPConnectionFactory.
+class ScriptMail
+{
+public:
+    virtual ~ScriptMail() = default;
+
+    /// Returns a setting such as "smtpHost" with its variables resolved, or an empty string.
+    virtual QString smtpSetting(const QString &name) const = 0;
+};
+
 /// The services available to a run; not owned. A script that uses a null service gets an error.
 struct ScriptServices
 {
@@ -167,6 +177,7 @@ struct ScriptServices
     ScriptChannels *channels = nullptr;
     ScriptDatabases *databases = nullptr;
     ScriptKeys *keys = nullptr;
+    const ScriptMail *mail = nullptr;
 };
 
 } // namespace millrace

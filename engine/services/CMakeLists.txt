@@ -48,5 +48,6 @@ millrace_add_module(millrace_services
         status_reporter.cpp
         workspace_files.cpp
         workspace_keys.cpp
+        workspace_mailer.cpp
         workspace_repository.cpp
 )

@@ -7,6 +7,7 @@
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_router.h"
+#include "engine/services/workspace_mailer.h"
 
 #include <QDateTime>
 
@@ -66,8 +67,9 @@ QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope)
 
 } // namespace
 
-AlertManager::AlertManager(ConfigurationStore &store, MessageRouter &router, EventBus &events)
-    : m_store(store), m_router(router), m_events(events)
+AlertManager::AlertManager(ConfigurationStore &store, MessageRouter &router,
+                           const WorkspaceMailer &mailer, EventBus &events)
+    : m_store(store), m_router(router), m_mailer(mailer), m_events(events)
 {}
 
 AlertManager::~AlertManager() = default;
@@ -188,9 +190,10 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
         // The event gets the subject as written, because its variables may quote the message.
         const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
                                                                   : group.subject;
+        const QString subjectLine = QString::fromUtf8(renderTemplate(subject, scope)).simplified();
         const QByteArray text = renderTemplate(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {
-            const auto sent = send(alert, action, text);
+            const auto sent = send(alert, action, subjectLine, text);
             if (!sent)
                 Log::warning("alerts", sent.error().message,
                              {{"alert", alert.name}, {"recipient", action.recipient}});
@@ -207,11 +210,14 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
 }
 
 Result<void> AlertManager::send(const Alert &alert, const AlertAction &action,
-                                const QByteArray &text)
+                                const QString &subject, const QByteArray &text)
 {
     if (!isActionSupported(action))
-        return Error{ErrorCode::Invalid,
-                     u"%1 was not sent: email alerts are not supported yet"_s.arg(action.protocol)};
+        return Error{
+            ErrorCode::Invalid,
+            u"%1 was not sent: only Email and Channel are supported"_s.arg(action.protocol)};
+    if (action.protocol == "Email"_L1)
+        return m_mailer.send(action.recipient, subject, text);
     const ChannelId named = m_router.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;

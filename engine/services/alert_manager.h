@@ -13,6 +13,7 @@
 namespace millrace {
 
 class MessageRouter;
+class WorkspaceMailer;
 
 /// Stores the workspace's alerts and sends them when an error event matches.
 ///
@@ -22,7 +23,8 @@ class AlertManager
 {
 public:
     /// The arguments must outlive this object.
-    AlertManager(ConfigurationStore &store, MessageRouter &router, EventBus &events);
+    AlertManager(ConfigurationStore &store, MessageRouter &router, const WorkspaceMailer &mailer,
+                 EventBus &events);
     /// Handles the errors that are still queued.
     ~AlertManager();
 
@@ -47,10 +49,12 @@ private:
     std::shared_ptr<const Alerts> current() const;
     Result<void> store(Alert alert); ///< Requires m_saveMutex.
     void dispatch(const Alert &alert, const ErrorEvent &error);
-    Result<void> send(const Alert &alert, const AlertAction &action, const QByteArray &text);
+    Result<void> send(const Alert &alert, const AlertAction &action, const QString &subject,
+                      const QByteArray &text);
 
     ConfigurationStore &m_store;
     MessageRouter &m_router;
+    const WorkspaceMailer &m_mailer;
     EventBus &m_events;
     QString m_serverId; ///< Constant after load().
     /// Serializes changes. Held while writing to the store; locked before m_mutex.

@@ -38,6 +38,7 @@
 #include "engine/services/status_reporter.h"
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
+#include "engine/services/workspace_mailer.h"
 #include "engine/services/workspace_repository.h"
 #include "engine/store/backup.h"
 #include "engine/store/key_location.h"
@@ -141,18 +142,18 @@ struct Engine::Components
 
     ChannelServices commonChannelServices()
     {
-        return {
-            .store = *store,
-            .connectors = connectors,
-            .dataTypes = dataTypes,
-            .host = router,
-            .globalMap = globalMap,
-            .configurationMap = workspace.configurationValues(),
-            .scriptLimits = {},
-            .events = &events,
-            .scriptServices = {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys},
-            .waits = waits,
-            .attempts = &attempts};
+        return {.store = *store,
+                .connectors = connectors,
+                .dataTypes = dataTypes,
+                .host = router,
+                .globalMap = globalMap,
+                .configurationMap = workspace.configurationValues(),
+                .scriptLimits = {},
+                .events = &events,
+                .scriptServices = {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys,
+                                   &mailer},
+                .waits = waits,
+                .attempts = &attempts};
     }
 
     const EngineOptions options;
@@ -185,13 +186,14 @@ struct Engine::Components
     WorkspaceScriptChannels scriptChannels{repository, status, deployer};
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
+    WorkspaceMailer mailer{workspace, globalMap};
 
     ChannelCompiler compiler{commonChannelServices(), repository, deployments, workspace,
                              globalScripts};
     ChannelDeployer deployer{repository,    deployments,        deploymentRecord, compiler,
                              globalScripts, connections,        *store,           events,
                              transitions,   options.haltTimeout};
-    AlertManager alerts{store->configuration(), router, events};
+    AlertManager alerts{store->configuration(), router, mailer, events};
     const SecretKey archiveKey = store->key().derive("archive");
     PruneScheduler pruner{
         repository, {*store, store->configuration(), store->eventStore(), archiveKey}, events};
@@ -211,8 +213,8 @@ struct Engine::Components
     LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
-    LocalConfigurationService configurationService{runner, workspace,    globalScripts,
-                                                   alerts, certificates, workspaceFiles};
+    LocalConfigurationService configurationService{runner, workspace,    globalScripts, alerts,
+                                                   mailer, certificates, workspaceFiles};
     LocalMonitorService monitorService{
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     LocalStorageService storageService{runner, *store, options.dataDir};
@@ -287,6 +289,7 @@ Engine::~Engine()
     d->notifier.stop();
     d->diskMonitor.reset();
     d->pruner.close();
+    d->mailer.close();
     d->runner.shutDown();
     deployment().undeployAll().waitForFinished();
 }

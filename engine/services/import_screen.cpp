@@ -214,7 +214,9 @@ WorkspaceSettings ImportScreen::settings(WorkspaceSettings current,
         const bool narrows = isPermission && theirs == u"false"_s;
         const ImportPart part = isPermission && !narrows ? ImportPart::ScriptPermissions
                                                          : ImportPart::Settings;
-        if ((narrows && m_trusted.empty()) || allows({part, setting.name, ours, theirs}))
+        if ((narrows && m_trusted.empty())
+            || allows(
+                {part, setting.name, setting.shownText(current), setting.shownText(proposed)}))
             setting.set(current, theirs);
     }
     return current;

@@ -7,6 +7,7 @@
 #include "engine/services/global_scripts.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/workspace_files.h"
+#include "engine/services/workspace_mailer.h"
 #include "engine/services/workspace_repository.h"
 
 namespace millrace {
@@ -17,7 +18,7 @@ std::map<QString, QString> valuesByName(const WorkspaceSettings &settings)
 {
     std::map<QString, QString> values;
     for (const WorkspaceSetting &setting : workspaceSettingList())
-        values[setting.name] = setting.text(settings);
+        values[setting.name] = setting.shownText(settings);
     return values;
 }
 
@@ -33,9 +34,10 @@ std::map<QString, QString> valuesByName(const ConfigurationMap &map)
 
 LocalConfigurationService::LocalConfigurationService(
     RequestRunner &runner, WorkspaceRepository &workspace, GlobalScripts &globalScripts,
-    AlertManager &alerts, CertificateStore &certificates, const WorkspaceFiles &files)
+    AlertManager &alerts, const WorkspaceMailer &mailer, CertificateStore &certificates,
+    const WorkspaceFiles &files)
     : m_runner(runner), m_workspace(workspace), m_globalScripts(globalScripts), m_alerts(alerts),
-      m_certificates(certificates), m_files(files)
+      m_mailer(mailer), m_certificates(certificates), m_files(files)
 {}
 
 std::vector<ChannelGroup> LocalConfigurationService::channelGroups() const
@@ -164,11 +166,20 @@ QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
     const WorkspaceSettings &settings)
 {
     const auto changes = [this, settings] {
-        return describeChanges(valuesByName(m_workspace.settings()), valuesByName(settings),
-                               ChangedValues::Quoted);
+        const WorkspaceSettings old = m_workspace.settings();
+        std::map<QString, QString> values = valuesByName(settings);
+        if (settings.smtpPassword != old.smtpPassword) // Their masks are equal.
+            values[u"smtpPassword"_s] = u"(changed)"_s;
+        return describeChanges(valuesByName(old), values, ChangedValues::Quoted);
     };
     return m_runner.change(u"settings"_s, {u"Save settings"_s, {}, changes},
                            [this, settings] { return m_workspace.saveSettings(settings); });
+}
+
+QFuture<Result<void>> LocalConfigurationService::sendTestEmail(const WorkspaceSettings &settings)
+{
+    return m_runner.runAudited({u"Send test email"_s, {{u"host"_s, settings.smtpHost}}},
+                               [this, settings] { return m_mailer.sendTest(settings); });
 }
 
 QFuture<Result<QByteArray>> LocalConfigurationService::exportWorkspace()

@@ -10,6 +10,7 @@ class CertificateStore;
 class GlobalScripts;
 class RequestRunner;
 class WorkspaceFiles;
+class WorkspaceMailer;
 class WorkspaceRepository;
 
 /// Implements ConfigurationService for the engine in this process.
@@ -21,7 +22,8 @@ public:
     /// The arguments must outlive this object.
     LocalConfigurationService(RequestRunner &runner, WorkspaceRepository &workspace,
                               GlobalScripts &globalScripts, AlertManager &alerts,
-                              CertificateStore &certificates, const WorkspaceFiles &files);
+                              const WorkspaceMailer &mailer, CertificateStore &certificates,
+                              const WorkspaceFiles &files);
 
     std::vector<ChannelGroup> channelGroups() const override;
     QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override;
@@ -46,6 +48,7 @@ public:
     QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) override;
     WorkspaceSettings workspaceSettings() const override;
     QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override;
+    QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override;
     QFuture<Result<QByteArray>> exportWorkspace() override;
 
     /// Returns a counter that increases whenever the result of a getter changes.
@@ -56,6 +59,7 @@ private:
     WorkspaceRepository &m_workspace;
     GlobalScripts &m_globalScripts;
     AlertManager &m_alerts;
+    const WorkspaceMailer &m_mailer;
     CertificateStore &m_certificates;
     const WorkspaceFiles &m_files;
 };

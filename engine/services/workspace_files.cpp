@@ -298,6 +298,11 @@ Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen
     settings.clearGlobalMapAtRedeploy = file.clearGlobalMap.value_or(
         settings.clearGlobalMapAtRedeploy);
     settings.newChannelColumns = file.newChannelColumns.value_or(settings.newChannelColumns);
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        const auto found = file.smtpSettings.find(setting.name);
+        if (found != file.smtpSettings.end() && !setting.set(settings, found->second))
+            return Error{ErrorCode::Invalid, u"The setting %1 is malformed"_s.arg(setting.name)};
+    }
     settings = screen.settings(m_workspace.settings(), settings);
     if (settings != m_workspace.settings()) {
         if (auto saved = m_workspace.saveSettings(settings); !saved)
@@ -370,6 +375,10 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
     file.globalScripts = m_globalScripts.texts();
     file.clearGlobalMap = settings.clearGlobalMapAtRedeploy;
     file.newChannelColumns = settings.newChannelColumns;
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        if (setting.isSmtp() && !settings.smtpHost.isEmpty())
+            file.smtpSettings[setting.name] = setting.text(settings);
+    }
     file.settings = MillraceSettings{settings, *prunerSettings};
     return writeServerConfiguration(
         file, QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));

@@ -220,10 +220,12 @@ private Q_SLOTS:
 
     void reportsUnsupportedAlerts()
     {
-        const QStringList mail = alertProblems(alertFrom(alertFile));
-        QCOMPARE(mail.size(), 1);
-        QVERIFY2(mail[0].contains(u"Email"_s) && mail[0].contains(u"a@b.test"_s),
-                 qPrintable(mail[0]));
+        QVERIFY(alertProblems(alertFrom(alertFile)).isEmpty());
+        const QStringList user = alertProblems(
+            alertFrom(QByteArray(alertFile).replace(">Email<", ">User<")));
+        QCOMPARE(user.size(), 1);
+        QVERIFY2(user[0].contains(u"User"_s) && user[0].contains(u"a@b.test"_s),
+                 qPrintable(user[0]));
 
         QByteArray xml = alertFile;
         xml.replace("class=\"defaultTrigger\"", "class=\"com.example.Other\"");

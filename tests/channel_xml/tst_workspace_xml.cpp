@@ -396,6 +396,12 @@ private Q_SLOTS:
             QVERIFY(names.insert(setting.name).second
                     && storedNames.insert(setting.storedName).second);
             WorkspaceSettings changed;
+            if (std::holds_alternative<WorkspaceSetting::Text>(setting.value)) {
+                QVERIFY(setting.set(changed, setting.name == "smtpSecure"_L1 ? u"ssl"_s : u"77"_s));
+                QVERIFY(changed != WorkspaceSettings());
+                QCOMPARE(settingsFrom(settingValues(changed)), changed);
+                continue;
+            }
             QVERIFY(!setting.set(changed, u"perhaps"_s));
             QCOMPARE(changed, WorkspaceSettings());
             if (!setting.isFlag() && !setting.isNumber()) {

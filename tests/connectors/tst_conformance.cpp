@@ -73,6 +73,7 @@ Attack attackOn(TemplateTarget target)
         return {"http://127.0.0.1:@PORT@${value}",
                 {"@localhost/", "/a/../b", "/a?b", "/a#", nul, lines}};
     case TemplateTarget::Host: return {"127.0.0.${value}", {"1.localhost", "1@localhost", nul}};
+    case TemplateTarget::MailAddresses: return {"${value}@a.test", {"x@b.test, y", lines, nul}};
     case TemplateTarget::Port:
     case TemplateTarget::Number: return {"${value}", {"1@localhost", "-1", "99999999999"}};
     case TemplateTarget::Line:

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests SMTPConnectionFactory against a local server.
 #include "engine/base/literals.h"
-#include "engine/net/smtp.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -99,36 +98,6 @@ class tst_Smtp : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void textOfAMail()
-    {
-        Mail mail;
-        mail.from = u"Lab <lab@example.org>"_s;
-        mail.to = QStringList{u"a@example.org"_s, u"b@example.org"_s};
-        mail.subject = QString::fromUtf8("R\xC3\xA9sultat");
-        mail.body = u"x"_s.repeated(60);
-        const auto text = mailText(mail, u"Thu, 01 Jan 2026 00:00:00 +0000"_s);
-        QVERIFY(text);
-        QCOMPARE(*text,
-                 QByteArray("Date: Thu, 01 Jan 2026 00:00:00 +0000\r\nFrom: Lab "
-                            "<lab@example.org>\r\nTo: a@example.org, b@example.org\r\n"
-                            "Subject: =?UTF-8?B?UsOpc3VsdGF0?=\r\nMIME-Version: "
-                            "1.0\r\nContent-Type: text/plain; charset=UTF-8\r\n"
-                            "Content-Transfer-Encoding: base64\r\n\r\n")
-                     + QByteArray(60, 'x').toBase64().left(76) + "\r\n"
-                     + QByteArray(60, 'x').toBase64().mid(76) + "\r\n");
-    }
-
-    void headersCannotBeSmuggledIn()
-    {
-        Mail mail;
-        mail.to = QStringList{u"a@example.org"_s};
-        mail.subject = u"x\r\nBcc: evil@example.org"_s;
-        QVERIFY(!mailText(mail, {}));
-        mail.subject.clear();
-        mail.to.clear();
-        QVERIFY(!mailText(mail, {}));
-    }
-
     void sends()
     {
         MailServer server(MailServer::Recipients::Taken);

@@ -593,14 +593,15 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
 void tst_Operations::reportsAlertProblems()
 {
     make({.name = u"a"_s, .needs = {}, .step = "alerts.sendAlert('look');"});
-    const QStringList warnings = import(alertXml("mail", "Email", "x@y.test", "t")).warnings;
+    QVERIFY(import(alertXml("no server", "Email", "x@y.test", "t")).warnings.isEmpty());
+    const QStringList warnings = import(alertXml("user", "User", "1", "t")).warnings;
     QCOMPARE(warnings.size(), 1);
-    QVERIFY2(warnings[0].contains(u"email alerts are not supported"_s), qPrintable(warnings[0]));
+    QVERIFY2(warnings[0].contains(u"only Email and Channel"_s), qPrintable(warnings[0]));
     import(alertXml("nowhere", "Channel", "gone", "t"));
     QVERIFY(m_engine->deployment().deployAll().result().empty());
     QVERIFY(send(u"a"_s));
     m_engine->flushEvents();
-    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(3));
     for (const ServerEvent &event : events(u"Alert Dispatched"_s)) {
         QCOMPARE(event.outcome, EventOutcome::Failure);
         QCOMPARE(event.attributes[u"errorType"_s], u"USER_DEFINED_TRANSFORMER"_s);

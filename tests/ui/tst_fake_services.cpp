@@ -64,6 +64,7 @@ public:
     QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &) override { return {}; }
     WorkspaceSettings workspaceSettings() const override { return {}; }
     QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &) override { return {}; }
+    QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &) override { return {}; }
     QFuture<Result<QByteArray>> exportWorkspace() override { return {}; }
 
     ConfigurationMap stored{{u"host"_s, u"lab"_s, {}}};

@@ -20,6 +20,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialog>
 #include <QDir>
 #include <QLabel>
@@ -55,6 +56,7 @@ private Q_SLOTS:
     void importsAndExportsFiles();
     void showsExternalChanges();
     void settingsAreSaved();
+    void mailServerIsSavedAndTested();
     void settingsAreUndone();
     void newChannelsGetTheseColumns();
     void reportsInvalidScheduleAtField();
@@ -263,6 +265,28 @@ void tst_SettingsPages::showsExternalChanges()
     QVERIFY(waitForIdle());
     QVERIFY(!changed.isEmpty());
     QCOMPARE(table->model()->index(0, 1).data().toString(), u"mine"_s);
+}
+
+void tst_SettingsPages::mailServerIsSavedAndTested()
+{
+    Engine &engine = m_workspace->engine();
+    SettingsPage page(engine.messages(), engine.configuration(), engine.storage());
+    show(page);
+    QVERIFY(waitForIdle());
+    find<QPushButton>(page, "sendTestEmail")->click();
+    QVERIFY(waitForIdle());
+    QVERIFY(page.findChild<MessageBar *>(QString(), Qt::FindDirectChildrenOnly)->isVisible());
+
+    QVERIFY(!find<QLineEdit>(page, "smtpPassword")->isEnabled());
+    find<QCheckBox>(page, "smtpAuth")->click();
+    QTest::keyClicks(find<QLineEdit>(page, "smtpPassword"), u"secret"_s);
+    find<QComboBox>(page, "smtpSecure")->setCurrentIndex(1);
+    page.save();
+    QVERIFY(waitForIdle());
+    const WorkspaceSettings saved = engine.configuration().workspaceSettings();
+    QVERIFY(saved.smtpAuth);
+    QCOMPARE(saved.smtpPassword, u"secret"_s);
+    QCOMPARE(saved.smtpSecure, u"tls"_s);
 }
 
 void tst_SettingsPages::settingsAreSaved()

@@ -14,6 +14,7 @@
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
 #include <QFormLayout>
@@ -85,6 +86,7 @@ SettingsPage::SettingsPage(MessageService &messageService,
     makeNewChannelSection(sections);
     makeScriptSection(sections);
     makePrunerSection(sections);
+    makeEmailSection(sections);
     makeBackupSection(sections, storageService);
     sections->addStretch();
     form->setMaximumWidth(scaled(760, this));
@@ -147,7 +149,8 @@ void SettingsPage::recover(const QJsonObject &state)
     if (state.contains(u"eventDays"_s))
         recovered.pruner.eventDays = state.value(u"eventDays"_s).toInt();
     for (const WorkspaceSetting &setting : workspaceSettingList())
-        setting.set(recovered.workspace, state.value(setting.name).toString());
+        setting.set(recovered.workspace,
+                    state.value(setting.name).toString(setting.text(m_state.workspace)));
     // Not an undo step, because the saved pruner settings may not have been loaded yet.
     m_undo->clear();
     showState(recovered);
@@ -186,6 +189,16 @@ void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const Q
     auto *text = new ColorLabel(help, Token::Text2, this);
     text->setWordWrap(true);
     layout->addWidget(text);
+}
+
+QFormLayout *SettingsPage::addForm(QVBoxLayout *layout)
+{
+    auto *form = new QFormLayout;
+    form->setHorizontalSpacing(scaled(16, this));
+    form->setVerticalSpacing(scaled(8, this));
+    form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    layout->addLayout(form);
+    return form;
 }
 
 QCheckBox *SettingsPage::addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
@@ -253,10 +266,7 @@ void SettingsPage::makeScriptSection(QVBoxLayout *layout)
     m_network = addCheck(layout, u"scriptNetwork"_s,
                          tr("Allow network access: HTTP, mail, databases"));
     m_programs = addCheck(layout, u"scriptPrograms"_s, tr("Allow running other programs"));
-    auto *form = new QFormLayout;
-    form->setHorizontalSpacing(scaled(16, this));
-    form->setVerticalSpacing(scaled(8, this));
-    form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    QFormLayout *form = addForm(layout);
     m_seconds = addSpin(form, u"scriptSeconds"_s, tr("Script timeout"), 0, 86400, tr(" s"));
     m_seconds->setSpecialValueText(tr("none"));
     m_megabytes = addSpin(form, u"scriptMegabytes"_s, tr("Script memory limit"), 16, 65536,
@@ -270,7 +280,59 @@ void SettingsPage::makeScriptSection(QVBoxLayout *layout)
                                  tr(" MB"));
     m_messageMegabytes->setToolTip(
         tr("Memory for converting a message, in addition to 16 times its size."));
-    layout->addLayout(form);
+}
+
+void SettingsPage::makeEmailSection(QVBoxLayout *layout)
+{
+    addSection(layout, tr("Email"),
+               tr("The mail server for alerts and scripts. Destinations have their own settings."));
+    QFormLayout *form = addForm(layout);
+    const auto add = [&](const QString &name, const QString &label, WorkspaceSetting::Text text) {
+        return m_smtpLines.emplace_back(addLine(form, name, label), text).first;
+    };
+    add(u"smtpHost"_s, tr("SMTP host"), &WorkspaceSettings::smtpHost);
+    add(u"smtpPort"_s, tr("SMTP port"), &WorkspaceSettings::smtpPort);
+    add(u"smtpTimeout"_s, tr("Send timeout (ms)"), &WorkspaceSettings::smtpTimeout);
+    add(u"smtpFrom"_s, tr("Default from address"), &WorkspaceSettings::smtpFrom);
+    m_smtpSecure = new QComboBox(this);
+    m_smtpSecure->setObjectName(u"smtpSecure"_s);
+    m_smtpSecure->setAccessibleName(tr("Secure connection"));
+    m_smtpSecure->addItem(tr("None"), u"none"_s);
+    m_smtpSecure->addItem(tr("STARTTLS"), u"tls"_s);
+    m_smtpSecure->addItem(tr("SSL"), u"ssl"_s);
+    connect(m_smtpSecure, &QComboBox::currentIndexChanged, this, &SettingsPage::edited);
+    form->addRow(fieldLabel(m_smtpSecure->accessibleName(), m_smtpSecure), m_smtpSecure);
+
+    m_smtpAuth = addCheck(layout, u"smtpAuth"_s, tr("Require authentication"));
+    form = addForm(layout);
+    QLineEdit *user = add(u"smtpUsername"_s, tr("Username"), &WorkspaceSettings::smtpUsername);
+    QLineEdit *password = add(u"smtpPassword"_s, tr("Password"), &WorkspaceSettings::smtpPassword);
+    password->setEchoMode(QLineEdit::Password);
+    for (QLineEdit *line : {user, password}) {
+        line->setEnabled(false);
+        connect(m_smtpAuth, &QCheckBox::toggled, line, &QWidget::setEnabled);
+    }
+
+    m_testEmail = new QPushButton(tr("Send Test Email"), this);
+    m_testEmail->setObjectName(u"sendTestEmail"_s);
+    connect(m_testEmail, &QPushButton::clicked, this, &SettingsPage::sendTestEmail);
+    layout->addWidget(m_testEmail, 0, Qt::AlignLeft);
+}
+
+void SettingsPage::sendTestEmail()
+{
+    m_bar->dismiss();
+    m_testEmail->setEnabled(false);
+    whenReady(this, m_configurationService.sendTestEmail(m_state.workspace),
+              [this](const Result<void> &sent) {
+                  m_testEmail->setEnabled(true);
+                  if (sent)
+                      m_bar->show(MessageBar::Kind::Good,
+                                  tr("Sent a test email to the default from address."), QString());
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The test email was not sent."),
+                                  sent.error().message);
+              });
 }
 
 void SettingsPage::makePrunerSection(QVBoxLayout *layout)
@@ -278,10 +340,7 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     addSection(layout, tr("Data Pruner"),
                tr("Removes old messages according to each channel's pruning settings."));
     m_prunes = addCheck(layout, u"prunerEnabled"_s, tr("Run on a schedule"));
-    auto *form = new QFormLayout;
-    form->setHorizontalSpacing(scaled(16, this));
-    form->setVerticalSpacing(scaled(8, this));
-    form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    QFormLayout *form = addForm(layout);
     m_schedule = addLine(form, u"prunerSchedule"_s, tr("Schedule (cron)"));
     m_scheduleProblem = new ErrorLine(this);
     m_scheduleProblem->setObjectName(u"prunerProblem"_s);
@@ -292,13 +351,9 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     m_eventDays = addSpin(form, u"prunerEventDays"_s, tr("Keep events for"), -1, 36500,
                           tr(" days"));
     m_eventDays->setSpecialValueText(tr("unlimited"));
-    layout->addLayout(form);
     m_archives = addCheck(layout, u"prunerArchives"_s, tr("Archive messages before pruning"));
-    auto *archive = new QFormLayout;
-    archive->setHorizontalSpacing(scaled(16, this));
-    archive->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    QFormLayout *archive = addForm(layout);
     m_archiveFolder = addLine(archive, u"prunerFolder"_s, tr("Archive folder"));
-    layout->addLayout(archive);
 
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(8, this));
@@ -353,6 +408,10 @@ SettingsPage::State SettingsPage::formState() const
     workspace.scriptMegabytes = m_megabytes->value();
     workspace.messageSeconds = m_messageSeconds->value();
     workspace.messageMegabytes = m_messageMegabytes->value();
+    for (const auto &[line, text] : m_smtpLines)
+        workspace.*text = line->text();
+    workspace.smtpSecure = m_smtpSecure->currentData().toString();
+    workspace.smtpAuth = m_smtpAuth->isChecked();
     PrunerSettings &pruner = state.pruner;
     pruner.enabled = m_prunes->isChecked();
     pruner.schedule = m_schedule->text().trimmed();
@@ -378,6 +437,12 @@ void SettingsPage::showState(const State &state)
     m_megabytes->setValue(state.workspace.scriptMegabytes);
     m_messageSeconds->setValue(state.workspace.messageSeconds);
     m_messageMegabytes->setValue(state.workspace.messageMegabytes);
+    for (const auto &[line, text] : m_smtpLines) {
+        if (line->text() != state.workspace.*text)
+            line->setText(state.workspace.*text);
+    }
+    m_smtpSecure->setCurrentIndex(m_smtpSecure->findData(state.workspace.smtpSecure));
+    m_smtpAuth->setChecked(state.workspace.smtpAuth);
     m_prunes->setChecked(state.pruner.enabled);
     if (m_schedule->text().trimmed() != state.pruner.schedule)
         m_schedule->setText(state.pruner.schedule);

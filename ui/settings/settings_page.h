@@ -9,6 +9,7 @@
 #include <QUndoStack>
 
 class QCheckBox;
+class QComboBox;
 class QFormLayout;
 class QLabel;
 class QLineEdit;
@@ -60,8 +61,10 @@ private:
     void makeWorkspaceSection(QVBoxLayout *layout);
     void makeNewChannelSection(QVBoxLayout *layout);
     void makeScriptSection(QVBoxLayout *layout);
+    void makeEmailSection(QVBoxLayout *layout);
     void makePrunerSection(QVBoxLayout *layout);
     void makeBackupSection(QVBoxLayout *layout, StorageService &storageService);
+    QFormLayout *addForm(QVBoxLayout *layout);
     QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
                         const QString &help = {});
     QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int minValue,
@@ -75,6 +78,7 @@ private:
     void reload();
     void saved(const Result<void> &outcome, bool isPruner);
     void showScheduleProblem(const QString &problem);
+    void sendTestEmail();
     void runPruner();
     void showReports(const Result<std::vector<PruneReport>> &reports);
     void chooseBackup();
@@ -100,6 +104,10 @@ private:
     QSpinBox *m_megabytes = nullptr;
     QSpinBox *m_messageSeconds = nullptr;
     QSpinBox *m_messageMegabytes = nullptr;
+    std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_smtpLines;
+    QComboBox *m_smtpSecure = nullptr;
+    QCheckBox *m_smtpAuth = nullptr;
+    QPushButton *m_testEmail = nullptr;
     QCheckBox *m_prunes = nullptr;
     QLineEdit *m_schedule = nullptr;
     ErrorLine *m_scheduleProblem = nullptr;

@@ -24,6 +24,12 @@ struct OutgoingMessage
     std::function<ScriptContext()> scriptScope;
     /// If Durable, local effects such as files must be synced before SENT is returned.
     Durability durability = Durability::Durable;
+    /// Expands the attachment tokens in content that is not part of `properties`. If this fails,
+    /// send nothing; the channel then supplies the response.
+    std::function<Result<QByteArray>(const QByteArray &)> reattach = &unchanged;
+
+    /// The default of reattach.
+    static Result<QByteArray> unchanged(const QByteArray &content) { return content; }
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
     QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const

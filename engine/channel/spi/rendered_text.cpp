@@ -179,6 +179,20 @@ Result<void> checkUrlData(const QByteArray &url, const DataSpans &spans)
     return checkHostData(url, spans, layout.host, layout.host + server.size());
 }
 
+// Data may supply whole addresses, but may not split one that the template has begun or ends.
+Result<void> checkMailAddressData(const QByteArray &text, const DataSpans &spans)
+{
+    for (const RenderedText::Span &span : spans) {
+        const QByteArray before = text.first(span.begin).trimmed();
+        const QByteArray after = text.sliced(span.end).trimmed();
+        const bool isWhole = (before.isEmpty() || before.endsWith(','))
+            && (after.isEmpty() || after.startsWith(','));
+        if (!isWhole && containsAnyOf(clipped(text, span, 0, text.size()), ",<>\""))
+            return dataError("would add or replace an address");
+    }
+    return {};
+}
+
 } // namespace
 
 Result<void> RenderedText::check(TemplateTarget target) const
@@ -210,6 +224,7 @@ Result<void> RenderedText::check(TemplateTarget target) const
         const qsizetype begin = text.indexOf(value);
         return checkHostData(text, confinedSpans(*this), begin, begin + value.size());
     }
+    case Target::MailAddresses: return checkMailAddressData(text, data);
     case Target::Port: (void)value.toUShort(&isValid); break;
     case Target::Number: (void)value.toUInt(&isValid); break;
     default: break;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SMTPConnectionFactory. Loaded on first use by runtime.js.
+// SMTPConnectionFactory and AttachmentEntry. Loaded on first use by runtime.js.
 (function(kit) {
 'use strict';
 
@@ -7,8 +7,29 @@ const {native, javaException, text} = kit;
 const {Boolean, Number, Object, String} = kit.builtIns;
 
 const plain = (value) => (value === null || value === undefined ? '' : String(value));
-const addresses = (value) =>
-    plain(value).split(/[,;]/).map((address) => address.trim()).filter((address) => address !== '');
+const addresses = (value) => plain(value).replace(/;/g, ',');
+
+function addTextAccessors(type, names) {
+    for (const name of names) {
+        const suffix = name[0].toUpperCase() + name.slice(1);
+        type.prototype['get' + suffix] = function() { return text(this[name]); };
+        type.prototype['set' + suffix] = function(value) { this[name] = plain(value); };
+    }
+}
+
+// Connectors read these properties; see engine/connectors/attachment_entries.h.
+class AttachmentEntry {
+    // (), (other) and (name, content, mimeType)
+    constructor(...values) {
+        const [name, content, mimeType] =
+            values.length === 1 ? [values[0].name, values[0].content, values[0].mimeType] : values;
+        Object.assign(this,
+                      {name: plain(name), content: plain(content), mimeType: plain(mimeType)});
+    }
+}
+addTextAccessors(AttachmentEntry, ['name', 'content', 'mimeType']);
+Object.freeze(AttachmentEntry.prototype);
+Object.freeze(AttachmentEntry);
 
 class SMTPConnection {
     constructor(host, port, useAuthentication, secure, username, password, from, socketTimeout) {
@@ -35,18 +56,16 @@ class SMTPConnection {
             refuse('Authentication requires a user name');
         native.sendMail(
             [
-                this.host, this.port, this.secure, this.useAuthentication ? this.username : '',
-                this.password, this.socketTimeout
+                this.host, this.port, this.socketTimeout, this.secure, this.useAuthentication,
+                this.username, this.password
             ],
-            plain(from), addresses(to), addresses(cc), plain(subject), plain(body),
-            plain(charset) || 'UTF-8');
+            [
+                plain(from), addresses(to), addresses(cc), plain(subject), plain(body),
+                plain(charset) || 'UTF-8'
+            ]);
     }
 }
-for (const name of ['host', 'port', 'secure', 'username', 'password', 'from']) {
-    const suffix = name[0].toUpperCase() + name.slice(1);
-    SMTPConnection.prototype['get' + suffix] = function() { return text(this[name]); };
-    SMTPConnection.prototype['set' + suffix] = function(value) { this[name] = plain(value); };
-}
+addTextAccessors(SMTPConnection, ['host', 'port', 'secure', 'username', 'password', 'from']);
 SMTPConnection.prototype.isUseAuthentication = function() { return this.useAuthentication; };
 SMTPConnection.prototype.setUseAuthentication = function(
     value) { this.useAuthentication = Boolean(value); };
@@ -54,12 +73,16 @@ Object.freeze(SMTPConnection.prototype);
 
 const SMTPConnectionFactory = Object.freeze({
     createSMTPConnection(...settings) {
-        if (settings.length === 0)
-            throw javaException(
-                'java.lang.Exception',
-                'This engine has no mail server of its own: createSMTPConnection(host, port, …) names one');
-        return new SMTPConnection(...settings);
+        if (settings.length > 0)
+            return new SMTPConnection(...settings);
+        const setting = (name) => native.smtpSetting('smtp' + name);
+        if (setting('Host') === '')
+            throw javaException('java.lang.Exception',
+                                'The workspace settings name no mail server (smtpHost)');
+        return new SMTPConnection(setting('Host'), setting('Port'), setting('Auth') === 'true',
+                                  setting('Secure'), setting('Username'), setting('Password'),
+                                  setting('From'), setting('Timeout'));
     },
 });
-return {SMTPConnectionFactory};
+return {AttachmentEntry, SMTPConnectionFactory};
 })

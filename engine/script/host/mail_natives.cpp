@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
+#include "engine/text/charset.h"
 
 namespace millrace {
 
@@ -26,47 +28,63 @@ std::optional<QStringList> texts(JSContext *context, JSValueConst array)
     return list;
 }
 
-// sendMail([host, port, "none" | "STARTTLS" | "SSL", user, password, timeout], from, to, cc,
-// subject, body, charset)
-JSValue sendMailFunction(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+JSValue throwMailFailure(JSContext *context, const QString &reason)
 {
-    const std::optional<QStringList> settings = argc < 7 ? std::nullopt : texts(context, argv[0]);
-    const std::optional<QStringList> to = settings ? texts(context, argv[2]) : std::nullopt;
-    const std::optional<QStringList> cc = to ? texts(context, argv[3]) : std::nullopt;
-    Mail mail;
-    if (!cc || settings->size() < 6 || !js::toQString(context, argv[1], mail.from)
-        || !js::toQString(context, argv[4], mail.subject)
-        || !js::toQString(context, argv[5], mail.body)
-        || !js::toQString(context, argv[6], mail.charset))
+    return throwJava(context, "org.apache.commons.mail.EmailException",
+                     u"The mail was not sent: %1"_s.arg(reason));
+}
+
+// sendMail([host, port, timeout, secure, authenticates, user, password],
+//          [from, to, cc, subject, body, charset])
+JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const std::optional<QStringList> settings = texts(context, argv[0]);
+    const std::optional<QStringList> fields = settings ? texts(context, argv[1]) : std::nullopt;
+    if (!fields || !checkAccess(context, AccessKind::Network, settings->value(0)))
         return JS_EXCEPTION;
-    mail.to = *to;
-    mail.cc = *cc;
-    SmtpServer server;
-    server.host = settings->at(0);
-    server.port = settings->at(1).toInt();
-    server.security = settings->at(2).compare(QLatin1String("SSL"), Qt::CaseInsensitive) == 0
-        ? SmtpServer::Security::Tls
-        : settings->at(2).contains(QLatin1String("TLS"), Qt::CaseInsensitive)
-        ? SmtpServer::Security::StartTls
-        : SmtpServer::Security::None;
-    server.user = settings->at(3);
-    server.password = settings->at(4);
-    server.timeoutMillis = settings->at(5).toInt();
-    if (!checkAccess(context, AccessKind::Network, server.host))
-        return JS_EXCEPTION;
+    const Result<SmtpServer> server = SmtpServer::from(
+        {.host = settings->value(0),
+         .port = settings->value(1),
+         .timeout = settings->value(2),
+         .security = settings->value(3),
+         .authenticates = settings->value(4) == "true"_L1,
+         .user = settings->value(5),
+         .password = settings->value(6)});
+    if (!server)
+        return throwMailFailure(context, server.error().message);
+    const std::optional<Charset> charset = Charset::find(fields->value(5));
+    if (!charset)
+        return throwMailFailure(context, u"unknown character set %1"_s.arg(fields->value(5)));
+    const Mail mail{.from = fields->value(0),
+                    .to = fields->value(1),
+                    .cc = fields->value(2),
+                    .subject = fields->value(3),
+                    .body = {charset->fromUtf8(withMailLineBreaks(fields->value(4).toUtf8())),
+                             "text/plain; charset=" + charset->name()}};
     Host &host = Host::of(context);
-    const Result<void> sent = sendMail(server, mail,
-                                       {.poll = [&host] { return host.shouldStop(); }});
-    return sent
-        ? JS_UNDEFINED
-        : throwJava(context, "org.apache.commons.mail.EmailException", sent.error().message);
+    const Result<QByteArray> sent = sendMail(*server, mail,
+                                             {.poll = [&host] { return host.shouldStop(); }});
+    return sent ? JS_UNDEFINED : throwMailFailure(context, sent.error().message);
+}
+
+// smtpSetting(name). The password is only for scripts that could use it.
+JSValue smtpSettingFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const ScriptContext *run = runContext(context);
+    QString name;
+    if (!run || !js::toQString(context, argv[0], name)
+        || !checkAccess(context, AccessKind::Network, u"the mail server"_s))
+        return JS_EXCEPTION;
+    return js::newString(context,
+                         run->services.mail ? run->services.mail->smtpSetting(name) : QString());
 }
 
 } // namespace
 
 void addMailFunctions(JSContext *context, JSValueConst native)
 {
-    addNatives(context, native, {{"sendMail", sendMailFunction, 7}});
+    addNatives(context, native,
+               {{"sendMail", sendMailFunction, 2}, {"smtpSetting", smtpSettingFunction, 1}});
 }
 
 } // namespace millrace

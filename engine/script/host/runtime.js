@@ -183,7 +183,7 @@ const lazyNames = [
         ]
     ],
     [xmlJson, ['XmlUtil', 'JsonUtil']],
-    [mail, ['SMTPConnectionFactory']],
+    [mail, ['AttachmentEntry', 'SMTPConnectionFactory']],
     [dicom, ['DICOMUtil']],
     [
         services,

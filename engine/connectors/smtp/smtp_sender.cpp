@@ -1,0 +1,450 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/smtp/smtp_sender.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/attachment_entries.h"
+#include "engine/connectors/base64_text.h"
+#include "engine/connectors/name_values.h"
+#include "engine/connectors/send_failure.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+#include "engine/net/http_content.h"
+
+namespace millrace {
+
+namespace {
+
+std::vector<PropertySpec> mailServerSpecs()
+{
+    return {
+        {.key = "smtpHost",
+         .kind = PropertyKind::HostName,
+         .defaultValue = "",
+         .label = SpecText::tr("SMTP host"),
+         .help = SpecText::tr("The host name or address of the mail server."),
+         .use = PropertyUse::Template},
+        {.key = "smtpPort",
+         .kind = PropertyKind::Port,
+         .defaultValue = "25",
+         .label = SpecText::tr("SMTP port"),
+         .help = SpecText::tr("Usually 25, 587 for STARTTLS or 465 for SSL."),
+         .use = PropertyUse::Template},
+        {.key = "overrideLocalBinding",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Override local binding"),
+         .help = SpecText::tr("If off, the operating system chooses the local address and port."),
+         .rank = PropertyRank::Rare},
+        {.key = "localAddress",
+         .kind = PropertyKind::HostName,
+         .defaultValue = "0.0.0.0",
+         .label = SpecText::tr("Local address"),
+         .help = SpecText::tr("The local address of the connection."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "overrideLocalBinding",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "localPort",
+         .kind = PropertyKind::Port,
+         .defaultValue = "0",
+         .label = SpecText::tr("Local port"),
+         .help = SpecText::tr("The local port of the connection. 0 means any."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "overrideLocalBinding",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "timeout",
+         .kind = PropertyKind::Duration,
+         .defaultValue = "5000",
+         .label = SpecText::tr("Send timeout"),
+         .help = SpecText::tr("The connect and read timeout in milliseconds. 0 means no timeout."),
+         .use = PropertyUse::Template},
+        {.key = "encryption",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "none",
+         .label = SpecText::tr("Encryption"),
+         .help = SpecText::tr(
+             "With STARTTLS or SSL, nothing is sent unless the connection is encrypted."),
+         .choices = {{"none", SpecText::tr("None")},
+                     {"TLS", SpecText::tr("STARTTLS")},
+                     {"SSL", SpecText::tr("SSL")}},
+         .choiceCase = Qt::CaseInsensitive},
+        {.key = "authentication",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use authentication"),
+         .help = SpecText::tr("Logs in to the mail server.")},
+        {.key = "username",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Username"),
+         .help = SpecText::tr("The username for authentication."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "authentication",
+         .shownWhenValues = {"true"},
+         .target = TemplateTarget::UserName},
+        {.key = "password",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The password for authentication."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "authentication",
+         .shownWhenValues = {"true"}},
+    };
+}
+
+std::vector<PropertySpec> mailHeaderSpecs()
+{
+    return {
+        {.key = "to",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("To"),
+         .help = SpecText::tr("The recipients, separated by commas."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::MailAddresses},
+        {.key = "from",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("From"),
+         .help = SpecText::tr("The address of the sender."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::MailAddresses},
+        {.key = "cc",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Cc"),
+         .help = SpecText::tr("The recipients of copies."),
+         .use = PropertyUse::Template,
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::MailAddresses},
+        {.key = "bcc",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Bcc"),
+         .help = SpecText::tr("Recipients that the others do not see."),
+         .use = PropertyUse::Template,
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::MailAddresses},
+        {.key = "replyTo",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Reply to"),
+         .help = SpecText::tr("The addresses that replies go to."),
+         .use = PropertyUse::Template,
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::MailAddresses},
+        {.key = "headers",
+         .kind = PropertyKind::StringMap,
+         .defaultValue = "",
+         .label = SpecText::tr("Headers"),
+         .help = SpecText::tr("Further headers of the email."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "isUseHeadersVariable",
+         .shownWhenValues = {"false"},
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Headers},
+        {.key = "headersVariable",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Headers variable"),
+         .help = SpecText::tr("The name of the map variable."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "isUseHeadersVariable",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Line},
+        {.key = "isUseHeadersVariable",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use map for headers"),
+         .help = SpecText::tr("Reads the headers from a map variable that maps each name to a "
+                              "value or a list of values."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
+        {.key = "subject",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Subject"),
+         .help = SpecText::tr("The subject of the email."),
+         .use = PropertyUse::Template,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Line},
+    };
+}
+
+std::vector<PropertySpec> mailContentSpecs()
+{
+    return {
+        charsetSpec(),
+        {.key = "html",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("HTML body"),
+         .help = SpecText::tr("Sends the body as HTML instead of plain text."),
+         .group = PropertyGroup::Content},
+        {.key = "body",
+         .kind = PropertyKind::MultiLine,
+         .defaultValue = "",
+         .label = SpecText::tr("Template"),
+         .help = SpecText::tr("The body of the email."),
+         .use = PropertyUse::Template,
+         .target = TemplateTarget::Content},
+        {.key = "attachments",
+         .kind = PropertyKind::Records,
+         .defaultValue = "",
+         .label = SpecText::tr("Attachments"),
+         .help = SpecText::tr(
+             "The content is text for text types and application/xml, and otherwise Base64."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "isUseAttachmentsVariable",
+         .shownWhenValues = {"false"},
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Content,
+         .itemName = "com.mirth.connect.connectors.smtp.Attachment",
+         .columns = {{"name", SpecText::tr("Name")},
+                     {"content", SpecText::tr("Content")},
+                     {"mimeType", SpecText::tr("MIME type")}}},
+        {.key = "attachmentsVariable",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Attachments variable"),
+         .help = SpecText::tr("The name of the map variable."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "isUseAttachmentsVariable",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content,
+         .target = TemplateTarget::Line},
+        {.key = "isUseAttachmentsVariable",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use list for attachments"),
+         .help = SpecText::tr("Reads the attachments from a map variable that holds a list of "
+                              "AttachmentEntry objects."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
+    };
+}
+
+QString smtpAddress(const PropertyTree &properties)
+{
+    return hostAndPort(properties, "smtpHost", "smtpPort");
+}
+
+// A mail is encrypted if that is required now, or was when the message was queued.
+Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree &configured,
+                                const SharedTls &tls)
+{
+    QString security = configured.trimmed("encryption");
+    const auto isPlain = [&security] {
+        return security.isEmpty() || security.toLower() == "none"_L1;
+    };
+    if (isPlain())
+        security = rendered.trimmed("encryption");
+    if (isPlain() && tls)
+        security = wantsStartTls(configured) ? u"TLS"_s : u"SSL"_s;
+    Result<SmtpServer> server = SmtpServer::from(
+        {.host = rendered.string("smtpHost"),
+         .port = rendered.string("smtpPort"),
+         .timeout = rendered.string("timeout"),
+         .security = security,
+         .authenticates = rendered.flag("authentication", false),
+         .user = rendered.string("username"),
+         .password = rendered.string("password")});
+    if (!server)
+        return server;
+    server->tls = tls;
+    if (rendered.flag("overrideLocalBinding", false)) {
+        const Result<qint64> port = readNumber(rendered, "localPort", 0, 0, 65535);
+        if (!port)
+            return port.error();
+        server->localAddress = {rendered.trimmed("localAddress"), quint16(*port)};
+    }
+    return server;
+}
+
+Result<SmtpServer> smtpServerOf(const ActionRequest &request)
+{
+    const Result<SharedTls> tls = loadTls(request.context, TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    return smtpServerOf(request.properties, request.properties, *tls);
+}
+
+Result<ActionOutcome> testSmtpConnection(const ActionRequest &request)
+{
+    const Result<SmtpServer> server = smtpServerOf(request);
+    if (!server)
+        return server.error();
+    if (const Result<void> checked = checkSmtpServer(*server, {.token = request.stop}); !checked)
+        return checked.error();
+    return ActionOutcome{.message = u"Connected to %1."_s.arg(server->address.text())};
+}
+
+Result<ActionOutcome> sendTestEmail(const ActionRequest &request)
+{
+    const Result<SmtpServer> server = smtpServerOf(request);
+    if (!server)
+        return server.error();
+    const Mail mail = testMail(request.properties.trimmed("from"),
+                               request.properties.trimmed("to"));
+    if (const Result<QByteArray> sent = sendMail(*server, mail, {.token = request.stop}); !sent)
+        return sent.error();
+    return ActionOutcome{.message = u"Sent a test email to %1."_s.arg(mail.to)};
+}
+
+Result<std::vector<AttachmentEntry>> mailAttachmentEntries(const ConnectorContext &context,
+                                                           const OutgoingMessage &message)
+{
+    if (message.properties->flag("isUseAttachmentsVariable", false))
+        return attachmentEntriesOf(context, message);
+    std::vector<AttachmentEntry> entries;
+    if (const PropertyTree *table = message.properties->find("attachments")) {
+        for (const PropertyTree &row : table->children)
+            entries.push_back({row.value("name"), row.value("content"), row.value("mimeType")});
+    }
+    return entries;
+}
+
+} // namespace
+
+ConnectorType SmtpSender::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"SMTP Sender"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.smtp.SmtpDispatcherProperties";
+    type.properties = joinSpecs(
+        {destinationConnectorSpecs(), mailServerSpecs(), mailHeaderSpecs(), mailContentSpecs()});
+    type.elementClasses.emplace("headers", "linked-hash-map");
+    type.iconName = u"send"_s;
+    type.summary = smtpAddress;
+    type.payloadKey = "body";
+    type.externalResources = [](const PropertyTree &properties) -> std::vector<ExternalResource> {
+        return {{ExternalResource::Kind::Connects, "smtpHost", fixedText(properties, "smtpHost"),
+                 fixedPort(properties, "smtpPort")}};
+    };
+    type.createDestination =
+        [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
+        const auto charset = Charset::named(context.config().properties.string("charsetEncoding"));
+        if (!charset)
+            return charset.error();
+        return std::unique_ptr<DestinationConnector>(std::make_unique<SmtpSender>(context));
+    };
+    type.addAction(testConnectionAction("smtpPort"), testSmtpConnection);
+    type.addAction({.id = "send-test-email",
+                    .label = SpecText::tr("Send Test Email"),
+                    .help = SpecText::tr("Sends a short fixed text to the addresses in To."),
+                    .afterKey = "from"},
+                   sendTestEmail);
+    addTlsSettings(type, {TlsRole::Client});
+    return type;
+}
+
+Result<void> SmtpSender::start()
+{
+    const Result<SharedTls> loaded = loadTls(context(), TlsRole::Client);
+    if (!loaded)
+        return loaded.error();
+    m_tls = *loaded;
+    return {};
+}
+
+QString SmtpSender::endpoint() const
+{
+    return smtpAddress(properties());
+}
+
+Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
+{
+    const Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
+    if (!server)
+        return failure(MessageStatus::Queued, server.error());
+    const Result<Mail> mail = mailOf(message);
+    context().connectionChanged(ConnectionState::Sending, endpoint());
+    const Result<QByteArray> id = mail ? sendMail(*server, *mail, {.token = stop})
+                                       : Result<QByteArray>(mail.error());
+    if (!id) {
+        const bool isPermanent = id.error().code == ErrorCode::Invalid;
+        return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, id.error());
+    }
+    context().connectionChanged(ConnectionState::Idle, endpoint());
+    Response response;
+    response.message = *id;
+    response.statusMessage = u"Email sent successfully."_s;
+    return response;
+}
+
+Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
+{
+    const PropertyTree &settings = *message.properties;
+    const Result<Charset> charset = Charset::named(settings.string("charsetEncoding"));
+    if (!charset)
+        return charset.error();
+    Result<std::vector<MailPart>> attachments = attachmentsOf(message, *charset);
+    if (!attachments)
+        return attachments.error();
+    const QByteArray type = settings.flag("html", false) ? "text/html" : "text/plain";
+    const QByteArray body = withMailLineBreaks(settings.value("body"));
+    return Mail{.from = settings.string("from"),
+                .to = settings.string("to"),
+                .cc = settings.string("cc"),
+                .bcc = settings.string("bcc"),
+                .replyTo = settings.string("replyTo"),
+                .subject = settings.string("subject"),
+                .headers = nameValues(context(), message,
+                                      {"headers", "isUseHeadersVariable", "headersVariable"}),
+                .body = {context().encode(body, *charset, message.message),
+                         type + "; charset=" + charset->name()},
+                .attachments = std::move(*attachments)};
+}
+
+Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &message,
+                                                        const Charset &charset) const
+{
+    const Result<std::vector<AttachmentEntry>> entries = mailAttachmentEntries(context(), message);
+    if (!entries)
+        return entries.error();
+    std::vector<MailPart> parts;
+    for (const AttachmentEntry &entry : *entries) {
+        MailPart &part = parts.emplace_back();
+        part.fileName = QString::fromUtf8(entry.name);
+        part.contentType = entry.mimeType.contains('/') ? entry.mimeType.trimmed()
+                                                        : QByteArray("text/plain");
+        const HttpContentType type = HttpContentType::parse(part.contentType);
+        if (type.mimeType.startsWith("text/") || type.mimeType == "application/xml") {
+            part.content = context().encode(entry.content, type.charset(charset), message.message);
+            const QString declared = QString::fromLatin1(type.parameters.value("charset"));
+            if (declared.isEmpty())
+                part.contentType += "; charset=" + charset.name();
+            else if (!Charset::find(declared))
+                return Error{ErrorCode::Invalid,
+                             u"attachment %1 has an unknown character set"_s.arg(parts.size())};
+        } else if (const std::optional<QByteArray> bytes = bytesFromBase64(entry.content)) {
+            part.content = *bytes;
+        } else {
+            return Error{
+                ErrorCode::Invalid,
+                u"attachment %1 is not Base64, as its MIME type requires"_s.arg(parts.size())};
+        }
+    }
+    return parts;
+}
+
+Response SmtpSender::failure(MessageStatus status, const Error &error)
+{
+    // The server's reply may quote a recipient, so it stays out of the connection log.
+    context().connectionChanged(ConnectionState::Failure, endpoint());
+    return sendFailure(status, u"SMTP Sender"_s, u"Error sending email message"_s, error.message);
+}
+
+} // namespace millrace

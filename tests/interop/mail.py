@@ -1,0 +1,169 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: openssl python3-aiosmtpd
+"""Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
+import asyncio, email, email.policy, json, logging, sys, threading, warnings
+import xml.etree.ElementTree as ET
+
+from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import AuthResult
+
+from harness import QUEUED, check, expect, main, until
+from certificates import Authority, tls_plugin
+from rig import reserve_port
+
+PASSWORD = "marked-s3cret"
+LOGIN = {"authentication": True, "username": "ann", "password": PASSWORD}
+
+
+class Server:
+    """Collects logins and mails. It never confirms a mail with the subject "stall"."""
+
+    def __init__(self, box, **options):
+        self.port, self.mails, self.logins, self.stalls = reserve_port(), [], [], threading.Event()
+        controller = Controller(self, hostname="127.0.0.1", port=self.port, server_hostname="peer", ready_timeout=60,
+                                authenticator=self.login, **{"auth_require_tls": False} | options)
+        controller.start()
+        box.callback(controller.stop)
+
+    def login(self, server, session, envelope, mechanism, data):
+        self.logins.append(data.password.decode())
+        return AuthResult(success=self.logins[-1] == PASSWORD, handled=False)
+
+    async def handle_DATA(self, server, session, envelope):
+        mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
+        if mail["subject"] == "stall":
+            self.stalls.set()
+            await asyncio.Event().wait()
+        mail.recipients, mail.peer = envelope.rcpt_tos, session.peer[0]
+        self.mails.append(mail)
+        return "250 OK"
+
+
+def sender(box, name, server, step="1;", **settings):
+    defaults = {"smtpHost": "127.0.0.1", "smtpPort": server.port, "timeout": 60000, "from": "engine@a.test",
+                "to": "ward@a.test", "body": "${message.rawData}"}
+    return box.channel(name, destination=("SMTP Sender", "SmtpDispatcher", defaults | settings), step=step,
+                       settings={"storeAttachments": True})
+
+
+def run(box, *arguments):
+    return box.engine.cli(*arguments, "--data-dir", str(box.data))
+
+
+def trusting(local=""):
+    return ET.fromstring(f"<pluginProperties>{tls_plugin(local, ['ca'])}</pluginProperties>")
+
+
+@check
+def queued_attachments_and_headers(box):
+    server, subject = Server(box), "Größe 😀 =?x?= " * 80 + "end"
+    step = """var token = addAttachment('AP8=', 'application/pdf').getAttachmentId();
+        channelMap.put('files', [new AttachmentEntry('Zoë "1".pdf', token, 'application/pdf')]);
+        channelMap.put('more', Maps.map('BCC', 'hidden@a.test'));"""
+    settings = {"to": '"Doe, Zoë" <zoe@a.test>', "subject": subject, "isUseAttachmentsVariable": True,
+                "attachmentsVariable": "files", "isUseHeadersVariable": True, "headersVariable": "more",
+                "overrideLocalBinding": True, "localAddress": "127.0.0.2"}
+    box.serve(sender(box, "out", server, step, **QUEUED, **settings))
+    run(box, "stop", "--channel", "out", "--destination", "1")
+    box.send("out", b"MSH|1\r.\rPID|2")
+    box.serve()     # The maps now come from the database.
+    run(box, "start", "--channel", "out", "--destination", "1")
+    mail = until(lambda: server.mails, "the mail")[0]
+    expect((mail.recipients, mail["bcc"], mail.peer), (["zoe@a.test", "hidden@a.test"], None, "127.0.0.2"))
+    expect((mail["subject"], mail["to"].addresses[0].display_name), (subject, "Doe, Zoë"))
+    expect([(part.get_filename(), part.get_content()) for part in mail.iter_parts()],
+           [(None, "MSH|1\r\n.\r\nPID|2"), ('Zoë "1".pdf', b"\0\xff")])
+
+
+@check
+def encryption_and_actions(box):
+    ca = Authority(box.folder)
+    good = ca.issue("good")
+    for certificate in ca, good:
+        certificate.install(box.options.millrace, box.data)
+    servers = {"TLS": Server(box, tls_context=good.server_context(ca), require_starttls=True),
+               "SSL": Server(box, ssl_context=good.server_context())}
+    box.serve(*(sender(box, mode, server, encryption=mode, pluginProperties=trusting("good"), **LOGIN)
+                for mode, server in servers.items()))
+    for mode, server in servers.items():
+        for action in "test-connection", "send-test-email":
+            run(box, "connector-action", "--channel", mode, "--connector", "1", action)
+        box.send(mode, b"text")
+        expect([mail["subject"] for mail in server.mails], ["Millrace Test Email", ""])
+        expect(server.logins, [PASSWORD] * 3)
+        assert PASSWORD not in json.dumps(box.engine.messages(mode))
+
+
+@check
+def unsafe_servers_get_nothing(box):
+    ca = Authority(box.folder)
+    ca.install(box.options.millrace, box.data)
+    cases = [("STARTTLS", None), ("expired", ca.issue("old", days=-1).server_context()),
+             ("subject name", ca.issue("elsewhere", hosts=["b.test"]).server_context()),
+             ("issuer", Authority(box.folder, "other").issue("stranger").server_context())]
+    servers = [Server(box, tls_context=context) for _, context in cases]
+    box.serve(*(sender(box, f"c{n}", server, encryption="TLS", pluginProperties=trusting(), queueEnabled=True,
+                       sendFirst=True, **LOGIN) for n, server in enumerate(servers)))
+    for n, ((reason, _), server) in enumerate(zip(cases, servers)):
+        box.send(f"c{n}", b"text")
+        result = box.engine.messages(f"c{n}")[0]["connectorMessages"][1]
+        expect((result["status"], server.logins, server.mails), ("QUEUED", [], []))
+        assert reason in result["content"]["response"]["statusMessage"], result
+
+
+@check
+def connection_test_requires_the_login(box):
+    box.serve(sender(box, "none", Server(box, auth_require_tls=True), **LOGIN),
+              sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}))
+    for channel, reason in ("none", "offers no login"), ("wrong", "replied: 535"):
+        try:
+            outcome = run(box, "connector-action", "--channel", channel, "--connector", "1", "test-connection")
+        except RuntimeError as error:
+            outcome = str(error)
+        assert reason in outcome, outcome
+
+
+@check
+def halt_while_waiting_for_the_confirmation(box):
+    server = Server(box)
+    box.serve(sender(box, "out", server, subject="stall", timeout=0, **QUEUED))
+    box.send("out", b"text")
+    until(server.stalls.is_set, "the mail")
+    run(box, "halt", "--channel", "out")
+    expect(box.engine.messages("out")[0]["connectorMessages"][1]["status"], "QUEUED")
+
+
+@check
+def alerts_and_scripts_use_the_server_of_a_backup(box):
+    server, backup = Server(box), box.folder / "backup.xml"
+    backup.write_text(f"""<serverConfiguration version="4.5.2"><channels/><alerts><alertModel version="4.5.2">
+        <id>a</id><name>a</name><enabled>true</enabled><trigger class="defaultTrigger"><alertChannels>
+        <newChannelSource>true</newChannelSource></alertChannels><errorEventTypes><errorEventType>ANY</errorEventType>
+        </errorEventTypes></trigger><actionGroups><alertActionGroup><actions><alertAction><protocol>Email</protocol>
+        <recipient>admin@a.test</recipient></alertAction></actions><subject>In\n$channelName</subject>
+        <template>$error</template></alertActionGroup></actionGroups></alertModel></alerts>
+        <serverSettings><smtpHost>127.0.0.1</smtpHost><smtpPort>{server.port}</smtpPort><smtpSecure>0</smtpSecure>
+        <smtpTimeout>60000</smtpTimeout><smtpFrom>engine@a.test</smtpFrom><smtpAuth>true</smtpAuth>
+        <smtpUsername>ann</smtpUsername><smtpPassword>{PASSWORD}</smtpPassword></serverSettings></serverConfiguration>""")
+    box.serve(box.channel("lab", step="SMTPConnectionFactory.createSMTPConnection().send('b@a.test', '', 'Script', 'x');"
+                                      "alerts.sendAlert('look');"))
+    run(box, "import", str(backup))
+    expect(json.loads(run(box, "settings"))["smtpHost"], "")
+    run(box, "import", str(backup), "--replace", "--accept", "all")
+    run(box, "settings", "--send-test-email")
+    box.send("lab", b"text")
+    until(lambda: len(server.mails) == 3, "the alert")
+    expect([(mail["to"], mail["subject"]) for mail in server.mails],
+           [("engine@a.test", "Millrace Test Email"), ("b@a.test", "Script"), ("admin@a.test", "In lab")])
+    assert "look" in server.mails[2].get_content()
+    expect(server.logins, [PASSWORD] * 3)
+    run(box, "settings", "--set", f"smtpPassword={PASSWORD}2")
+    until(lambda: "smtpPassword" in run(box, "events"), "the event")
+    assert PASSWORD not in run(box, "settings") + run(box, "events")
+
+
+if __name__ == "__main__":
+    logging.disable()   # aiosmtpd logs each refused handshake with a traceback.
+    warnings.simplefilter("ignore")
+    sys.exit(main(__doc__))
