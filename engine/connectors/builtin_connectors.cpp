@@ -5,6 +5,8 @@
 #include "engine/connectors/channel/channel_writer.h"
 #include "engine/connectors/database/database_reader.h"
 #include "engine/connectors/database/database_writer.h"
+#include "engine/connectors/dicom/dicom_listener.h"
+#include "engine/connectors/dicom/dicom_sender.h"
 #include "engine/connectors/document/document_writer.h"
 #include "engine/connectors/file/file_reader.h"
 #include "engine/connectors/file/file_writer.h"
@@ -23,14 +25,15 @@ namespace millrace {
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
 {
     std::vector<ConnectorType> types = {
-        TcpListener::descriptor(),        ChannelReader::descriptor(),
-        DatabaseReader::descriptor(),     FileReader::descriptor(),
-        HttpListener::descriptor(),       JavaScriptReader::descriptor(),
-        WebServiceListener::descriptor(), ChannelWriter::descriptor(),
-        DatabaseWriter::descriptor(),     DocumentWriter::descriptor(),
-        FileWriter::descriptor(),         HttpSender::descriptor(),
-        JavaScriptWriter::descriptor(),   SmtpSender::descriptor(),
-        TcpSender::descriptor(),          WebServiceSender::descriptor(),
+        TcpListener::descriptor(),      ChannelReader::descriptor(),
+        DatabaseReader::descriptor(),   DicomListener::descriptor(),
+        FileReader::descriptor(),       HttpListener::descriptor(),
+        JavaScriptReader::descriptor(), WebServiceListener::descriptor(),
+        ChannelWriter::descriptor(),    DatabaseWriter::descriptor(),
+        DicomSender::descriptor(),      DocumentWriter::descriptor(),
+        FileWriter::descriptor(),       HttpSender::descriptor(),
+        JavaScriptWriter::descriptor(), SmtpSender::descriptor(),
+        TcpSender::descriptor(),        WebServiceSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

@@ -15,7 +15,7 @@ namespace millrace {
 namespace {
 
 constexpr QLatin1String credentialNames(
-    "(?:authorization|cookie2?|api[-_]?key|(?:auth|access|security|[cx]srf)[-_]token)");
+    "(?:authorization|cookie2?|passcode|api[-_]?key|(?:auth|access|security|[cx]srf)[-_]token)");
 const QLatin1String maskedCredential(credentialMask);
 constexpr qsizetype shortestCopiedCredential = 8; // Shorter ones would match unrelated text.
 

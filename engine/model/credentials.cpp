@@ -79,12 +79,11 @@ bool isCredentialName(const QByteArray &name)
     static constexpr const char *names[] = {
         "authorization", "proxyauthorization", "xauthorization", "auth", "xauth", "pass", "key",
         "sig",           "assertion"};
-    static constexpr const char *endings[] = {"password",   "passwd",       "pwd",
-                                              "passphrase", "storepw",      "keypw",
-                                              "secret",     "token",        "cookie",
-                                              "apikey",     "accesskey",    "authkey",
-                                              "secretkey",  "functionskey", "subscriptionkey",
-                                              "privatekey", "signature",    "clientassertion"};
+    static constexpr const char *endings[] = {
+        "password",        "passwd",     "pwd",       "passphrase",     "passcode",
+        "storepw",         "keypw",      "secret",    "token",          "cookie",
+        "apikey",          "accesskey",  "authkey",   "secretkey",      "functionskey",
+        "subscriptionkey", "privatekey", "signature", "clientassertion"};
     QByteArray plain = name.trimmed().toLower();
     plain.removeIf([](char c) { return c == '-' || c == '_'; });
     if (plain.contains("idempoten")) // Such a token identifies the message and must be kept.

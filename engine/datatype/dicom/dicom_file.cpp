@@ -317,24 +317,6 @@ Result<QByteArray> written(DcmDataset &set, E_TransferSyntax syntax)
     return out;
 }
 
-QByteArray metaInformation(const std::vector<DicomElement> &meta)
-{
-    std::vector<DicomElement> others;
-    std::copy_if(meta.begin(), meta.end(), std::back_inserter(others),
-                 [](const DicomElement &e) { return e.tag != DicomTag::metaGroupLength; });
-    Encoder body;
-    body.elements(others);
-    const quint32 size = qToLittleEndian(quint32(body.bytes.size()));
-    Encoder length;
-    length.elements({{DicomTag::metaGroupLength,
-                      DicomVr::UL,
-                      4,
-                      QByteArray(reinterpret_cast<const char *>(&size), sizeof size),
-                      {},
-                      false}});
-    return QByteArray(128, '\0') + "DICM" + length.bytes + body.bytes;
-}
-
 bool isSequence(quint32 tag, const QByteArray &privateCreator)
 {
     return DcmTag(dicomGroup(tag), quint16(tag),
@@ -377,6 +359,24 @@ Result<DicomFile> readDicom(QByteArrayView file)
     return read;
 }
 
+QByteArray writeDicomMeta(const std::vector<DicomElement> &meta)
+{
+    std::vector<DicomElement> others;
+    std::copy_if(meta.begin(), meta.end(), std::back_inserter(others),
+                 [](const DicomElement &e) { return e.tag != DicomTag::metaGroupLength; });
+    Encoder body;
+    body.elements(others);
+    const quint32 size = qToLittleEndian(quint32(body.bytes.size()));
+    Encoder length;
+    length.elements({{DicomTag::metaGroupLength,
+                      DicomVr::UL,
+                      4,
+                      QByteArray(reinterpret_cast<const char *>(&size), sizeof size),
+                      {},
+                      false}});
+    return QByteArray(128, '\0') + "DICM" + length.bytes + body.bytes;
+}
+
 Result<QByteArray> writeDicom(const DicomFile &file)
 {
     if (const auto ready = prepareDcmtk(); !ready)
@@ -405,7 +405,7 @@ Result<QByteArray> writeDicom(const DicomFile &file)
     auto data = written(**set, dcmtkSyntax(syntax));
     if (!data || file.meta.empty())
         return data;
-    return metaInformation(file.meta) + (syntax.isDeflated ? deflateDicom(*data) : *data);
+    return writeDicomMeta(file.meta) + (syntax.isDeflated ? deflateDicom(*data) : *data);
 }
 
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag)

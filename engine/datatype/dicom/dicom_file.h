@@ -20,6 +20,9 @@ Result<DicomFile> readDicom(QByteArrayView file);
 /// group lengths are recalculated. Fails with Invalid if the elements cannot be encoded.
 Result<QByteArray> writeDicom(const DicomFile &file);
 
+/// Returns what precedes the data set in a file: the preamble and the meta information.
+QByteArray writeDicomMeta(const std::vector<DicomElement> &meta);
+
 /// Returns the standard VR of `tag`, or nullopt if the tag is not in the dictionary.
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag);
 

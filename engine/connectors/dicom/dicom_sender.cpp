@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/dicom/dicom_sender.h"
+
+#include "engine/base/budget.h"
+#include "engine/base/literals.h"
+#include "engine/connectors/base64_text.h"
+#include "engine/connectors/dicom/dicom_settings.h"
+#include "engine/connectors/dicom/storage_commitment.h"
+#include "engine/connectors/send_failure.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+#include "engine/datatype/dicom/dicom_xml.h"
+
+namespace millrace {
+
+namespace {
+
+constexpr quint8 mainContextId = 1;
+constexpr quint8 implicitContextId = 3;
+constexpr quint8 commitmentContextId = 5;
+
+QString dicomServerAddress(const PropertyTree &properties)
+{
+    return hostAndPort(properties, "host", "port");
+}
+
+bool listensForReports(const PropertyTree &settings)
+{
+    return settings.flag("stgcmt", false) && !settings.trimmed("localHost").isEmpty()
+        && !settings.trimmed("localPort").isEmpty() && settings.number("localPort", -1) != 0;
+}
+
+Result<AssociatePdu> associateRequestOf(const PropertyTree &settings)
+{
+    const Result<QByteArray> called = readDicomTitle(settings, "applicationEntity", "DCMRCV");
+    const Result<QByteArray> calling = readDicomTitle(settings, "localApplicationEntity", "DCMSND");
+    if (!called || !calling)
+        return called ? calling.error() : called.error();
+    AssociatePdu request{.calledTitle = *called, .callingTitle = *calling};
+    DicomUserIdentity identity{.wantsConfirmation = settings.flag("uidnegrsp", false),
+                               .username = settings.value("username"),
+                               .passcode = settings.value("passcode")};
+    if (identity.username.size() + identity.passcode.size() > 32 << 10)
+        return Error{ErrorCode::Invalid, u"the username or pass code is too long"_s};
+    if (!identity.passcode.isEmpty())
+        identity.type = DicomUserIdentity::Type::UsernameAndPasscode;
+    if (!identity.username.isEmpty())
+        request.identity = identity;
+    return request;
+}
+
+Result<std::unique_ptr<DicomAssociation>> associate(const PropertyTree &settings,
+                                                    const ConnectorLimits &limits,
+                                                    const SharedTls &tls,
+                                                    std::vector<PresentationContext> contexts,
+                                                    const StopSignal &stop)
+{
+    Result<AssociatePdu> request = associateRequestOf(settings);
+    const Result<quint16> port = readPort(settings, "port");
+    if (!request)
+        return request.error();
+    if (!port) // Its variable may be set later.
+        return Error{ErrorCode::Io, port.error().message};
+    request->contexts = std::move(contexts);
+    const QString host = settings.trimmed("host");
+    Result<Socket> socket = Socket::connectTo(host, *port, settings.trimmed("localHost"), 0,
+                                              Socket::Timeout(settings.number("connectTo", 0)),
+                                              stop);
+    if (!socket)
+        return Error{ErrorCode::Io, socket.error().message};
+    const DicomLimits dicomLimits = readDicomLimits(settings, limits, ConnectorMode::Destination);
+    if (const auto secured = socket->startTls(tls, host, dicomLimits.associateTimeout, stop);
+        !secured)
+        return secured.error();
+    auto association = std::make_unique<DicomAssociation>(std::move(*socket), dicomLimits, stop);
+    if (const Result<void> opened = association->open(std::move(*request)); !opened)
+        return opened.error();
+    return association;
+}
+
+std::vector<PresentationContext> contextsFor(const DicomObject &object,
+                                             const PropertyTree &settings)
+{
+    const QByteArray implicit = DicomUid::implicitLittle;
+    std::vector<PresentationContext> contexts;
+    contexts.push_back({mainContextId, object.sopClass, {object.syntax}});
+    if (object.canBecomeImplicit() && settings.flag("ts1", false))
+        contexts.push_back({implicitContextId, object.sopClass, {implicit}});
+    else if (object.canBecomeImplicit())
+        contexts.back().syntaxes.append(implicit);
+    if (settings.flag("stgcmt", false))
+        contexts.push_back({commitmentContextId, DicomUid::storageCommitment, {implicit}});
+    return contexts;
+}
+
+Result<DicomAssociation::Reply> storeObject(DicomAssociation &association,
+                                            const DicomObject &object, const QString &priority)
+{
+    const quint8 id = association.syntaxOf(mainContextId).isEmpty() ? implicitContextId
+                                                                    : mainContextId;
+    const QByteArray syntax = association.syntaxOf(id);
+    if (syntax.isEmpty()) {
+        return Error{ErrorCode::Io,
+                     u"the server does not accept SOP class %1 in transfer syntax %2"_s.arg(
+                         QString::fromLatin1(object.sopClass), QString::fromLatin1(object.syntax))};
+    }
+    const Result<QByteArray> data = syntax == object.syntax ? Result<QByteArray>(object.data)
+                                                            : object.implicitData();
+    if (!data)
+        return data.error();
+    const std::vector<DicomElement> command = {
+        dicomValueElement(DimseTag::affectedClass, object.sopClass),
+        dicomValueElement(DimseTag::affectedInstance, object.sopInstance),
+        dicomNumberElement(DimseTag::priority,
+                           priority == "high"_L1 ? 1 : (priority == "low"_L1 ? 2 : 0)),
+    };
+    const Budget::Suspension suspension; // The response is small, and must not be lost.
+    return association.call(DimseCommand::Store, {id, command, *data});
+}
+
+Response responseToStore(quint16 status)
+{
+    Response response;
+    response.statusMessage = u"DICOM message successfully sent"_s;
+    if (status == 0xb000 || status == 0xb006 || status == 0xb007) {
+        response.statusMessage += u" with warning status code: "_s + dimseStatusText(status);
+    } else if (status != 0) {
+        return sendFailure(MessageStatus::Queued, u"DICOM Sender"_s,
+                           u"Error status code received from DICOM server"_s,
+                           dimseStatusText(status));
+    }
+    return response;
+}
+
+Result<void> openReportPort(StorageCommitment &commitment, const ConnectorContext &context,
+                            const PropertyTree &settings)
+{
+    if (!listensForReports(settings))
+        return {};
+    const Result<quint16> port = readPort(settings, "localPort");
+    const Result<SharedTls> tls = loadDicomTls(context, TlsRole::Server);
+    if (!port || !tls)
+        return port ? tls.error() : port.error();
+    return commitment.listen({settings.trimmed("localHost"), *port}, *tls);
+}
+
+Result<ActionOutcome> echoDicomServer(const ActionRequest &request)
+{
+    const Result<SharedTls> tls = loadDicomTls(request.context, TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    StopSignal stop;
+    const std::stop_callback whenCanceled(request.stop, [&stop] { stop.raise(); });
+    const PresentationContext echo{
+        mainContextId, DicomUid::verification, {DicomUid::implicitLittle}};
+    const auto opened = associate(request.properties, request.context.limits(), *tls, {echo}, stop);
+    if (!opened)
+        return opened.error();
+    DicomAssociation &association = **opened;
+    if (!association.syntaxOf(echo.id).isEmpty()) {
+        const auto reply = association.call(
+            DimseCommand::Echo,
+            {echo.id, {dicomValueElement(DimseTag::affectedClass, echo.sopClass)}});
+        if (!reply)
+            return reply.error();
+        if (reply->status != 0)
+            return Error{ErrorCode::Io, u"C-ECHO got status "_s + dimseStatusText(reply->status)};
+    }
+    association.release();
+    return ActionOutcome{
+        .message = u"Connected to %1."_s.arg(dicomServerAddress(request.properties))};
+}
+
+std::vector<ExternalResource> dicomSenderResources(const PropertyTree &properties)
+{
+    std::vector<ExternalResource> resources;
+    resources.push_back({ExternalResource::Kind::Connects, "host", fixedText(properties, "host"),
+                         fixedPort(properties, "port")});
+    if (listensForReports(properties)) {
+        resources.push_back({ExternalResource::Kind::Listens, "localPort",
+                             fixedText(properties, "localHost"),
+                             fixedPort(properties, "localPort")});
+    }
+    return resources;
+}
+
+Result<std::unique_ptr<DestinationConnector>> createDicomSender(ConnectorContext &context)
+{
+    const PropertyTree &properties = context.config().properties;
+    for (const char *key : {"applicationEntity", "localApplicationEntity"}) {
+        const Result<QByteArray> title = readDicomTitle(properties, key, {});
+        if (!title && !fixedText(properties, key).isEmpty())
+            return title.error();
+    }
+    return std::unique_ptr<DestinationConnector>(std::make_unique<DicomSender>(context));
+}
+
+} // namespace
+
+ConnectorType DicomSender::descriptor()
+{
+    ConnectorType type;
+    type.transportName = u"DICOM Sender"_s;
+    type.mode = ConnectorMode::Destination;
+    type.propertiesClass = "com.mirth.connect.connectors.dimse.DICOMDispatcherProperties";
+    type.properties = dicomSpecs(type.mode);
+    type.iconName = u"stack"_s;
+    type.summary = dicomServerAddress;
+    type.payloadKey = "template";
+    type.expectsPayload = true;
+    type.externalResources = dicomSenderResources;
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        return ineffectiveDicomSettings(properties, ConnectorMode::Destination);
+    };
+    type.createDestination = createDicomSender;
+    type.addAction(testConnectionAction("port"), echoDicomServer);
+    addTlsSettings(type, {TlsRole::Client});
+    return type;
+}
+
+Result<void> DicomSender::start()
+{
+    const Result<SharedTls> tls = loadDicomTls(context(), TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    m_tls = *tls;
+    return {};
+}
+
+QString DicomSender::endpoint() const
+{
+    return dicomServerAddress(properties());
+}
+
+Response DicomSender::send(const OutgoingMessage &message, std::stop_token stop)
+{
+    context().connectionChanged(ConnectionState::Sending, endpoint());
+    const Result<Response> response = transfer(*message.properties, stop);
+    context().connectionChanged(response ? ConnectionState::Idle : ConnectionState::Failure,
+                                endpoint());
+    if (response)
+        return *response;
+    const bool isPermanent = response.error().code == ErrorCode::Invalid;
+    return sendFailure(isPermanent ? MessageStatus::Error : MessageStatus::Queued,
+                       u"DICOM Sender"_s, u"Error sending DICOM message"_s,
+                       response.error().message);
+}
+
+Result<Response> DicomSender::transfer(const PropertyTree &settings,
+                                       const std::stop_token &halted) const
+{
+    const std::optional<QByteArray> file = bytesFromBase64(settings.value("template"));
+    if (!file)
+        return Error{ErrorCode::Invalid, u"the content is not Base64"_s};
+    const Result<DicomObject> object = DicomObject::fromFile(*file);
+    if (!object)
+        return object.error();
+    const bool needsCommitment = settings.flag("stgcmt", false);
+    StorageCommitment commitment(*object);
+    if (const Result<void> listening = openReportPort(commitment, context(), settings); !listening)
+        return Error{ErrorCode::Io, listening.error().message};
+
+    StopSignal stop;
+    const std::stop_callback whenHalted(halted, [&stop] { stop.raise(); });
+    const auto opened = associate(settings, context().limits(), m_tls,
+                                  contextsFor(*object, settings), stop);
+    if (!opened)
+        return opened.error();
+    DicomAssociation &association = **opened;
+    if (needsCommitment && association.syntaxOf(commitmentContextId).isEmpty())
+        return Error{ErrorCode::Io, u"the server does not offer Storage Commitment"_s};
+    const auto reply = storeObject(association, *object, settings.trimmed("priority"));
+    if (!reply)
+        return reply.error();
+
+    const Budget::Suspension suspension; // Giving up now would send the object again.
+    Response response = responseToStore(reply->status);
+    if (needsCommitment && response.status == MessageStatus::Sent) {
+        if (const auto kept = commitment.confirm(association, commitmentContextId, stop); !kept) {
+            response = sendFailure(MessageStatus::Queued, u"DICOM Sender"_s,
+                                   response.statusMessage
+                                       + u" but Storage Commitment failed with reason"_s,
+                                   kept.error().message);
+        }
+        stop.reset();
+        if (halted.stop_requested())
+            stop.raise();
+    }
+    association.release();
+    response.message = dicomToXml({{}, reply->command});
+    return response;
+}
+
+} // namespace millrace

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/dicom/storage_commitment.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/thread_name.h"
+#include "engine/base/worker_pool.h"
+#include "engine/datatype/dicom/dicom_file.h"
+
+#include <QRandomGenerator>
+#include <QScopeGuard>
+
+namespace millrace {
+
+namespace {
+
+constexpr quint32 referencedClassTag = 0x00081150;
+constexpr quint32 referencedInstanceTag = 0x00081155;
+constexpr quint32 transactionTag = 0x00081195;
+constexpr quint32 failureReasonTag = 0x00081197;
+constexpr quint32 failedObjectsTag = 0x00081198;
+constexpr quint32 referencedObjectsTag = 0x00081199;
+
+std::optional<QByteArray> chooseReportSyntax(const PresentationContext &proposed)
+{
+    if (proposed.sopClass != DicomUid::storageCommitment)
+        return std::nullopt;
+    return QByteArray(DicomUid::implicitLittle);
+}
+
+} // namespace
+
+StorageCommitment::StorageCommitment(const DicomObject &object)
+    : m_object(object),
+      m_transaction(QByteArray(DicomUid::implementationClass) + '.'
+                    + QByteArray::number(QRandomGenerator::system()->generate64() >> 1))
+{}
+
+Result<void> StorageCommitment::listen(const SocketAddress &address, SharedTls tls)
+{
+    Result<Socket> socket = Socket::listenOn(address.host, address.port);
+    if (!socket)
+        return socket.error();
+    m_listening.emplace(std::move(*socket));
+    m_tls = std::move(tls);
+    return {};
+}
+
+Result<void> StorageCommitment::confirm(DicomAssociation &association, quint8 contextId,
+                                        StopSignal &stop)
+{
+    if (const Result<void> requested = request(association, contextId); !requested)
+        return requested;
+    const DicomLimits limits = association.limits();
+    std::optional<DicomFile> separateReport;
+    WorkerPool pool;
+    const auto endListening = qScopeGuard([&stop] { stop.raise(); });
+    const auto acceptor = [&, name = u"Storage Commitment Thread < "_s + ThreadName::current()] {
+        const ThreadName threadName(name);
+        separateReport = acceptReport(limits, stop);
+        stop.raise();
+    };
+    if (m_listening && !pool.run(acceptor).valid())
+        return Error{ErrorCode::Io, u"no thread could be started"_s};
+
+    const Result<DicomFile> report = receiveReport(association);
+    if (report)
+        return evaluate(*report);
+    if (m_listening && report.error().code == ErrorCode::Io) // The archive hung up to call back.
+        stop.waitFor(limits.messageTimeout.count() > 0 ? limits.messageTimeout
+                                                       : Socket::Timeout(-1));
+    stop.raise();
+    pool.shutDown();
+    return separateReport ? evaluate(*separateReport) : Result<void>(report.error());
+}
+
+Result<void> StorageCommitment::request(DicomAssociation &association, quint8 contextId) const
+{
+    DicomElement objects = dicomValueElement(referencedObjectsTag, {}, DicomVr::SQ);
+    objects.items.emplace_back().elements = {
+        dicomValueElement(referencedClassTag, m_object.sopClass),
+        dicomValueElement(referencedInstanceTag, m_object.sopInstance)};
+    const Result<QByteArray> data = writeDicom(
+        {{}, {dicomValueElement(transactionTag, m_transaction), objects}});
+    if (!data)
+        return data.error();
+    const std::vector<DicomElement> command = {
+        dicomValueElement(DimseTag::requestedClass, DicomUid::storageCommitment),
+        dicomValueElement(DimseTag::requestedInstance, DicomUid::storageCommitmentInstance),
+        dicomNumberElement(DimseTag::actionType, 1),
+    };
+    const auto reply = association.call(DimseCommand::Action, {contextId, command, *data});
+    if (!reply)
+        return reply.error();
+    if (reply->status != 0)
+        return Error{ErrorCode::Io, u"the request got status "_s + dimseStatusText(reply->status)};
+    return {};
+}
+
+// Late reports on earlier attempts are acknowledged and skipped.
+Result<DicomFile> StorageCommitment::receiveReport(DicomAssociation &association) const
+{
+    for (;;) {
+        const Result<std::optional<DimseMessage>> received = association.receive();
+        if (!received)
+            return received.error();
+        const std::optional<DimseMessage> &message = *received;
+        if (!message || !message->is(DimseCommand::EventReport) || !message->data)
+            return Error{ErrorCode::Io, u"the peer sent no report"_s};
+        Result<DicomFile> report = readDimseSet(*message->data);
+        // The report holds even if the archive misses this response.
+        (void)association.send(
+            message->response(report ? DimseStatus::Success : DimseStatus::ProcessingFailure));
+        if (!report || dicomUidIn(report->data, transactionTag) == m_transaction)
+            return report;
+    }
+}
+
+std::optional<DicomFile> StorageCommitment::acceptReport(const DicomLimits &limits,
+                                                         const StopSignal &stop)
+{
+    while (std::optional<Socket> socket = m_listening->accept(stop)) {
+        if (!socket->startTls(m_tls, {}, tlsHandshakeTimeout, stop))
+            continue;
+        DicomAssociation association(std::move(*socket), limits, stop);
+        if (!association.accept({}, chooseReportSyntax))
+            continue;
+        if (const Result<DicomFile> report = receiveReport(association)) {
+            (void)association.receive(); // Lets the archive release the association.
+            return *report;
+        }
+    }
+    return std::nullopt;
+}
+
+Result<void> StorageCommitment::evaluate(const DicomFile &report) const
+{
+    const DicomElement *failed = findDicomElement(report.data, failedObjectsTag);
+    if (failed && !failed->items.empty()) {
+        const auto reason = dicomNumberIn(failed->items.front().elements, failureReasonTag);
+        return Error{ErrorCode::Io, reason ? QString::number(*reason) : u"Unknown"_s};
+    }
+    if (const DicomElement *committed = findDicomElement(report.data, referencedObjectsTag)) {
+        for (const DicomItem &item : committed->items) {
+            if (dicomUidIn(item.elements, referencedInstanceTag) == m_object.sopInstance)
+                return {};
+        }
+    }
+    return Error{ErrorCode::Io, u"the report does not list the object"_s};
+}
+
+} // namespace millrace
