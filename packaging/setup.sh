@@ -6,7 +6,7 @@
 # Build dependencies. The names are the same in Debian 12 and 13.
 build_packages=(
     cmake ninja-build g++ pkg-config libboost-dev
-    libmariadb-dev unixodbc-dev
+    libmariadb-dev unixodbc-dev libssh-dev libsmbclient-dev
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev libqpdf-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
@@ -14,7 +14,8 @@ build_packages=(
 # Optional: the UI's fonts and the translations of Qt's own texts.
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
 # The tests start their own PostgreSQL servers and do not use Debian's default cluster.
-test_packages=(python3 dcmtk python3-aiosmtpd openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep)
+test_packages=(python3 dcmtk python3-aiosmtpd openssl postgresql odbc-postgresql clang-format-19 curl poppler-utils unrtf python3-zeep
+    python3-asyncssh openssh-client python3-pyftpdlib python3-openssl apache2-bin)
 # Only for packaging/fuzz.sh.
 fuzz_packages=(python3 clang-19 libclang-rt-19-dev)
 # Optional: a compiler cache and a fast linker.

@@ -17,6 +17,7 @@ bool isNeededToConnect(const PropertySpec &spec)
 {
     switch (targetOf(spec)) {
     case TemplateTarget::Url:
+    case TemplateTarget::RemoteFolder:
     case TemplateTarget::Host:
     case TemplateTarget::Port:
     case TemplateTarget::UserName:

@@ -32,7 +32,7 @@ bool isPathTarget(TemplateTarget target)
 bool isServerTarget(TemplateTarget target)
 {
     return target == TemplateTarget::Url || target == TemplateTarget::Host
-        || target == TemplateTarget::Port;
+        || target == TemplateTarget::Port || target == TemplateTarget::RemoteFolder;
 }
 
 // A table entry has two children: its name, and a value or a list of values.
@@ -258,6 +258,12 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
     Result<PropertyTree> properties = parse(sent);
     if (!properties)
         return properties;
+    if (usesOtherProtocol(*properties)) {
+        return Error{ErrorCode::Busy,
+                     u"The message was queued for %1, but the destination now uses "
+                     "another protocol. Readdress the queue or restore the protocol."_s.arg(
+                         addressOf(*properties))};
+    }
     bool hasCredentials = false;
     for (const Setting &setting : m_settings) {
         PropertyTree *stored = properties->find(setting.spec.key);
@@ -305,12 +311,25 @@ bool OutgoingProperties::isOutdated(const Setting &setting, const PropertyTree &
                                                                   : text);
 }
 
+bool OutgoingProperties::usesOtherProtocol(const PropertyTree &stored) const
+{
+    return std::ranges::any_of(m_settings, [&](const Setting &setting) {
+        const QByteArray &key = setting.spec.protocolKey;
+        return !key.isEmpty() && stored.find(key)
+            && stored.trimmed(key) != m_configured.trimmed(key);
+    });
+}
+
 bool OutgoingProperties::namesOtherServer(const PropertyTree &stored,
                                           const TemplateScope &scope) const
 {
     return std::ranges::any_of(m_settings, [&](const Setting &setting) {
         if (!isServerTarget(setting.target) || !isOutdated(setting, stored, scope))
             return false;
+        if (setting.target == TemplateTarget::RemoteFolder) {
+            return stored.value(setting.spec.key).split('/').value(0)
+                != trace(setting, scope).text.split('/').value(0);
+        }
         return setting.target != TemplateTarget::Url
             || urlOrigin(stored.value(setting.spec.key)) != urlOrigin(trace(setting, scope).text);
     });
@@ -328,6 +347,16 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
     if (!stored)
         return stored.error();
     PropertyTree updated = *stored;
+    if (usesOtherProtocol(*stored)) { // It has other options, so only the file itself is kept.
+        Result<PropertyTree> fresh = render(scope);
+        if (!fresh)
+            return fresh.error();
+        updated = std::move(*fresh);
+        for (const Setting &setting : m_settings) {
+            if (isContentTarget(setting.target) || setting.target == TemplateTarget::FileName)
+                updated.set(setting.spec.key, stored->value(setting.spec.key));
+        }
+    }
     for (const Setting &setting : m_settings) {
         const bool isAddress = isServerTarget(setting.target) || isPathTarget(setting.target)
             || setting.target == TemplateTarget::Channel;

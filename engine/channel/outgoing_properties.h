@@ -28,8 +28,8 @@ public:
     /// Serializes `properties` with credentials masked and the properties class as root element.
     QByteArray toSent(PropertyTree properties) const;
     /// Parses Sent content and inserts the current credentials. Fails with Busy if they belong to
-    /// another server than the one it names. Fails with Invalid if it is malformed, unsafe or for
-    /// another connector type.
+    /// another server than the one it names, or if the protocol has changed. Fails with Invalid if
+    /// it is malformed, unsafe or for another connector type.
     Result<PropertyTree> fromSent(const QByteArray &sent, const TemplateScope &scope) const;
 
     /// Sent content whose address was brought up to date.
@@ -70,6 +70,7 @@ private:
     Result<PropertyTree> parse(const QByteArray &sent) const;
     bool isOutdated(const Setting &setting, const PropertyTree &stored,
                     const TemplateScope &scope) const;
+    bool usesOtherProtocol(const PropertyTree &stored) const;
     bool namesOtherServer(const PropertyTree &stored, const TemplateScope &scope) const;
     QString addressOf(const PropertyTree &properties) const;
 

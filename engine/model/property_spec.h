@@ -74,6 +74,7 @@ enum class TemplateTarget {
     Sql, ///< A statement whose references become bound parameters; see SqlTemplate.
     MailAddresses, ///< Separated by commas.
     Folder,
+    RemoteFolder, ///< A server and a path on it; see PropertySpec::protocolKey.
     FileName, ///< A path below a folder.
     Url,
     Host,
@@ -148,6 +149,9 @@ struct PropertySpec
     /// For Records, the children of each item. A StringMap may have two, whose keys are unused. A
     /// TextList may name itself and sibling lists, which are then edited as one table.
     std::vector<PropertyColumn> columns = {};
+    /// For a Folder, the setting that selects how it is reached. Unless that has its default value,
+    /// the target is RemoteFolder.
+    QByteArray protocolKey = {};
 };
 
 /// Returns the target that `spec` declares, or else the one that its kind implies, if any.

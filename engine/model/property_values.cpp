@@ -120,6 +120,14 @@ std::vector<PropertySpec> effectiveSpecs(std::vector<PropertySpec> specs,
                                          const PropertyTree &properties)
 {
     for (PropertySpec &spec : specs) {
+        if (!spec.protocolKey.isEmpty()) {
+            const auto protocol = std::ranges::find(specs, spec.protocolKey, &PropertySpec::key);
+            if (protocol != specs.end()
+                && propertyValue(*protocol, properties).trimmed() != protocol->defaultValue) {
+                spec.kind = PropertyKind::Text;
+                spec.target = TemplateTarget::RemoteFolder;
+            }
+        }
         if (!spec.scriptWhenKey.isEmpty() && properties.flag(spec.scriptWhenKey, false)) {
             spec.kind = PropertyKind::Script;
             spec.use = PropertyUse::Literal;

@@ -15,7 +15,8 @@ QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &propertie
 /// Sets a value that has the form of PropertySpec::defaultValue.
 void setPropertyValue(const PropertySpec &spec, PropertyTree &properties, const QByteArray &value);
 
-/// Returns `specs` with each setting whose PropertySpec::scriptWhenKey is on turned into a Script.
+/// Returns `specs` with each setting whose PropertySpec::scriptWhenKey is on turned into a Script,
+/// and each folder whose PropertySpec::protocolKey selects a server turned into a RemoteFolder.
 std::vector<PropertySpec> effectiveSpecs(std::vector<PropertySpec> specs,
                                          const PropertyTree &properties);
 

@@ -32,3 +32,5 @@ millrace_add_module(millrace_net
 
 # Keeps Boost.Beast, which is slow to compile, out of the other sources.
 set_source_files_properties(http_parser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+add_subdirectory(files)

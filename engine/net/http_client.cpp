@@ -51,7 +51,8 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.set(CURLOPT_PATH_AS_IS, 1L);
     transfer.setText(CURLOPT_PROXY, request.proxy);
     transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
-    transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
+    if (!request.bodySink)
+        transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
     if (!request.verifiesCertificate) {
         transfer.set(CURLOPT_SSL_VERIFYPEER, 0L);
         transfer.set(CURLOPT_SSL_VERIFYHOST, 0L);
@@ -75,12 +76,20 @@ struct ResponseCollector
 {
     CurlTransfer &transfer;
     qint64 maxBytes = 0;
+    decltype(HttpRequest::bodySink) sink = {};
+    Result<void> sinkResult = {};
     HttpResponse response = {};
     bool isTooLarge = false;
 
     static size_t onBody(char *data, size_t, size_t size, void *target)
     {
         auto &self = *static_cast<ResponseCollector *>(target);
+        if (self.sink && self.transfer.responseCode() / 100 == 2) {
+            const auto pass = [&] {
+                self.sinkResult = self.sink(QByteArrayView(data, qsizetype(size)));
+            };
+            return self.transfer.runGuarded(pass) && self.sinkResult ? size : 0;
+        }
         self.isTooLarge = self.maxBytes > 0
             && self.response.body.size() + qint64(size) > self.maxBytes;
         if (self.isTooLarge)
@@ -265,7 +274,7 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     }
     CurlTransfer transfer(*m_session, request.url, "http,https");
     transfer.setTls(request.tls);
-    ResponseCollector collector{transfer, request.maxResponseBytes};
+    ResponseCollector collector{transfer, request.maxResponseBytes, request.bodySink};
     setRequestOptions(transfer, request);
     transfer.setList(CURLOPT_HTTPHEADER, *lines);
     transfer.set(CURLOPT_WRITEFUNCTION, &ResponseCollector::onBody);
@@ -274,6 +283,8 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.set(CURLOPT_HEADERDATA, &collector);
 
     const Result<void> done = transfer.perform(cancellation);
+    if (!collector.sinkResult)
+        return fail(HttpFailure::Other, collector.sinkResult.error());
     if (collector.isTooLarge) {
         return fail(HttpFailure::ResponseTooLarge,
                     {ErrorCode::Io,

@@ -65,6 +65,9 @@ struct HttpRequest
     std::chrono::milliseconds idleTimeout{0}; ///< For each period of inactivity once connected.
     qint64 maxResponseBytes = 0;
     SharedTls tls = {}; ///< If set, the URL and every redirect must use HTTPS.
+    /// If set, receives the body of a 2xx response in pieces, without decompression or a size
+    /// limit. Its error fails the request.
+    std::function<Result<void>(QByteArrayView)> bodySink = {};
 };
 
 /// A complete response of any status.

@@ -106,6 +106,8 @@ public:
     /// thread.
     void finishReceiving();
 
+    /// Returns the non-blocking descriptor, for a library that does its own reading and writing.
+    int descriptor() const { return m_fd.get(); }
     SocketAddress localAddress() const;
     SocketAddress peerAddress() const;
     /// Returns the reason for the last failure.

@@ -165,7 +165,10 @@ struct Engine::Components
     std::unique_ptr<EventListener> readOnlyEventLog;
     CertificateStore certificates{store->configuration(), events};
     const ConnectorRegistry connectors = builtinConnectors(
-        workspaceLimits(reservedFiles, certificates, {.maxFrameBytes = options.maxFrameBytes}));
+        workspaceLimits(reservedFiles, certificates,
+                        {.maxFrameBytes = options.maxFrameBytes,
+                         .knownHostsFile = QFile::encodeName(
+                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s))}));
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;

@@ -67,6 +67,7 @@ Attack attackOn(TemplateTarget target)
     const QByteArray lines = "a\r\nInjected: 1";
     switch (target) {
     case TemplateTarget::Folder: return {"@DIR@/a/${value}", {"..", "b/../..", nul}};
+    case TemplateTarget::RemoteFolder: return {"127.0.0.1${value}", {"0/a", "/a/..", nul, lines}};
     case TemplateTarget::FileName:
         return {"a/${value}.hl7", {"../x", nul, QByteArray(300, 'x'), "${ATTACH:1}"}};
     case TemplateTarget::Url:

@@ -640,7 +640,15 @@ private Q_SLOTS:
         const auto row = [](const char *name, const QByteArrayList &changes, const char *message) {
             QTest::newRow(name) << changes << QString::fromUtf8(message);
         };
-        row("scheme", {"scheme=SFTP"}, "scheme is SFTP, but only FILE is supported");
+        row("scheme", {"scheme=NFS"},
+            "scheme is NFS, but it must be FILE, FTP, SFTP, S3, SMB or WEBDAV");
+        for (const char *host :
+             {"host=/in", "host=sftp://h/${x}", "host=me:secret@h/in", "host=h:99999/in"})
+            row(host, {"scheme=SFTP", host}, "host must have the form server[:port]/directory");
+        row("no key", {"scheme=SFTP", "host=h/in", "schemeProperties/keyAuth=true"},
+            "schemeProperties/keyFile is empty");
+        row("SMB versions", {"scheme=SMB", "host=h/in", "schemeProperties/smbMaxVersion=SMB1"},
+            "schemeProperties/smbMinVersion must be an SMB version that is not above the maximum");
         row("file URL", {"host=file:///x"}, "host is a URL, but it must be a path");
         row("remote URL", {"afterProcessingAction=MOVE", "moveToDirectory=sftp://h/x"},
             "moveToDirectory is a URL, but it must be a path");

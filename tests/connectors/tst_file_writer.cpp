@@ -269,7 +269,7 @@ private Q_SLOTS:
         const Result<std::unique_ptr<DestinationConnector>> sftp = make(
             settings("x", {}, {"scheme=SFTP"}), m_host);
         QVERIFY(!sftp.ok());
-        QCOMPARE(sftp.error().message, u"scheme is SFTP, but only FILE is supported"_s);
+        QCOMPARE(sftp.error().message, u"host must have the form server[:port]/directory"_s);
         const Result<std::unique_ptr<DestinationConnector>> charset = make(
             settings("x", {}, {"charsetEncoding=KLINGON"}), m_host);
         QVERIFY(!charset.ok());

@@ -111,9 +111,17 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QByteArrayList>("keys");
-        QTest::newRow("File Writer")
-            << u"File Writer"_s
-            << QByteArrayList{"host", "outputPattern", "username", "password", "template"};
+        QTest::newRow("File Writer") << u"File Writer"_s
+                                     << QByteArrayList{"schemeProperties/keyFile",
+                                                       "schemeProperties/passPhrase",
+                                                       "schemeProperties/knownHostsFile",
+                                                       "schemeProperties/region",
+                                                       "schemeProperties/customHeaders",
+                                                       "host",
+                                                       "outputPattern",
+                                                       "username",
+                                                       "password",
+                                                       "template"};
         QTest::newRow("Channel Writer")
             << u"Channel Writer"_s << QByteArrayList{"channelId", "channelTemplate"};
         QTest::newRow("TCP Sender") << u"TCP Sender"_s

@@ -24,12 +24,12 @@ def check(function):
     return function
 
 
-def until(condition, what, seconds=90):
+def until(condition, what, seconds=90, pause=0.2):
     """Polls `condition` and returns its first true result."""
     deadline = time.monotonic() + seconds
     while not (result := condition()):
         assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.2)
+        time.sleep(pause)
     return result
 
 

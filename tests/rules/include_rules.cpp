@@ -109,6 +109,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^CLI/"), "app/command_line.cpp"},
     {QRegularExpression("^qt6keychain/"), "app/desktop_keyring.cpp"},
     {QRegularExpression("^curl/"), "engine/net/"},
+    {QRegularExpression("^(libssh/|libsmbclient)"), "engine/net/files/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},

@@ -25,6 +25,8 @@ struct ConnectorLimits
     /// Returns an entry of the workspace's certificate store, or fails with NotFound. Thread-safe.
     /// Null if there is no workspace.
     std::function<Result<CertificateBundle>(const QString &alias)> findCertificate = {};
+    /// The SSH host keys of connectors that name no file. Empty if there is no workspace.
+    QByteArray knownHostsFile = {};
 
     /// The default of checkPath.
     static Result<void> allowAnyPath(const QByteArray &) { return {}; }

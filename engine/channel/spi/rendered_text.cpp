@@ -118,6 +118,20 @@ Result<void> checkHostData(const QByteArray &text, const DataSpans &spans, qsize
     return {};
 }
 
+// Checks "server[:port]/folder".
+Result<void> checkRemoteFolderData(const QByteArray &text, const DataSpans &spans)
+{
+    const QByteArray server = QByteArray(text).replace('\\', '/').split('/').value(0);
+    for (const RenderedText::Span &span : spans) {
+        const bool cutsServer = span.begin <= server.size() && span.end > server.size()
+            && span.end < text.size() && text[span.end] != '/';
+        if (cutsServer || containsAnyOf(clipped(text, span, 0, server.size()), " \t?#@%"))
+            return dataError("would change the host or port");
+    }
+    const Result<void> checked = checkHostData(text, spans, 0, server.size());
+    return checked ? checkPathData(text, spans) : checked;
+}
+
 Result<void> checkUrlSpan(const QByteArray &url, const UrlLayout &layout, RenderedText::Span span)
 {
     const QByteArray after = url.mid(span.end, 1).trimmed();
@@ -218,6 +232,7 @@ Result<void> RenderedText::check(TemplateTarget target) const
     bool isValid = true;
     switch (target) {
     case Target::Url: return checkUrlData(text, confinedSpans(*this));
+    case Target::RemoteFolder: return checkRemoteFolderData(text, confinedSpans(*this));
     case Target::Host: {
         if (containsAnyOf(value, " \t/\\?#@"))
             return dataError("does not give a valid host");

@@ -2,10 +2,15 @@
 millrace_add_module(millrace_connector_file
     DEPENDS
         millrace_connector_support
+        millrace_net_files
     SOURCES
+        connection_test.cpp
         file_listing.cpp
         file_properties.cpp
         file_reader.cpp
         file_writer.cpp
         local_file.cpp
+        local_file_system.cpp
+        remote_location.cpp
+        remote_writer.cpp
 )

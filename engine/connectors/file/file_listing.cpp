@@ -7,13 +7,8 @@
 #include <QStringList>
 
 #include <algorithm>
-#include <cerrno>
-#include <memory>
+#include <climits>
 #include <set>
-#include <tuple>
-
-#include <dirent.h>
-#include <sys/stat.h>
 
 namespace millrace {
 
@@ -31,34 +26,6 @@ QString patternOf(const QString &wildcards)
             pattern += QRegularExpression::escape(QString(c));
     }
     return pattern;
-}
-
-struct Entry
-{
-    QByteArray name;
-    struct stat status = {};
-};
-
-// Lists a folder, following links. Entries that disappear meanwhile are skipped.
-Result<std::vector<Entry>> entriesOf(const QByteArray &folder, const std::stop_token &stop)
-{
-    const std::unique_ptr<DIR, int (*)(DIR *)> directory(opendir(folder.constData()), closedir);
-    if (!directory)
-        return fileError("cannot list", folder);
-    std::vector<Entry> entries;
-    errno = 0;
-    while (const struct dirent *found = readdir(directory.get())) {
-        if (stop.stop_requested())
-            return Error{ErrorCode::Stopped, u"the channel is stopping"_s};
-        Entry entry{found->d_name, {}};
-        if (entry.name != "." && entry.name != ".."
-            && fstatat(dirfd(directory.get()), found->d_name, &entry.status, 0) == 0)
-            entries.push_back(std::move(entry));
-        errno = 0;
-    }
-    if (errno != 0)
-        return fileError("cannot list", folder);
-    return entries;
 }
 
 void sortFiles(std::vector<FoundFile> &files, FileOrder order)
@@ -117,21 +84,20 @@ bool ReadyCheck::passes(const FileState &state, Timestamp now) const
         && (minAge == 0 || now - state.modifiedMillis() >= minAge);
 }
 
-Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter,
-                                         const ListingOptions &options, Timestamp now,
-                                         const std::stop_token &stop)
+Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArray &folder,
+                                         const NameFilter &filter, const ListingOptions &options,
+                                         Timestamp now)
 {
     std::vector<FoundFile> all;
     std::vector<QByteArray> waiting = {folder}; // A stack.
-    std::set<std::pair<dev_t, ino_t>> seen; // Guards against link cycles.
-    struct stat root = {};
-    if (::stat(folder.constData(), &root) == 0)
-        seen.insert({root.st_dev, root.st_ino});
+    std::set<QByteArray> seen; // Guards against link cycles.
+    if (options.recursion == Recursion::On)
+        seen.insert(fileSystem.folderIdentity(folder));
     while (!waiting.empty()) {
         const QByteArray current = waiting.back();
         waiting.pop_back();
-        const auto entries = entriesOf(current, stop);
-        if (!entries && (current == folder || entries.error().code == ErrorCode::Stopped))
+        const auto entries = fileSystem.list(current);
+        if (!entries && (current == folder || fileSystem.isOutage(entries.error())))
             return entries.error();
         if (!entries) { // Deleted or inaccessible; continue with the other folders.
             Log::warning("connector.file", u"A folder was skipped"_s,
@@ -140,18 +106,15 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         }
         std::vector<FoundFile> files;
         std::vector<QByteArray> folders;
-        for (const Entry &entry : *entries) {
-            FoundFile file{current, entry.name, {}};
-            if (S_ISDIR(entry.status.st_mode)) {
-                if (options.recursion == Recursion::On
-                    && seen.insert({entry.status.st_dev, entry.status.st_ino}).second)
+        for (const FileEntry &entry : *entries) {
+            FoundFile file{current, entry.name, entry.state, entry.variables};
+            if (entry.isFolder) {
+                if (options.recursion == Recursion::On && file.path().size() < PATH_MAX
+                    && seen.insert(fileSystem.folderIdentity(file.path())).second)
                     folders.push_back(file.path());
-            } else if (S_ISREG(entry.status.st_mode)
-                       && !(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))
-                       && filter.matches(entry.name)) {
-                file.state = stateFrom(entry.status);
-                if (options.ready.passes(file.state, now))
-                    files.push_back(std::move(file));
+            } else if (!(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))
+                       && filter.matches(entry.name) && options.ready.passes(file.state, now)) {
+                files.push_back(std::move(file));
             }
         }
         sortFiles(files, options.order);

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/connectors/file/local_file.h"
+#include "engine/net/files/file_system.h"
 #include "engine/text/java_regex.h"
 
 #include <limits>
-#include <stop_token>
 #include <vector>
 
 namespace millrace {
@@ -16,8 +15,9 @@ struct FoundFile
     QByteArray folder; ///< Without a trailing slash, except for the root.
     QByteArray name;
     FileState state;
+    ValueMap variables = {}; ///< See FileEntry.
 
-    QByteArray path() const { return folder == "/" ? folder + name : folder + '/' + name; }
+    QByteArray path() const { return joinPath(folder, name); }
 };
 
 /// Matches file names against the File Reader's filter. Immutable.
@@ -64,10 +64,9 @@ struct ListingOptions
 };
 
 /// Lists the matching files of `folder`, followed by those of its subfolders in name order. Fails
-/// with Io if `folder` cannot be read, or Stopped. An unreadable subfolder is logged and skipped.
-/// Can be called from any thread.
-Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter,
-                                         const ListingOptions &options, Timestamp now,
-                                         const std::stop_token &stop);
+/// if `folder` cannot be read, and for an outage. An unreadable subfolder is logged and skipped.
+Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArray &folder,
+                                         const NameFilter &filter, const ListingOptions &options,
+                                         Timestamp now);
 
 } // namespace millrace

@@ -2,8 +2,12 @@
 #include "engine/connectors/file/file_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/file/connection_test.h"
 #include "engine/connectors/file/local_file.h"
+#include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+#include "engine/model/credentials.h"
 
 #include <QByteArrayList>
 
@@ -11,19 +15,190 @@
 
 namespace millrace {
 
+namespace {
+
+std::vector<PropertySpec> ftpSpecs()
+{
+    return {
+        {.key = "schemeProperties/initialCommands",
+         .kind = PropertyKind::TextList,
+         .defaultValue = "",
+         .label = SpecText::tr("Initial commands"),
+         .help = SpecText::tr(
+             "FTP commands that are sent before each operation. The server may refuse them."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"FTP"},
+         .rank = PropertyRank::Rare},
+    };
+}
+
+std::vector<PropertySpec> sftpSpecs()
+{
+    return {
+        {.key = "schemeProperties/passwordAuth",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Password authentication"),
+         .help = SpecText::tr("Logs in with the password."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SFTP"}},
+        {.key = "schemeProperties/keyAuth",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Public key authentication"),
+         .help = SpecText::tr("Logs in with a private key."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SFTP"}},
+        {.key = "schemeProperties/keyFile",
+         .kind = PropertyKind::File,
+         .defaultValue = "",
+         .label = SpecText::tr("Private key file"),
+         .help = SpecText::tr("A key in OpenSSH or PEM format."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "schemeProperties/keyAuth",
+         .shownWhenValues = {"true"}},
+        {.key = "schemeProperties/passPhrase",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Passphrase"),
+         .help = SpecText::tr("Leave empty if the key is not encrypted."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "schemeProperties/keyAuth",
+         .shownWhenValues = {"true"}},
+        {.key = "schemeProperties/hostKeyChecking",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "ask",
+         .label = SpecText::tr("Host key checking"),
+         .help = SpecText::tr("Yes accepts only known keys, and Ask also records the first key of "
+                              "a new server. No lets anyone impersonate the server."),
+         .choices = {{"yes", SpecText::tr("Yes")},
+                     {"ask", SpecText::tr("Ask")},
+                     {"no", SpecText::tr("No")}},
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SFTP"}},
+        {.key = "schemeProperties/knownHostsFile",
+         .kind = PropertyKind::File,
+         .defaultValue = "",
+         .label = SpecText::tr("Known hosts file"),
+         .help = SpecText::tr(
+             "Host keys in OpenSSH format. Leave empty to use the workspace's file."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SFTP"},
+         .rank = PropertyRank::Rare},
+        {.key = "schemeProperties/configurationSettings",
+         .kind = PropertyKind::StringMap,
+         .defaultValue = "",
+         .label = SpecText::tr("Configuration options"),
+         .help = SpecText::tr(
+             "SSH options, such as kex, server_host_key or PreferredAuthentications."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SFTP"},
+         .rank = PropertyRank::Rare},
+    };
+}
+
+std::vector<PropertySpec> s3Specs()
+{
+    return {
+        {.key = "schemeProperties/useDefaultCredentialProviderChain",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "true",
+         .label = SpecText::tr("Use default credential provider chain"),
+         .help = SpecText::tr(
+             "If the username and password are empty, uses the AWS credentials of this computer."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"S3"}},
+        {.key = "schemeProperties/useTemporaryCredentials",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use temporary credentials"),
+         .help = SpecText::tr("Requests a session from the AWS Security Token Service."),
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"S3"},
+         .rank = PropertyRank::Rare},
+        {.key = "schemeProperties/duration",
+         .kind = PropertyKind::Number,
+         .defaultValue = "7200",
+         .label = SpecText::tr("Duration (seconds)"),
+         .help = SpecText::tr(
+             "How long temporary credentials are valid, from 900 to 129600 seconds."),
+         .shownWhenKey = "schemeProperties/useTemporaryCredentials",
+         .shownWhenValues = {"true"},
+         .rank = PropertyRank::Rare},
+        {.key = "schemeProperties/region",
+         .defaultValue = "us-east-1",
+         .label = SpecText::tr("Region"),
+         .help = SpecText::tr("The AWS region of the bucket."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"S3"},
+         .target = TemplateTarget::Host},
+        {.key = "schemeProperties/customHeaders",
+         .kind = PropertyKind::NameValues,
+         .defaultValue = "",
+         .label = SpecText::tr("Custom HTTP headers"),
+         .help = SpecText::tr(
+             "Metadata for written objects. Names that start with x-amz- are sent unchanged."),
+         .use = PropertyUse::Template,
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"S3"},
+         .rank = PropertyRank::Rare,
+         .target = TemplateTarget::Headers},
+    };
+}
+
+std::vector<PropertySpec> smbSpecs()
+{
+    const std::vector<PropertyChoice> versions = {
+        {"SMB1", SpecText::tr("SMB v1")},       {"SMB202", SpecText::tr("SMB v2.0.2")},
+        {"SMB210", SpecText::tr("SMB v2.1")},   {"SMB300", SpecText::tr("SMB v3.0")},
+        {"SMB302", SpecText::tr("SMB v3.0.2")}, {"SMB311", SpecText::tr("SMB v3.1.1")}};
+    return {
+        {.key = "schemeProperties/smbMinVersion",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "SMB202",
+         .label = SpecText::tr("SMB minimum version"),
+         .help = SpecText::tr("The oldest protocol version to accept."),
+         .choices = versions,
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SMB"},
+         .rank = PropertyRank::Rare},
+        {.key = "schemeProperties/smbMaxVersion",
+         .kind = PropertyKind::Choice,
+         .defaultValue = "SMB311",
+         .label = SpecText::tr("SMB maximum version"),
+         .help = SpecText::tr("The newest protocol version to offer."),
+         .choices = versions,
+         .shownWhenKey = "scheme",
+         .shownWhenValues = {"SMB"},
+         .rank = PropertyRank::Rare},
+    };
+}
+
+} // namespace
+
 std::vector<QByteArray> remoteSchemes()
 {
     return {"FTP", "SFTP", "S3", "SMB", "WEBDAV"};
 }
 
-PropertySpec schemeSpec(const QString &label)
+std::vector<PropertySpec> schemeSpecs()
 {
-    return {.key = "scheme",
-            .kind = PropertyKind::Choice,
-            .defaultValue = "FILE",
-            .label = label,
-            .help = SpecText::tr("Only local files are supported."),
-            .choices = {{"FILE", SpecText::tr("Local file")}}};
+    const PropertySpec scheme{
+        .key = "scheme",
+        .kind = PropertyKind::Choice,
+        .defaultValue = "FILE",
+        .label = SpecText::tr("Method"),
+        .help = SpecText::tr("For a server, write the directory as server[:port]/path. For Amazon "
+                             "S3, write bucket/prefix."),
+        .choices = {{"FILE", SpecText::tr("Local file")},
+                    {"FTP", SpecText::tr("FTP")},
+                    {"SFTP", SpecText::tr("SFTP")},
+                    {"S3", SpecText::tr("Amazon S3")},
+                    {"SMB", SpecText::tr("SMB")},
+                    {"WEBDAV", SpecText::tr("WebDAV")}}};
+    return joinSpecs({{scheme}, ftpSpecs(), sftpSpecs(), s3Specs(), smbSpecs()});
 }
 
 std::vector<PropertySpec> accountSpecs()
@@ -35,11 +210,11 @@ std::vector<PropertySpec> accountSpecs()
          .label = SpecText::tr("Anonymous"),
          .help = SpecText::tr("Logs in to the server without an account."),
          .shownWhenKey = "scheme",
-         .shownWhenValues = remoteSchemes()},
+         .shownWhenValues = {"FTP", "S3", "WEBDAV"}},
         {.key = "username",
          .defaultValue = "anonymous",
          .label = SpecText::tr("Username"),
-         .help = SpecText::tr("The account on the server."),
+         .help = SpecText::tr("The account on the server, or the access key ID for Amazon S3."),
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
@@ -48,7 +223,7 @@ std::vector<PropertySpec> accountSpecs()
          .kind = PropertyKind::Password,
          .defaultValue = "anonymous",
          .label = SpecText::tr("Password"),
-         .help = SpecText::tr("The account's password."),
+         .help = SpecText::tr("The account's password, or the secret access key for Amazon S3."),
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
@@ -90,11 +265,35 @@ std::vector<PropertySpec> protocolSpecs()
     };
 }
 
+void addRemoteSchemes(ConnectorType &type)
+{
+    for (const char *name : {"FTP", "Sftp", "S3", "Smb"}) {
+        const QByteArray className = "com.mirth.connect.connectors.file." + QByteArray(name)
+            + "SchemeProperties";
+        type.optionalElements.push_back(
+            {"schemeProperties", "scheme", {QByteArray(name).toUpper()}, {{"class", className}}});
+    }
+    type.elementClasses["schemeProperties/configurationSettings"] = "linked-hash-map";
+    type.elementClasses["schemeProperties/customHeaders"] = "linked-hash-map";
+    type.addAction(testConnectionAction("timeout"),
+                   [mode = type.mode](const ActionRequest &request) {
+                       return testFileConnection(request, mode);
+                   });
+    addTlsSettings(type, {TlsRole::Client});
+}
+
 Result<void> checkScheme(const PropertyTree &properties)
 {
-    const QString scheme = properties.trimmed("scheme", u"FILE"_s);
-    if (scheme != QLatin1String("FILE"))
-        return Error{ErrorCode::Invalid, u"scheme is %1, but only FILE is supported"_s.arg(scheme)};
+    const QString prefix = urlPrefix(properties);
+    if (isTlsEnabled(properties) && prefix != "ftp://"_L1 && prefix != "s3://"_L1
+        && prefix != "https://"_L1)
+        return Error{ErrorCode::Invalid,
+                     u"scheme must be FTP, S3 or WebDAV in secure mode, because TLS is enabled"_s};
+    if (const auto valid = isRemote(properties) ? checkRemoteSettings(properties) : Result<void>();
+        !valid)
+        return valid;
+    if (prefix == "smb://"_L1) // OIE accepts a URL as the move-to directory.
+        return {};
     const auto moves = [&](const char *key) { return properties.value(key).trimmed() == "MOVE"; };
     QByteArrayList folderKeys = {"host"};
     if (moves("afterProcessingAction"))
@@ -109,9 +308,15 @@ Result<void> checkScheme(const PropertyTree &properties)
     return {};
 }
 
+QString folderSummary(const PropertyTree &properties)
+{
+    const QString folder = urlPrefix(properties) + properties.trimmed("host");
+    return isRemote(properties) ? QString::fromUtf8(maskedUrl(folder.toUtf8())) : folder;
+}
+
 QString pathSummary(const PropertyTree &properties, QByteArrayView nameKey)
 {
-    QString folder = properties.trimmed("host");
+    QString folder = folderSummary(properties);
     const QString name = properties.trimmed(nameKey);
     if (!folder.isEmpty() && !name.isEmpty() && !folder.endsWith(u'/'))
         folder += u'/';

@@ -2,28 +2,30 @@
 #pragma once
 
 /// \file
-/// The properties that the File Reader and File Writer share. Remote schemes are described so that
-/// channel files keep their settings, but checkScheme() rejects them.
+/// The properties that the File Reader and File Writer share.
 
-#include "engine/base/result.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/channel/spi/connector_type.h"
 
 namespace millrace {
 
 /// Returns the values of `scheme` that denote a remote server.
 std::vector<QByteArray> remoteSchemes();
 
-/// Returns the spec of `scheme`.
-PropertySpec schemeSpec(const QString &label);
+/// Returns the specs of `scheme` and `<schemeProperties>`.
+std::vector<PropertySpec> schemeSpecs();
 /// Returns the specs of the credentials and the timeout.
 std::vector<PropertySpec> accountSpecs();
 /// Returns the specs of the FTP and WebDAV options.
 std::vector<PropertySpec> protocolSpecs();
 
-/// Fails with Invalid if the scheme is not FILE or a directory in use is a URL.
+/// Adds what the remote schemes need to an otherwise complete descriptor.
+void addRemoteSchemes(ConnectorType &type);
+
+/// Fails with Invalid if the settings do not fit the scheme, or a directory in use is a URL.
 Result<void> checkScheme(const PropertyTree &properties);
 
+/// Returns the folder, as a URL if it is remote.
+QString folderSummary(const PropertyTree &properties);
 /// Returns the folder joined with the file name or pattern in property `nameKey`.
 QString pathSummary(const PropertyTree &properties, QByteArrayView nameKey);
 

@@ -4,13 +4,17 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/connectors/file/file_properties.h"
+#include "engine/connectors/file/local_file.h"
+#include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
+#include "engine/net/files/remote_file_system.h"
 
 #include <QDateTime>
 #include <QFile>
+#include <QScopeGuard>
 #include <QUuid>
 
-#include <cerrno>
 #include <chrono>
 #include <climits>
 #include <set>
@@ -109,40 +113,55 @@ bool isTransient(ErrorCode code)
         || code == ErrorCode::Timeout;
 }
 
-// The bytes of a file, read as they are needed.
-class FileSource final : public ByteSource
+// Remembers a read error, to tell it from the errors of the channel.
+class WatchedSource final : public ByteSource
 {
 public:
-    FileSource(File file, QByteArray path) : m_file(std::move(file)), m_path(std::move(path)) {}
+    explicit WatchedSource(ByteSource &source) : m_source(source) {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
-        const qsizetype length = m_file.read(buffer, size);
-        if (length >= 0)
-            return length;
-        m_error = fileError("cannot read", m_path);
-        return *m_error;
+        Result<qsizetype> length = m_source.read(buffer, size);
+        if (!length)
+            m_error = length.error();
+        return length;
     }
     const std::optional<Error> &error() const { return m_error; }
 
 private:
-    const File m_file;
-    const QByteArray m_path;
+    ByteSource &m_source;
     std::optional<Error> m_error;
 };
 
-// Returns the index of the first file from `index` on that is still ready, or files.size().
-// Refreshes that file's state.
-size_t nextReady(std::vector<FoundFile> &files, size_t index, const ReadyCheck &ready)
+Result<void> renderTexts(const ConnectorContext &context, PropertyTree &element,
+                         TemplateTarget target)
 {
-    for (; index < files.size(); ++index) {
-        const std::optional<FileState> state = stateOf(files[index].path());
-        if (state && ready.passes(*state, now())) {
-            files[index].state = *state;
-            break;
-        }
+    for (PropertyTree &child : element.children) {
+        if (const Result<void> rendered = renderTexts(context, child, target); !rendered)
+            return rendered;
     }
-    return index;
+    const Result<QByteArray> text = context.render(TemplateText(element.text), target);
+    if (!text)
+        return text.error();
+    element.text = *text;
+    return {};
+}
+
+Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QByteArray &address)
+{
+    PropertyTree rendered = context.config().properties;
+    rendered.set("host", address);
+    for (const PropertySpec &spec : joinSpecs({schemeSpecs(), accountSpecs()})) {
+        PropertyTree *element = rendered.find(spec.key);
+        if (!element || spec.use != PropertyUse::Template)
+            continue;
+        if (const Result<void> done = renderTexts(context, *element, targetOf(spec)); !done)
+            return Error{done.error().code, spec.label + u": "_s + done.error().message};
+    }
+    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    return RemoteLocation::from(context, rendered, *tls);
 }
 
 } // namespace
@@ -150,8 +169,8 @@ size_t nextReady(std::vector<FoundFile> &files, size_t index, const ReadyCheck &
 Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properties)
 {
     FileReaderSettings s;
-    if (const auto local = checkScheme(properties); !local)
-        return local.error();
+    if (const auto valid = checkScheme(properties); !valid)
+        return valid.error();
     if (properties.trimmed("host").isEmpty())
         return Error{ErrorCode::Invalid, u"host (the folder) is empty"_s};
     s.folder = templateAt(properties, "host");
@@ -208,9 +227,8 @@ ConnectorType FileReader::descriptor()
     type.mode = ConnectorMode::Source;
     type.propertiesClass = "com.mirth.connect.connectors.file.FileReceiverProperties";
     type.properties = propertySpecs();
-    type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
     type.overriddenSettings = [](const PropertyTree &properties) {
-        std::vector<SettingProblem> problems;
+        std::vector<SettingProblem> problems = remoteSettingWarnings(properties);
         const SourceSettings source = SourceSettings::from(properties);
         const QByteArray action = properties.value("errorResponseAction").trimmed();
         if ((action == "MOVE" || action == "DELETE") && source.responseVariable == "None"_L1) {
@@ -227,10 +245,13 @@ ConnectorType FileReader::descriptor()
         return pathSummary(properties, "fileFilter");
     };
     type.externalResources = externalResources;
-    type.sourceMapKeys = QStringList{u"originalFilename"_s, u"fileDirectory"_s, u"fileSize"_s,
-                                     u"fileLastModified"_s, u"pollId"_s,        u"pollSequenceId"_s,
-                                     u"pollComplete"_s};
+    type.sourceMapKeys = QStringList{
+        u"originalFilename"_s, u"fileDirectory"_s,  u"fileSize"_s,
+        u"fileLastModified"_s, u"pollId"_s,         u"pollSequenceId"_s,
+        u"pollComplete"_s,     u"s3BucketName"_s,   u"s3Key"_s,
+        u"s3ETag"_s,           u"s3StorageClass"_s, u"s3Metadata"_s};
     type.createSource = create;
+    addRemoteSchemes(type);
     return type;
 }
 
@@ -241,14 +262,14 @@ std::vector<PropertySpec> FileReader::propertySpecs()
                                                  {move, SpecText::tr("Move")},
                                                  {"DELETE", SpecText::tr("Delete")}};
     const std::vector<PropertySpec> where = {
-        schemeSpec(SpecText::tr("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
          .label = SpecText::tr("Directory"),
          .help = SpecText::tr("The directory to read files from."),
          .use = PropertyUse::Template,
-         .validate = notEmpty},
+         .validate = notEmpty,
+         .protocolKey = "scheme"},
         {.key = "fileFilter",
          .defaultValue = "*",
          .label = SpecText::tr("Filename filter pattern"),
@@ -382,8 +403,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .group = PropertyGroup::Content},
         charsetSpec(),
     };
-    return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), where, accountSpecs(),
-                      protocolSpecs(), own});
+    return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), schemeSpecs(), where,
+                      accountSpecs(), protocolSpecs(), own});
 }
 
 std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &properties)
@@ -400,7 +421,10 @@ std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &
             add(ExternalResource::Kind::MovesFiles,
                 properties.trimmed(folderKey).isEmpty() ? "host" : folderKey);
     };
-    add(ExternalResource::Kind::ReadsFolder, "host");
+    if (isRemote(properties))
+        resources.push_back(remoteResource(properties));
+    else
+        add(ExternalResource::Kind::ReadsFolder, "host");
     addAction("afterProcessingAction", "moveToDirectory");
     addAction("errorReadingAction", "errorMoveToDirectory");
     addAction("errorResponseAction", "errorMoveToDirectory");
@@ -430,53 +454,110 @@ FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
       m_charset(std::move(charset))
 {}
 
+QString FileReader::endpoint() const
+{
+    return folderSummary(properties());
+}
+
 Result<void> FileReader::poll(const std::stop_token &stop)
 {
-    const Result<QByteArray> directory = context().render(m_settings.folder,
-                                                          TemplateTarget::Folder);
+    const auto disconnect = qScopeGuard([this] { m_files.reset(); });
+    const Result<QByteArray> folder = openFolder();
     const Result<QByteArray> pattern = context().render(m_settings.filter, TemplateTarget::Line);
-    if (!directory || !pattern)
-        return directory ? pattern.error() : directory.error();
-    const QByteArray folder = withoutSlash(directory->trimmed());
+    if (!folder || !pattern)
+        return folder ? pattern.error() : folder.error();
     const auto filter = nameFilter(QString::fromUtf8(*pattern), m_settings.filterIsExpression);
     if (!filter)
         return filter.error();
-    auto files = listFiles(folder, *filter, m_settings.listing, now(), stop);
+    m_files->setStopToken(stop);
+    auto files = listFiles(*m_files, *folder, *filter, m_settings.listing, now());
     if (!files)
         return files.error();
     forgetLeftoversBut(*files);
+    // A mere stop must not come between a message and its move, or the file would be read again.
+    m_files->setStopToken(context().haltToken());
+    return processAll(*files, stop);
+}
 
+Result<QByteArray> FileReader::openFolder()
+{
+    const bool isLocal = !isRemote(properties());
+    const Result<QByteArray> directory = context().render(
+        m_settings.folder, isLocal ? TemplateTarget::Folder : TemplateTarget::RemoteFolder);
+    if (!directory)
+        return directory;
+    if (isLocal) {
+        m_files = std::make_unique<LocalFileSystem>();
+        return withoutSlash(directory->trimmed());
+    }
+    const Result<RemoteLocation> location = renderLocation(context(), *directory);
+    if (!location)
+        return location.error();
+    m_remote = *location;
+    m_files = RemoteFileSystem::create(location->server);
+    return location->folder;
+}
+
+// Returns the index of the first file from `index` on that is still ready, or files.size().
+// Refreshes that file's state.
+Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index)
+{
+    for (; index < files.size(); ++index) {
+        FoundFile &file = files[index];
+        const Result<FileEntry> entry = m_files->entryAt(file.path());
+        if (!entry && m_files->isOutage(entry.error()))
+            return entry.error();
+        if (!entry && entry.error().code != ErrorCode::NotFound)
+            failed(file, entry.error().message);
+        if (entry && !entry->isFolder && m_settings.listing.ready.passes(entry->state, now())) {
+            file.state = entry->state;
+            file.variables.insert(entry->variables);
+            break;
+        }
+    }
+    return index;
+}
+
+Result<void> FileReader::checkPath(const QByteArray &path) const
+{
+    return m_remote ? Result<void>() : context().limits().checkPath(path);
+}
+
+Result<void> FileReader::processAll(std::vector<FoundFile> &files, const std::stop_token &stop)
+{
     const QString pollId = QString::number(
         std::chrono::steady_clock::now().time_since_epoch().count());
     qint32 sequence = 0;
-    size_t next = nextReady(*files, 0, m_settings.listing.ready);
-    while (next < files->size() && !stop.stop_requested()) {
+    Result<size_t> next = nextReady(files, 0);
+    while (next && *next < files.size() && !stop.stop_requested()) {
         receiving();
-        const FoundFile &file = (*files)[next];
-        next = nextReady(*files, next + 1, m_settings.listing.ready);
+        const FoundFile file = std::move(files[*next]);
+        next = nextReady(files, *next + 1);
+        const QByteArray directory = m_remote ? m_remote->shown(file.folder) : file.folder;
         ValueMap sourceMap = {{u"originalFilename"_s, QString::fromUtf8(file.name)},
-                              {u"fileDirectory"_s, QString::fromUtf8(file.folder)},
+                              {u"fileDirectory"_s, QString::fromUtf8(directory)},
                               {u"fileSize"_s, file.state.size},
                               {u"fileLastModified"_s, file.state.modifiedMillis()},
                               {u"pollId"_s, pollId},
                               {u"pollSequenceId"_s, ++sequence}};
-        if (next == files->size())
+        sourceMap.insert(file.variables);
+        if (next && *next == files.size())
             sourceMap.insert(u"pollComplete"_s, true);
         if (const auto processed = process(file, sourceMap); !processed)
             return processed;
     }
-    return {};
+    return next ? Result<void>() : next.error();
 }
 
-// Fails if the channel cannot accept messages now, which ends the poll.
+// Fails if the channel or the server is unavailable, which ends the poll.
 Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMap)
 {
-    if (const Result<void> allowed = context().limits().checkPath(file.path()); !allowed) {
+    if (const Result<void> allowed = checkPath(file.path()); !allowed) {
         failed(file, allowed.error().message);
         return {}; // The error action would move or delete it.
     }
     const bool isBatch = context().splitting() != Splitting::Off;
-    const QString inputId = isBatch ? fingerprintOf(file.path()) : QString();
+    const QString inputId = isBatch ? m_files->fingerprint(file.path(), file.state) : QString();
     const auto leftover = m_leftovers.extract(file.path());
     if (leftover && leftover.mapped().state == file.state) {
         applyAction(file, *leftover.mapped().how, leftover.mapped().sourceMap);
@@ -522,10 +603,10 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
                                                             const ValueMap &sourceMap,
                                                             const QString &inputId)
 {
-    Result<File> opened = File::openForReading(file.path());
+    const auto opened = m_files->open(file.path(), file.state);
     if (!opened)
         return unreadable(file, opened.error());
-    FileSource bytes(std::move(opened).value(), file.path());
+    WatchedSource bytes(**opened);
     Utf8Source text(bytes, m_charset);
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
@@ -551,12 +632,16 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     return &m_settings.afterProcessing;
 }
 
-const AfterProcessingAction *FileReader::unreadable(const FoundFile &file, const Error &error)
+Result<const AfterProcessingAction *> FileReader::unreadable(const FoundFile &file,
+                                                             const Error &error)
 {
+    if (m_files->isOutage(error))
+        return error;
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
-        Log::info(
-            logger, u"A file is left for the next poll"_s,
-            {{"channel", context().channelName()}, Log::confidential("reason", error.message)});
+        Log::info(logger, u"A file is left for the next poll"_s,
+                  {{"channel", context().channelName()},
+                   Log::confidential("reason", error.message),
+                   Log::confidential("file", QFile::decodeName(file.path()))});
         return nullptr;
     }
     failed(file, error.message);
@@ -575,28 +660,11 @@ Result<const AfterProcessingAction *> FileReader::refused(const FoundFile &file,
 Result<QByteArray> FileReader::read(const FoundFile &file) const
 {
     const QByteArray path = file.path();
-    const Result<File> opened = File::openForReading(path);
-    if (!opened)
-        return opened.error();
     if (file.state.size > largestMessage)
         return Error{ErrorCode::Invalid,
                      u"%1 has %2 bytes, too many for one message"_s.arg(QFile::decodeName(path))
                          .arg(file.state.size)};
-    QByteArray content(file.state.size + 1, Qt::Uninitialized); // One extra byte detects growth.
-    qsizetype length = 0;
-    while (length < content.size()) {
-        const qsizetype count = opened->read(content.data() + length, content.size() - length);
-        if (count < 0)
-            return fileError("cannot read", path);
-        if (count == 0)
-            break;
-        length += count;
-    }
-    if (length != file.state.size || stateOf(*opened) != file.state)
-        return Error{ErrorCode::Busy,
-                     QFile::decodeName(path) + u" was changed while it was read"_s};
-    content.truncate(length);
-    return content;
+    return m_files->read(path, file.state);
 }
 
 void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction &how,
@@ -605,14 +673,19 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     if (how.action == FileAction::None)
         return;
     const QByteArray path = file.path();
-    if (stateOf(path) != file.state) {
+    const Result<FileEntry> current = m_files->entryAt(path);
+    if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {
         Log::info(logger, u"A file was changed after it was read, and is left for the next poll"_s,
                   {{"channel", context().channelName()},
                    Log::confidential("file", QFile::decodeName(path))});
         return;
     }
-    const Result<void> done = how.action == FileAction::Delete ? deleteFile(path)
-                                                               : move(file, how, sourceMap);
+    Result<void> done;
+    if (!current)
+        done = current.error();
+    else
+        done = how.action == FileAction::Delete ? m_files->remove(path)
+                                                : move(file, how, sourceMap);
     if (done)
         return;
     failed(file,
@@ -629,14 +702,20 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     if (!folder)
         return folder.error();
     FoundFile target = file;
-    if (!folder->trimmed().isEmpty())
-        target.folder = withoutSlash(folder->trimmed());
+    if (!folder->trimmed().isEmpty()) {
+        Result<QByteArray> resolved = withoutSlash(folder->trimmed());
+        if (m_remote)
+            resolved = m_remote->resolve(file.folder, *resolved);
+        if (!resolved)
+            return resolved.error();
+        target.folder = *resolved;
+    }
     if (name && !name->trimmed().isEmpty())
         target.name = name->trimmed();
-    if (const Result<void> allowed = context().limits().checkPath(target.path()); !allowed)
+    if (const Result<void> allowed = checkPath(target.path()); !allowed)
         return allowed;
     if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)
-        return moveFile(file.path(), target.path());
+        return m_files->move(file.path(), target.path());
 
     // Retrying cannot help, and a file that stays is delivered again after a restart.
     Log::warning(logger, u"The move-to name of a file is too long or not allowed"_s,
@@ -647,7 +726,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     constexpr qsizetype keptCharacters = 64;
     target.name = QString::fromUtf8(file.name).left(keptCharacters).toUtf8() + '.'
         + QUuid::createUuid().toByteArray(QUuid::Id128);
-    return moveFile(file.path(), target.path());
+    return m_files->move(file.path(), target.path());
 }
 
 void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)

@@ -4,6 +4,7 @@
 #include "engine/channel/spi/connector_type.h"
 #include "engine/channel/spi/polling_source.h"
 #include "engine/connectors/file/file_listing.h"
+#include "engine/connectors/file/remote_location.h"
 #include "engine/text/charset.h"
 
 #include <map>
@@ -37,14 +38,14 @@ struct FileReaderSettings
     static Result<FileReaderSettings> from(const PropertyTree &properties);
 };
 
-/// The File Reader source. Polls a local folder, dispatches each file, and then moves, deletes or
+/// The File Reader source. Polls a folder, dispatches each file, and then moves, deletes or
 /// leaves it. With Process Batch, files are split while being read, and an interrupted file resumes
 /// after its last accepted message.
 ///
 /// A file is moved or deleted only after its message is stored and its output synced, so a crash
 /// can duplicate a message but not lose it. A file is left for the next poll if it changed during
 /// processing or the channel cannot accept it now. An unreadable file is reported and gets the
-/// Error Reading Action.
+/// Error Reading Action. An outage of a server is not the file's fault, and ends the poll.
 class FileReader : public PollingSource
 {
 public:
@@ -55,7 +56,7 @@ public:
                Charset charset);
     ~FileReader() override { stop(); }
 
-    QString endpoint() const override { return properties().trimmed("host"); }
+    QString endpoint() const override;
 
 protected:
     Result<void> poll(const std::stop_token &stop) override;
@@ -73,6 +74,11 @@ private:
         ValueMap sourceMap;
     };
 
+    /// Sets m_files and m_remote, and returns the folder to read.
+    Result<QByteArray> openFolder();
+    Result<void> processAll(std::vector<FoundFile> &files, const std::stop_token &stop);
+    Result<size_t> nextReady(std::vector<FoundFile> &files, size_t index);
+    Result<void> checkPath(const QByteArray &path) const;
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
     Result<const AfterProcessingAction *> takeWhole(const FoundFile &file,
@@ -80,7 +86,7 @@ private:
     Result<const AfterProcessingAction *> takeBatch(const FoundFile &file,
                                                     const ValueMap &sourceMap,
                                                     const QString &inputId);
-    const AfterProcessingAction *unreadable(const FoundFile &file, const Error &error);
+    Result<const AfterProcessingAction *> unreadable(const FoundFile &file, const Error &error);
     Result<const AfterProcessingAction *> refused(const FoundFile &file, const Error &error);
     Result<QByteArray> read(const FoundFile &file) const;
     void applyAction(const FoundFile &file, const AfterProcessingAction &how,
@@ -92,6 +98,8 @@ private:
 
     const FileReaderSettings m_settings;
     const Charset m_charset;
+    std::unique_ptr<FileSystem> m_files; ///< Set only during a poll.
+    std::optional<RemoteLocation> m_remote; ///< Of the current poll, unless it is local.
     std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.
 };
 

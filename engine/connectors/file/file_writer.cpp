@@ -6,8 +6,11 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
+#include "engine/connectors/file/remote_location.h"
+#include "engine/connectors/file/remote_writer.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_properties.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -138,9 +141,8 @@ ConnectorType FileWriter::descriptor()
     type.mode = ConnectorMode::Destination;
     type.propertiesClass = "com.mirth.connect.connectors.file.FileDispatcherProperties";
     type.properties = propertySpecs();
-    type.otherSettings.opaque({"schemeProperties"}); // Only remote schemes use them.
     type.overriddenSettings = [](const PropertyTree &properties) {
-        std::vector<SettingProblem> problems;
+        std::vector<SettingProblem> problems = remoteSettingWarnings(properties);
         if (properties.flag("outputAppend", true)
             && (properties.flag("temporary", false) || properties.flag("errorOnExists", false))) {
             problems.push_back({ProblemSeverity::Warning, "outputAppend",
@@ -158,20 +160,21 @@ ConnectorType FileWriter::descriptor()
     type.expectsPayload = true;
     type.externalResources = externalResources;
     type.createDestination = create;
+    addRemoteSchemes(type);
     return type;
 }
 
 std::vector<PropertySpec> FileWriter::propertySpecs()
 {
     const std::vector<PropertySpec> where = {
-        schemeSpec(SpecText::tr("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
          .label = SpecText::tr("Directory"),
          .help = SpecText::tr("Missing directories are created."),
          .use = PropertyUse::Template,
-         .validate = notEmpty},
+         .validate = notEmpty,
+         .protocolKey = "scheme"},
         {.key = "outputPattern",
          .defaultValue = "",
          .label = SpecText::tr("File name"),
@@ -232,12 +235,14 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .use = PropertyUse::Template,
          .target = TemplateTarget::Content},
     };
-    return joinSpecs(
-        {destinationConnectorSpecs(), where, accountSpecs(), connection, protocolSpecs(), own});
+    return joinSpecs({destinationConnectorSpecs(), schemeSpecs(), where, accountSpecs(), connection,
+                      protocolSpecs(), own});
 }
 
 std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &properties)
 {
+    if (isRemote(properties))
+        return {remoteResource(properties)};
     return {{.kind = ExternalResource::Kind::WritesFolder,
              .key = "host",
              .target = fixedText(properties, "host")}};
@@ -245,8 +250,8 @@ std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &
 
 Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContext &context)
 {
-    if (const auto local = checkScheme(context.config().properties); !local)
-        return local.error();
+    if (const auto valid = checkScheme(context.config().properties); !valid)
+        return valid.error();
     Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
@@ -255,18 +260,38 @@ Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContex
 }
 
 FileWriter::FileWriter(ConnectorContext &context, Charset charset)
-    : DestinationConnector(context), m_charset(std::move(charset))
+    : DestinationConnector(context), m_charset(std::move(charset)),
+      m_urlPrefix(urlPrefix(context.config().properties))
 {}
 
 FileWriter::~FileWriter() = default;
 
+QString FileWriter::endpoint() const
+{
+    return folderSummary(properties());
+}
+
+Result<void> FileWriter::start()
+{
+    if (m_urlPrefix.isEmpty())
+        return {};
+    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    const std::lock_guard lock(m_mutex);
+    m_remote = std::make_shared<RemoteWriter>(context(), *tls);
+    return {};
+}
+
 void FileWriter::stop()
 {
+    std::shared_ptr<RemoteWriter> closing;
     const std::lock_guard lock(m_mutex);
+    closing.swap(m_remote);
     m_last.reset();
 }
 
-Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
+Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
 {
     const QString transport = u"File Writer"_s;
     const QString folder = message.properties->string("host").trimmed();
@@ -289,21 +314,44 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
                                                            : folder + QLatin1Char('/') + name;
+    const Result<void> written = m_urlPrefix.isEmpty() ? writeLocally(message, path, content)
+                                                       : writeRemotely(message, content, stop);
+    if (!written)
+        return sendFailure(written.error().code == ErrorCode::Invalid ? MessageStatus::Error
+                                                                      : MessageStatus::Queued,
+                           transport, u"Error writing file"_s, written.error().message);
+    Response response;
+    response.statusMessage = u"File successfully written: "_s + m_urlPrefix + path;
+    return response;
+}
+
+Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const QByteArray &content,
+                                       const std::stop_token &stop)
+{
+    std::unique_lock lock(m_mutex);
+    const std::shared_ptr<RemoteWriter> remote = m_remote;
+    lock.unlock();
+    if (!remote)
+        return Error{ErrorCode::Stopped, u"the connector is stopped"_s};
+    return remote->write(message, content, stop);
+}
+
+Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QString &path,
+                                      const QByteArray &content)
+{
     Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
     if (allowed && message.properties->flag("temporary", false))
         allowed = context().limits().checkPath(QFile::encodeName(path + u".tmp"_s));
     if (!allowed)
-        return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
-                           allowed.error().message);
-    const Result<void> written = write(QFile::encodeName(path), content, *message.properties,
+        return Error{ErrorCode::Invalid, allowed.error().message};
+    const PropertyTree &settings = *message.properties;
+    const Result<void> written = write(QFile::encodeName(path), content, settings,
                                        message.durability);
-    if (!written)
-        return sendFailure(isUnusableName(folder, name) ? MessageStatus::Error
-                                                        : MessageStatus::Queued,
-                           transport, u"Error writing file"_s, written.error().message);
-    Response response;
-    response.statusMessage = u"File successfully written: "_s + path;
-    return response;
+    if (written)
+        return {};
+    const bool isFinal = isUnusableName(settings.trimmed("host"),
+                                        settings.trimmed("outputPattern"));
+    return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 
 Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content,

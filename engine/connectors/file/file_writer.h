@@ -9,10 +9,12 @@
 
 namespace millrace {
 
-/// The File Writer destination. Writes or appends each message to a local file, creating missing
+class RemoteWriter;
+
+/// The File Writer destination. Writes or appends each message to a file, creating missing
 /// folders. An I/O error fails the send as QUEUED, and an unusable name or invalid Base64 as ERROR.
 ///
-/// If the message requires it, the file and its folder are synced before send() returns.
+/// If the message requires it, a local file and its folder are synced before send() returns.
 ///
 /// send() is thread-safe, and appends do not interleave. The last file appended to stays open and
 /// is reopened if it is removed or rotated.
@@ -25,9 +27,10 @@ public:
     FileWriter(ConnectorContext &context, Charset charset);
     ~FileWriter() override;
 
+    Result<void> start() override;
     void stop() override;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
-    QString endpoint() const override { return properties().trimmed("host"); }
+    QString endpoint() const override;
 
 private:
     static std::vector<PropertySpec> propertySpecs();
@@ -36,14 +39,21 @@ private:
 
     class OpenFile;
 
+    /// Fails with Invalid if retrying cannot help.
+    Result<void> writeLocally(const OutgoingMessage &message, const QString &path,
+                              const QByteArray &content);
+    Result<void> writeRemotely(const OutgoingMessage &message, const QByteArray &content,
+                               const std::stop_token &stop);
     Result<void> write(const QByteArray &path, const QByteArray &content,
                        const PropertyTree &settings, Durability durability);
     Result<void> append(const QByteArray &path, const QByteArray &content, Durability durability);
 
     const Charset m_charset;
+    const QString m_urlPrefix; ///< Empty for local files.
 
     std::mutex m_mutex;
     std::shared_ptr<OpenFile> m_last; ///< The last file appended to. Guarded by m_mutex.
+    std::shared_ptr<RemoteWriter> m_remote; ///< Null unless started. Guarded by m_mutex.
     std::mutex m_replaceMutex; ///< Keeps two sends from sharing a temporary file.
 };
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/net/files/file_system.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -25,29 +26,19 @@ namespace {
 
 constexpr mode_t newFileMode = 0666; // Reduced by the umask.
 
-QByteArray folderOf(const QByteArray &path)
-{
-    const qsizetype slash = path.lastIndexOf('/');
-    return slash < 0 ? QByteArray(".") : slash == 0 ? QByteArray("/") : path.left(slash);
-}
-
 Result<void> createFolderOf(const QByteArray &path)
 {
     if (looksLikeUrl(path))
         return Error{ErrorCode::Invalid, u"the directory is a URL, but it must be a path"_s};
-    return createFolders(QFile::decodeName(folderOf(path)), FileAccess::Default);
-}
-
-QByteArray nameOf(const QByteArray &path)
-{
-    return path.mid(path.lastIndexOf('/') + 1);
+    return createFolders(QFile::decodeName(parentPath(path)), FileAccess::Default);
 }
 
 bool isSameName(const QByteArray &one, const QByteArray &other)
 {
     struct stat a = {}, b = {};
-    return nameOf(one) == nameOf(other) && ::stat(folderOf(one).constData(), &a) == 0
-        && ::stat(folderOf(other).constData(), &b) == 0 && a.st_dev == b.st_dev
+    return lastPathSegment(one) == lastPathSegment(other)
+        && ::stat(parentPath(one).constData(), &a) == 0
+        && ::stat(parentPath(other).constData(), &b) == 0 && a.st_dev == b.st_dev
         && a.st_ino == b.st_ino;
 }
 
@@ -70,10 +61,10 @@ Result<void> copyContent(const File &from, const QByteArray &fromPath, const Fil
 // file, the new one, or both.
 Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
 {
-    QByteArray stem = nameOf(to);
+    QByteArray stem = lastPathSegment(to);
     if (stem.size() + qsizetype(qstrlen("..part")) > NAME_MAX)
         stem = QCryptographicHash::hash(stem, QCryptographicHash::Sha256).toHex();
-    const QByteArray part = folderOf(to) + "/." + stem + ".part";
+    const QByteArray part = parentPath(to) + "/." + stem + ".part";
     const Result<File> source = File::openForReading(from);
     if (!source)
         return source.error();
@@ -191,43 +182,6 @@ qsizetype File::read(char *buffer, qsizetype size) const
         if (count >= 0 || errno != EINTR)
             return count;
     }
-}
-
-FileState stateFrom(const struct stat &status)
-{
-    return {status.st_dev, status.st_ino, status.st_size,
-            status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec};
-}
-
-std::optional<FileState> stateOf(const QByteArray &path)
-{
-    struct stat status = {};
-    if (::stat(path.constData(), &status) != 0 || !S_ISREG(status.st_mode))
-        return std::nullopt;
-    return stateFrom(status);
-}
-
-std::optional<FileState> stateOf(const File &file)
-{
-    struct stat status = {};
-    if (fstat(file.fd(), &status) != 0 || !S_ISREG(status.st_mode))
-        return std::nullopt;
-    return stateFrom(status);
-}
-
-// The device number is left out because it can change at a reboot.
-QString fingerprintOf(const QByteArray &path)
-{
-    struct stat status = {};
-    if (::stat(path.constData(), &status) != 0)
-        return {};
-    QByteArray identity = path;
-    for (const qint64 number :
-         {qint64(status.st_ino), qint64(status.st_size), stateFrom(status).modified,
-          qint64(status.st_ctim.tv_sec), qint64(status.st_ctim.tv_nsec)})
-        identity += ' ' + QByteArray::number(number);
-    return QString::fromLatin1(
-        QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex());
 }
 
 Result<void> moveFile(const QByteArray &from, const QByteArray &to)

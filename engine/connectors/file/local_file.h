@@ -5,15 +5,11 @@
 /// POSIX file operations for the file connectors. Paths are in the file system's encoding. The
 /// functions can be called from any thread.
 
-#include "engine/base/ids.h"
 #include "engine/base/result.h"
 
 #include <QByteArray>
 
-#include <optional>
 #include <utility>
-
-#include <sys/stat.h>
 
 namespace millrace {
 
@@ -48,26 +44,6 @@ public:
 private:
     int m_fd;
 };
-
-/// The identity, size and modification time of a file, compared to detect changes.
-struct FileState
-{
-    dev_t device = 0;
-    ino_t inode = 0;
-    qint64 size = 0;
-    qint64 modified = 0; ///< Nanoseconds since the epoch.
-
-    Timestamp modifiedMillis() const { return modified / 1'000'000; }
-    bool operator==(const FileState &) const = default;
-};
-
-FileState stateFrom(const struct stat &status);
-/// Returns the state of a regular file, following links, or nothing if there is none.
-std::optional<FileState> stateOf(const QByteArray &path);
-std::optional<FileState> stateOf(const File &file);
-/// Returns 64 characters that identify this version of a file across restarts, or an empty string
-/// if there is no such file. A copy gets another value, even with the same name and times.
-QString fingerprintOf(const QByteArray &path);
 
 /// Moves a file durably, creating missing folders and replacing an existing target. Across file
 /// systems, the copy is synced before the original is deleted. Moving a file onto itself does

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/file/local_file_system.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/file/local_file.h"
+
+#include <QCryptographicHash>
+#include <QFile>
+
+#include <cerrno>
+
+#include <dirent.h>
+#include <sys/stat.h>
+
+namespace millrace {
+
+namespace {
+
+FileState stateFrom(const struct stat &status)
+{
+    return {status.st_size, status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec,
+            QByteArray::number(quint64(status.st_dev)) + ':'
+                + QByteArray::number(quint64(status.st_ino))};
+}
+
+bool isFileOrFolder(const struct stat &status)
+{
+    return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode);
+}
+
+class FileSource final : public ByteSource
+{
+public:
+    FileSource(File file, QByteArray path) : m_file(std::move(file)), m_path(std::move(path)) {}
+
+    Result<qsizetype> read(char *buffer, qsizetype size) override
+    {
+        const qsizetype length = m_file.read(buffer, size);
+        if (length < 0)
+            return fileError("cannot read", m_path);
+        return length;
+    }
+
+private:
+    const File m_file;
+    const QByteArray m_path;
+};
+
+} // namespace
+
+// Entries that disappear meanwhile are skipped.
+Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
+{
+    const std::unique_ptr<DIR, int (*)(DIR *)> directory(opendir(folder.constData()), closedir);
+    if (!directory)
+        return fileError("cannot list", folder);
+    std::vector<FileEntry> entries;
+    errno = 0;
+    while (const struct dirent *found = readdir(directory.get())) {
+        if (stopToken().stop_requested())
+            return Error{ErrorCode::Stopped, u"the channel is stopping"_s};
+        const QByteArray name = found->d_name;
+        struct stat status = {};
+        if (name != "." && name != ".."
+            && fstatat(dirfd(directory.get()), found->d_name, &status, 0) == 0
+            && isFileOrFolder(status))
+            entries.push_back({name, S_ISDIR(status.st_mode), stateFrom(status)});
+        errno = 0;
+    }
+    if (errno != 0)
+        return fileError("cannot list", folder);
+    return entries;
+}
+
+QByteArray LocalFileSystem::folderIdentity(const QByteArray &folder)
+{
+    const Result<FileEntry> entry = entryAt(folder);
+    return entry ? entry->state.identity : folder;
+}
+
+Result<FileEntry> LocalFileSystem::entryAt(const QByteArray &path)
+{
+    struct stat status = {};
+    if (::stat(path.constData(), &status) != 0 || !isFileOrFolder(status))
+        return Error{ErrorCode::NotFound, u"there is no file "_s + QFile::decodeName(path)};
+    return FileEntry{.isFolder = S_ISDIR(status.st_mode), .state = stateFrom(status)};
+}
+
+// The device number is left out because it can change at a reboot.
+QString LocalFileSystem::fingerprint(const QByteArray &path, const FileState &) const
+{
+    struct stat status = {};
+    if (::stat(path.constData(), &status) != 0)
+        return {};
+    QByteArray identity = path;
+    for (const qint64 number :
+         {qint64(status.st_ino), qint64(status.st_size), stateFrom(status).modified,
+          qint64(status.st_ctim.tv_sec), qint64(status.st_ctim.tv_nsec)})
+        identity += ' ' + QByteArray::number(number);
+    return QString::fromLatin1(
+        QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex());
+}
+
+Result<QByteArray> LocalFileSystem::read(const QByteArray &path, const FileState &state)
+{
+    const Result<File> opened = File::openForReading(path);
+    if (!opened)
+        return opened.error();
+    QByteArray content(state.size + 1, Qt::Uninitialized); // One extra byte detects growth.
+    qsizetype length = 0;
+    while (length < content.size()) {
+        const qsizetype count = opened->read(content.data() + length, content.size() - length);
+        if (count < 0)
+            return fileError("cannot read", path);
+        if (count == 0)
+            break;
+        length += count;
+    }
+    struct stat status = {};
+    if (length != state.size || fstat(opened->fd(), &status) != 0 || stateFrom(status) != state)
+        return Error{ErrorCode::Busy,
+                     QFile::decodeName(path) + u" was changed while it was read"_s};
+    content.truncate(length);
+    return content;
+}
+
+Result<std::unique_ptr<ByteSource>> LocalFileSystem::open(const QByteArray &path, const FileState &)
+{
+    Result<File> opened = File::openForReading(path);
+    if (!opened)
+        return opened.error();
+    return std::unique_ptr<ByteSource>(
+        std::make_unique<FileSource>(std::move(opened).value(), path));
+}
+
+Result<void> LocalFileSystem::move(const QByteArray &from, const QByteArray &to)
+{
+    return moveFile(from, to);
+}
+
+Result<void> LocalFileSystem::remove(const QByteArray &path)
+{
+    return deleteFile(path);
+}
+
+} // namespace millrace

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector.h"
+#include "engine/net/files/remote_file_system.h"
+
+#include <array>
+#include <list>
+#include <mutex>
+#include <thread>
+
+namespace millrace {
+
+/// Writes the files of a running File Writer to servers, and keeps its idle connections.
+/// Thread-safe.
+class RemoteWriter
+{
+public:
+    /// `context` must outlive this object.
+    RemoteWriter(const ConnectorContext &context, SharedTls tls);
+
+    /// Writes `content` where the properties of `message` say. Fails with Invalid if retrying
+    /// cannot help, and otherwise with Io.
+    Result<void> write(const OutgoingMessage &message, const QByteArray &content,
+                       const std::stop_token &stop);
+
+private:
+    using Clock = std::chrono::steady_clock;
+    struct Idle
+    {
+        std::unique_ptr<RemoteFileSystem> files;
+        Clock::time_point since;
+    };
+
+    std::unique_ptr<RemoteFileSystem> take(const FileServer &server);
+    void put(std::unique_ptr<RemoteFileSystem> files);
+    void closeIdleSince(Clock::time_point time);
+
+    const ConnectorContext &m_context;
+    const SharedTls m_tls;
+    const bool m_keepsConnections;
+    /// By the hash of the path. Servers do not keep simultaneous appends apart.
+    std::array<std::mutex, 64> m_pathLocks;
+    std::mutex m_mutex;
+    std::list<Idle> m_idle; ///< Oldest first. Guarded by m_mutex.
+    std::jthread m_closer;
+};
+
+} // namespace millrace

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "engine/base/side_thread.h"
+#include "engine/net/curl_session.h"
+#include "engine/net/files/remote_file_system.h"
+
+#include <QDateTime>
+#include <QHash>
+#include <QTimeZone>
+
+namespace millrace {
+
+namespace {
+
+// Parses YYYYMMDDHHMMSS[.sss] (RFC 3659, section 2.3).
+std::optional<Timestamp> ftpTime(const QByteArray &text)
+{
+    const auto at = [&text](int offset, int size) { return text.mid(offset, size).toInt(); };
+    const QDateTime time(QDate(at(0, 4), at(4, 2), at(6, 2)), QTime(at(8, 2), at(10, 2), at(12, 2)),
+                         QTimeZone::utc());
+    if (!time.isValid())
+        return std::nullopt;
+    return time.toMSecsSinceEpoch() + text.mid(15).leftJustified(3, '0', true).toInt();
+}
+
+// One request to libcurl, and what the server answered.
+struct FtpExchange
+{
+    QByteArray path = "/"; // A trailing slash makes it a folder.
+    QByteArrayList commands = {}; // Sent first. After '*', a command may be refused.
+    std::function<void(CurlTransfer &)> prepare = {}; // If null, no data is transferred.
+    qint64 maxBytes = 0; // Receiving ends once there are more.
+    QByteArrayView unsent = {};
+
+    QByteArray received = {};
+    QHash<QByteArray, QByteArray> replies = {}; // The last line for each verb.
+    QByteArray verb = {};
+    CurlTransfer *transfer = nullptr;
+
+    int status(const char *command) const { return replies.value(command).left(3).toInt(); }
+    QByteArray answer(const char *command) const { return replies.value(command).mid(4).trimmed(); }
+
+    static size_t onReceive(char *data, size_t, size_t size, void *target)
+    {
+        auto &self = *static_cast<FtpExchange *>(target);
+        const auto append = [&] { self.received.append(data, qsizetype(size)); };
+        return self.transfer->runGuarded(append) && self.received.size() <= self.maxBytes ? size
+                                                                                          : 0;
+    }
+
+    static size_t onSend(char *buffer, size_t, size_t size, void *target)
+    {
+        QByteArrayView &rest = static_cast<FtpExchange *>(target)->unsent;
+        const qsizetype length = std::min(rest.size(), qsizetype(size));
+        std::copy_n(rest.data(), length, buffer);
+        rest = rest.sliced(length);
+        return size_t(length);
+    }
+
+    // Only libcurl's trace tells which command a reply belongs to.
+    static int onTrace(CURL *, curl_infotype type, char *data, size_t size, void *target)
+    {
+        if (type != CURLINFO_HEADER_OUT && type != CURLINFO_HEADER_IN)
+            return 0;
+        auto &self = *static_cast<FtpExchange *>(target);
+        self.transfer->noteActivity();
+        self.transfer->runGuarded([&] {
+            const QByteArray line(data, qsizetype(size));
+            if (type == CURLINFO_HEADER_OUT)
+                self.verb = line.left(4).trimmed();
+            else
+                self.replies.insert(self.verb, line);
+        });
+        return 0;
+    }
+};
+
+// All paths are absolute, so nothing depends on the working directory of a reused connection.
+class FtpFileSystem final : public RemoteFileSystem
+{
+public:
+    FtpFileSystem(const FileServer &fileServer, FtpOptions options)
+        : RemoteFileSystem(fileServer), m_options(std::move(options))
+    {}
+
+    ~FtpFileSystem() override
+    {
+        SideThread thread(u"FTP Logout"_s); // libcurl waits for the reply to QUIT.
+        disconnectOn(thread, [session = m_session] { session->reset(); });
+    }
+
+    Result<void> checkPath(const QByteArray &path) const override
+    {
+        if (std::ranges::any_of(path, [](char c) { return uchar(c) < ' '; }))
+            return Error{ErrorCode::Invalid, u"FTP does not allow control characters"_s};
+        return {};
+    }
+
+    // Folders have no size, and so are not found.
+    Result<FileEntry> entryAt(const QByteArray &path) override
+    {
+        FtpExchange exchange{.commands = {"TYPE I", "*SIZE " + path, "*MDTM " + path}};
+        if (const Result<void> done = perform(exchange); !done)
+            return done.error();
+        if (exchange.status("SIZE") == 550 || exchange.status("MDTM") == 550)
+            return Error{ErrorCode::NotFound, u"No such file or directory"_s};
+        const std::optional<Timestamp> time = ftpTime(exchange.answer("MDTM"));
+        if (exchange.status("SIZE") != 213 || !time) {
+            return Error{
+                ErrorCode::Io,
+                u"the server answered SIZE with %1 and MDTM with %2"_s.arg(exchange.status("SIZE"))
+                    .arg(exchange.status("MDTM"))};
+        }
+        return FileEntry{.state = {exchange.answer("SIZE").toLongLong(), modifiedAt(*time)}};
+    }
+
+    Result<void> remove(const QByteArray &path) override { return send({"DELE " + path}); }
+
+private:
+    // The output of LIST has no standard format, and its times are too coarse to order files by.
+    Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
+    {
+        Result<QByteArrayList> lines = listing(folder, "MLSD");
+        const bool hasFacts = lines || lines.error().code != ErrorCode::Invalid;
+        if (!hasFacts)
+            lines = listing(folder, "NLST");
+        if (!lines)
+            return lines.error();
+        std::vector<FileEntry> entries;
+        for (const QByteArray &line : std::as_const(*lines)) {
+            Result<FileEntry> entry = hasFacts ? Result<FileEntry>(entryFromFacts(line))
+                                               : entryNamed(folder, lastPathSegment(line));
+            if (!entry)
+                return entry.error();
+            entries.push_back(std::move(*entry));
+        }
+        return entries;
+    }
+
+    Result<QByteArrayList> listing(const QByteArray &folder, const char *command)
+    {
+        FtpExchange exchange{.path = joinPath(folder, {}),
+                             .commands = {"CWD " + folder},
+                             .maxBytes = server().maxListingBytes};
+        exchange.prepare = [command](CurlTransfer &transfer) {
+            transfer.set(CURLOPT_CUSTOMREQUEST, command);
+        };
+        const Result<void> done = perform(exchange);
+        if (exchange.received.size() > exchange.maxBytes
+            || exchange.received.count('\n') > qsizetype(maxEntries))
+            return Error{ErrorCode::Exhausted, u"the listing is too large"_s};
+        if (exchange.status("CWD") == 550)
+            return Error{ErrorCode::NotFound, u"it does not exist or is not accessible"_s};
+        if (!done && exchange.status("NLST") != 550) // Some servers report an empty folder so.
+            return done.error();
+        QByteArrayList lines = exchange.received.replace("\r\n", "\n").split('\n');
+        lines.removeAll(QByteArray());
+        return lines;
+    }
+
+    // Parses "type=file;size=3; name" (RFC 3659, section 7.2). Other types get no name.
+    static FileEntry entryFromFacts(const QByteArray &line)
+    {
+        const qsizetype space = line.indexOf("; ") + 1;
+        FileEntry entry;
+        for (const QByteArray &fact : line.left(space).toLower().split(';')) {
+            if (fact == "type=file" || fact == "type=dir") {
+                entry.name = lastPathSegment(line.mid(space + 1));
+                entry.isFolder = fact == "type=dir";
+            } else if (fact.startsWith("size=")) {
+                entry.state.size = fact.mid(5).toLongLong();
+            } else if (fact.startsWith("modify=")) {
+                entry.state.modified = modifiedAt(ftpTime(fact.mid(7)).value_or(0));
+            }
+        }
+        return entry;
+    }
+
+    Result<FileEntry> entryNamed(const QByteArray &folder, const QByteArray &name)
+    {
+        Result<FileEntry> entry = entryAt(joinPath(folder, name));
+        if (entry)
+            entry->name = name;
+        else if (!isOutage(entry.error()))
+            return FileEntry{.name = name, .isFolder = entry.error().code == ErrorCode::NotFound};
+        return entry;
+    }
+
+    Result<QByteArray> download(const QByteArray &path, FileRange range) override
+    {
+        FtpExchange exchange{.path = path, .maxBytes = range.length};
+        exchange.received.reserve(range.length);
+        exchange.prepare = [text = range.text()](CurlTransfer &transfer) {
+            if (!text.isEmpty())
+                transfer.setText(CURLOPT_RANGE, text);
+        };
+        const Result<void> done = perform(exchange);
+        if (exchange.status("RETR") == 550) // Windows servers say this of a file that is in use.
+            return Error{ErrorCode::Busy, u"the file is locked or not readable"_s};
+        if (!done && exchange.received.size() <= range.length)
+            return done.error();
+        return exchange.received;
+    }
+
+    Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
+    {
+        if (m_options.validatesConnection && m_isConnected)
+            (void)send({"NOOP"}); // If this fails, libcurl discards the connection.
+        FtpExchange exchange{.path = path, .unsent = file.content};
+        exchange.prepare = [&file](CurlTransfer &transfer) {
+            transfer.set(CURLOPT_UPLOAD, 1L);
+            transfer.set(CURLOPT_APPEND, long(file.mode == UploadMode::Append));
+            transfer.set(CURLOPT_INFILESIZE_LARGE, curl_off_t(file.content.size()));
+        };
+        if (const Result<void> done = perform(exchange); !done)
+            return done.error();
+        return ValueMap();
+    }
+
+    Result<void> rename(const QByteArray &from, const QByteArray &to) override
+    {
+        return send({"RNFR " + from, "RNTO " + to});
+    }
+
+    Result<void> createFolder(const QByteArray &path) override { return send({"MKD " + path}); }
+
+    Result<void> send(const QByteArrayList &commands)
+    {
+        FtpExchange exchange{.commands = commands};
+        return perform(exchange);
+    }
+
+    void setServerOptions(CurlTransfer &transfer) const
+    {
+        constexpr long oneDay = 24L * 3600 * 1000; // To libcurl, 0 means its default.
+        const long timeout = server().timeout.count() > 0
+            ? std::min(long(server().timeout.count()), oneDay)
+            : oneDay;
+        transfer.set(CURLOPT_CONNECTTIMEOUT_MS, timeout);
+        transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, (timeout + 999) / 1000);
+        transfer.setIdleTimeout(server().timeout);
+        transfer.noteActivity(); // The timeout also covers the greeting.
+        transfer.setText(CURLOPT_USERNAME, server().userName);
+        transfer.setText(CURLOPT_PASSWORD, server().password);
+        transfer.setTls(server().tls);
+        transfer.set(CURLOPT_USE_SSL, long(server().tls ? CURLUSESSL_ALL : CURLUSESSL_NONE));
+        transfer.set(CURLOPT_FTPSSLAUTH, long(CURLFTPAUTH_TLS));
+        transfer.set(CURLOPT_FTP_FILEMETHOD, long(CURLFTPMETHOD_NOCWD));
+        transfer.set(CURLOPT_PATH_AS_IS, 1L);
+        // As in OIE. Firewalls that must open the data port often know only PASV and PORT.
+        transfer.set(CURLOPT_FTP_USE_EPSV, 0L);
+        transfer.set(CURLOPT_FTP_USE_EPRT, 0L);
+        if (!m_options.isPassive)
+            transfer.set(CURLOPT_FTPPORT, "-");
+    }
+
+    Result<void> perform(FtpExchange &exchange)
+    {
+        QByteArrayList commands;
+        for (const QByteArray &command : m_options.initialCommands)
+            commands.append('*' + command); // Each time, because libcurl reconnects silently.
+        commands.append(exchange.commands);
+        if (const Result<void> safe = checkPath(commands.join() + exchange.path + server().userName
+                                                + server().password);
+            !safe)
+            return safe;
+
+        const QByteArray url = (m_options.hasImplicitTls ? "ftps://" : "ftp://")
+            + server().authority() + "/%2F" + exchange.path.mid(1).toPercentEncoding("/");
+        CurlTransfer transfer(**m_session, url, "ftp,ftps");
+        exchange.transfer = &transfer;
+        setServerOptions(transfer);
+        transfer.setList(CURLOPT_QUOTE, commands);
+        transfer.set(CURLOPT_WRITEFUNCTION, &FtpExchange::onReceive);
+        transfer.set(CURLOPT_READFUNCTION, &FtpExchange::onSend);
+        transfer.set(CURLOPT_DEBUGFUNCTION, &FtpExchange::onTrace);
+        for (const CURLoption option : {CURLOPT_WRITEDATA, CURLOPT_READDATA, CURLOPT_DEBUGDATA})
+            transfer.set(option, &exchange);
+        transfer.set(CURLOPT_VERBOSE, 1L);
+        if (exchange.prepare)
+            exchange.prepare(transfer);
+        else
+            transfer.set(CURLOPT_NOBODY, 1L);
+        const Result<void> done = transfer.perform({.token = stopToken()});
+        exchange.transfer = nullptr;
+        m_isConnected = done.ok();
+        return done ? done : Result<void>(classify(transfer, done.error()));
+    }
+
+    // See RFC 959, section 4.2, for the reply codes.
+    static Error classify(const CurlTransfer &transfer, const Error &error)
+    {
+        const int status = transfer.responseCode();
+        const QString text = u"the server refused with FTP status %1"_s.arg(status);
+        switch (transfer.code()) {
+        case CURLE_LOGIN_DENIED: return {ErrorCode::Io, u"the server denied the login"_s};
+        case CURLE_USE_SSL_FAILED: return {ErrorCode::Io, u"the server does not offer TLS"_s};
+        case CURLE_QUOTE_ERROR:
+        case CURLE_UPLOAD_FAILED:
+        case CURLE_REMOTE_FILE_NOT_FOUND:
+        case CURLE_FTP_COULDNT_RETR_FILE:
+            if (status == 450)
+                return {ErrorCode::Busy, text};
+            return {status / 10 == 50 || status / 10 == 55 ? ErrorCode::Invalid : ErrorCode::Io,
+                    text};
+        default: return error;
+        }
+    }
+
+    const FtpOptions m_options;
+    const std::shared_ptr<std::optional<CurlSession>> m_session =
+        std::make_shared<std::optional<CurlSession>>(std::in_place);
+    bool m_isConnected = false;
+};
+
+} // namespace
+
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server, const FtpOptions &options)
+{
+    return std::make_unique<FtpFileSystem>(server, options);
+}
+
+} // namespace millrace

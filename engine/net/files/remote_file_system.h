@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/durability.h"
+#include "engine/net/files/file_server.h"
+#include "engine/net/files/file_system.h"
+
+#include <functional>
+
+namespace millrace {
+
+class SideThread;
+
+/// What writing does to an existing file. Create fails.
+enum class UploadMode { Replace, Append, Create };
+
+/// Content and how to write it.
+struct FileUpload
+{
+    QByteArray content;
+    UploadMode mode = UploadMode::Replace;
+    bool usesTemporaryFile = false; ///< Writes `<path>.tmp` and renames it. Never appends.
+    Durability durability = Durability::Durable; ///< Honored if the protocol can request a sync.
+};
+
+/// A part of a file, in bytes.
+struct FileRange
+{
+    qint64 offset = 0;
+    qint64 length = 0;
+    bool reachesEnd = true;
+
+    /// Returns the range as HTTP writes it, or an empty text for a whole file.
+    QByteArray text() const;
+};
+
+/// The files of a server. It connects on first use, and again after a connection was lost.
+///
+/// Io, Timeout and Stopped are outages. Any other error is the server's answer about a path:
+/// NotFound, Invalid if it refuses, or Busy if that may pass. Errors do not quote paths, which may
+/// identify a patient.
+class RemoteFileSystem : public FileSystem
+{
+public:
+    /// Returns the implementation for the protocol of `server`, without connecting.
+    static std::unique_ptr<RemoteFileSystem> create(const FileServer &server);
+
+    explicit RemoteFileSystem(FileServer fileServer) : m_server(std::move(fileServer)) {}
+    const FileServer &server() const { return m_server; }
+
+    bool isOutage(const Error &error) const final;
+    Result<std::vector<FileEntry>> list(const QByteArray &folder) final;
+    QString fingerprint(const QByteArray &path, const FileState &state) const final;
+    Result<QByteArray> read(const QByteArray &path, const FileState &state) final;
+    /// Fetches ranges, so that no transfer stays open while a slow channel works. Reading fails
+    /// like read(), and never returns bytes of another version of the file.
+    Result<std::unique_ptr<ByteSource>> open(const QByteArray &path, const FileState &state) final;
+    Result<void> move(const QByteArray &from, const QByteArray &to) final;
+
+    /// Writes a file, creating missing folders, and returns variables for the connector map. If the
+    /// protocol cannot append, Append means Create.
+    Result<ValueMap> write(const QByteArray &path, FileUpload file);
+    /// Fails with Invalid if the protocol cannot express `path`.
+    virtual Result<void> checkPath(const QByteArray &) const { return {}; }
+    /// Returns the fingerprint of the host key that the last call failed for, if any.
+    virtual QString rejectedHostKey() const { return {}; }
+
+protected:
+    /// Bounds the memory of a listing that arrives entry by entry.
+    static constexpr size_t maxEntries = 1'000'000;
+
+    /// Like list(), but the names are not yet checked.
+    virtual Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) = 0;
+    /// Returns `range`. If that should reach the end but does not, returns at least one more byte.
+    virtual Result<QByteArray> download(const QByteArray &path, FileRange range) = 0;
+    /// Writes to `path` in an existing folder.
+    virtual Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) = 0;
+    /// Moves a file to an existing folder. May fail if `to` exists.
+    virtual Result<void> rename(const QByteArray &from, const QByteArray &to) = 0;
+    /// Creates a folder in an existing one. Fails if it exists.
+    virtual Result<void> createFolder(const QByteArray &path) = 0;
+    virtual bool canAppend() const { return true; }
+
+    /// Returns the flags of open(2) for `mode`.
+    static int openFlags(UploadMode mode);
+    /// Converts a server's time in milliseconds to FileState::modified.
+    static qint64 modifiedAt(Timestamp time);
+    /// Runs `close`, which must own what it uses, and leaves it behind if the server delays it.
+    static void disconnectOn(SideThread &thread, std::function<void()> close);
+
+private:
+    class RangeSource;
+
+    Result<QByteArray> readRange(const QByteArray &path, const FileState &state, FileRange range);
+    bool createFolders(const QByteArray &path);
+
+    const FileServer m_server;
+};
+
+/// The implementations that RemoteFileSystem::create() chooses from.
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,
+                                                const FtpOptions &options);
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,
+                                                const SftpOptions &options);
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server, const S3Options &options);
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,
+                                                const SmbOptions &options);
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,
+                                                const WebDavOptions &options);
+
+} // namespace millrace

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "engine/model/credentials.h"
+#include "engine/net/files/http_files.h"
+
+namespace millrace {
+
+namespace {
+
+class WebDavFileSystem final : public RemoteFileSystem
+{
+public:
+    WebDavFileSystem(const FileServer &fileServer, const WebDavOptions &options)
+        : RemoteFileSystem(fileServer),
+          m_origin((options.isSecure ? "https://" : "http://") + fileServer.authority())
+    {}
+
+    Result<FileEntry> entryAt(const QByteArray &path) override
+    {
+        const Result<std::vector<XmlRecord>> found = findProperties(path, "0");
+        if (!found)
+            return found.error();
+        return entryFrom(found->front());
+    }
+
+    Result<void> remove(const QByteArray &path) override
+    {
+        return change(requestFor("DELETE", path));
+    }
+
+private:
+    bool canAppend() const override { return false; }
+
+    Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
+    {
+        Result<std::vector<XmlRecord>> found = findProperties(joinPath(folder, {}), "1");
+        if (!found)
+            return found.error();
+        // The folder itself is included, but a proxy may have changed its path.
+        const auto own = std::ranges::min_element(
+            *found, {}, [](const XmlRecord &record) { return pathOf(record).size(); });
+        if (own->contains("collection"))
+            found->erase(own);
+        std::vector<FileEntry> entries;
+        for (const XmlRecord &record : *found)
+            entries.push_back(entryFrom(record));
+        return entries;
+    }
+
+    Result<QByteArray> download(const QByteArray &path, FileRange range) override
+    {
+        return downloadRange(requestFor("GET", path), range,
+                             [this](const HttpRequest &request) { return send(request); });
+    }
+
+    Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
+    {
+        HttpRequest request = requestFor("PUT", path);
+        request.body = file.content;
+        if (file.mode == UploadMode::Create)
+            request.headers.emplace_back("If-None-Match", "*");
+        if (const Result<void> done = change(request); !done)
+            return done.error();
+        return ValueMap();
+    }
+
+    Result<void> rename(const QByteArray &from, const QByteArray &to) override
+    {
+        HttpRequest request = requestFor("MOVE", from);
+        request.headers.emplace_back("Destination", urlOf(to));
+        request.headers.emplace_back("Overwrite", "F"); // It would also replace a whole folder.
+        return change(request);
+    }
+
+    Result<void> createFolder(const QByteArray &path) override
+    {
+        return change(requestFor("MKCOL", joinPath(path, {})));
+    }
+
+    static QByteArray pathOf(const XmlRecord &record)
+    {
+        QByteArray href = record.value("href").trimmed();
+        if (!href.startsWith('/'))
+            href = href.mid(UrlLayout(href).path);
+        if (href.endsWith('/'))
+            href.chop(1);
+        return QByteArray::fromPercentEncoding(href);
+    }
+
+    static FileEntry entryFrom(const XmlRecord &record)
+    {
+        return {.name = lastPathSegment(pathOf(record)),
+                .isFolder = record.contains("collection"),
+                .state = {record.value("getcontentlength").toLongLong(),
+                          modifiedAt(serverTime(record.value("getlastmodified"))),
+                          plainEntityTag(record.value("getetag"))}};
+    }
+
+    // Returns at least one record.
+    Result<std::vector<XmlRecord>> findProperties(const QByteArray &path, const char *depth)
+    {
+        HttpRequest request = requestFor("PROPFIND", path);
+        request.headers.emplace_back("Depth", depth);
+        request.headers.emplace_back("Content-Type", "application/xml");
+        request.body = QByteArray("<?xml version='1.0'?><propfind "
+                                  "xmlns='DAV:'><prop><resourcetype/><getcontentlength/"
+                                  "><getlastmodified/><getetag/></prop></propfind>");
+        const Result<HttpResponse> response = send(request);
+        if (!response)
+            return response.error();
+        Result<std::vector<XmlRecord>> records = xmlRecords(response->body, u"response");
+        if (records && records->empty())
+            return Error{ErrorCode::Io, u"the server does not support WebDAV at this path"_s};
+        return records;
+    }
+
+    QByteArray urlOf(const QByteArray &path) const
+    {
+        return m_origin + path.toPercentEncoding("/");
+    }
+
+    HttpRequest requestFor(const char *method, const QByteArray &path) const
+    {
+        HttpRequest request = requestTo(server(), method, urlOf(path));
+        request.authentication = HttpAuthentication::DigestOrBasic;
+        request.credentials = {server().userName, server().password};
+        return request;
+    }
+
+    Result<void> change(const HttpRequest &request)
+    {
+        const Result<HttpResponse> response = send(request);
+        return response ? Result<void>() : response.error();
+    }
+
+    Result<HttpResponse> send(const HttpRequest &request)
+    {
+        Result<HttpResponse> response = m_client.send(request, {.token = stopToken()});
+        if (!response)
+            return response;
+        const int status = response->statusCode;
+        const bool reads = request.method == "GET" || request.method == "PROPFIND";
+        if (status / 100 == 2 && (reads || status != 207)) // For a change, 207 lists failures.
+            return response;
+        const QString text = u"the server answered %1 with HTTP status %2"_s
+                                 .arg(QString::fromLatin1(request.method))
+                                 .arg(status);
+        switch (status) {
+        case 401: return Error{ErrorCode::Io, u"the server denied the login"_s};
+        case 404:
+        case 410: return Error{ErrorCode::NotFound, text};
+        case 403:
+        case 405:
+        case 409:
+        case 412: return Error{ErrorCode::Invalid, text};
+        case 423: return Error{ErrorCode::Busy, text};
+        // Apache and nginx answer 500 if the target's folder is missing.
+        default: return Error{status == 500 && !reads ? ErrorCode::Busy : ErrorCode::Io, text};
+        }
+    }
+
+    const QByteArray m_origin;
+    HttpClient m_client;
+};
+
+} // namespace
+
+std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,
+                                                const WebDavOptions &options)
+{
+    return std::make_unique<WebDavFileSystem>(server, options);
+}
+
+} // namespace millrace

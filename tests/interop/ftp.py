@@ -1,0 +1,80 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3-pyftpdlib python3-openssl openssl
+"""Tests the file connectors against pyftpdlib, with and without TLS."""
+import sys
+
+import file_servers as files
+from harness import expect, main
+from certificates import Authority, tls_plugin
+
+SERVER = """
+import sys
+from pyftpdlib import handlers, servers
+port, password, certificate, *unsupported = sys.argv[1:]
+handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler
+handler.certfile, handler.tls_control_required, handler.tls_data_required = certificate, True, True
+handler.auth_failed_timeout = 0.01
+handler.authorizer.add_user("me", password, "root", perm="elradfmw")
+for command in unsupported:
+    del handler.proto_cmds[command]
+servers.FTPServer(("127.0.0.1", int(port)), handler).serve_forever()
+"""
+
+
+class Ftp(files.FileServer):
+    scheme, denial, certificate, unsupported = "FTP", "denied the login", "", ()
+
+    def start(self):
+        return self.box.peer([sys.executable, "-Xutf8", "-c", SERVER, self.port, files.PASSWORD, self.certificate,
+                              *self.unsupported], self.port)
+
+
+class ActiveFtpWithoutMlsd(Ftp):
+    unsupported = ("MLSD", "PASV", "EPSV")
+
+    def __init__(self, box):
+        super().__init__(box)
+        self.settings["passive"] = False
+
+
+class Ftps(Ftp):
+    def __init__(self, box):
+        super().__init__(box)
+        self.authority = Authority(box.folder)
+        self.authority.install(box.options.millrace, box.data)
+        self.certificate = self.authority.issue("server").pem
+        self.settings |= files.plugin(tls_plugin(trusted=["ca"], implicitFTPS="false"))
+
+
+def sends_only_the_configured_commands(box, server):
+    server.start()
+    server.put("victim", [b""])
+    box.serve(server.writer(**files.scheme_properties("FTP", initialCommands="<string>NONSENSE</string><string>MKD made</string>")))
+    box.send("writer", b"a\r\nDELE victim=")
+    box.send("writer", b"b=")
+    box.wait_for("writer", error=1, sent=1)
+    expect(server.names(), {"victim", "out/b"})
+    assert (server.root / "made").is_dir()
+
+
+def requires_a_valid_certificate(box, server):
+    good = server.certificate
+    box.serve(server.writer())
+    box.send("writer", b"a=1")
+    for server.certificate, reason in (("", "does not offer TLS"), (server.authority.issue("old", days=-1).pem, "expired"),
+                                       (server.authority.issue("other", hosts=["other.test"]).pem, "subject name")):
+        process = server.start()
+        files.stays_queued(box, reason)
+        box.stop_peer(process)
+    server.certificate = good
+    server.start()
+    box.wait_for("writer", sent=1)
+    expect(server.files(), {"out/a": b"a=1"})
+
+
+files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands])
+files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves])
+files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])
+if __name__ == "__main__":
+    sys.exit(main(__doc__, megabytes=17))

@@ -1,0 +1,52 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3-asyncssh openssh-client
+"""Tests the file connectors against AsyncSSH, with a password."""
+import sys
+
+import file_servers as files
+from harness import expect, main
+
+SERVER = """
+import asyncio, asyncssh, sys
+class Server(asyncssh.SSHServer):
+    def password_auth_supported(self): return True
+    def validate_password(self, user, password): return (user, password) == ("me", sys.argv[2])
+async def serve():
+    await asyncssh.listen("127.0.0.1", int(sys.argv[1]), reuse_address=True, server_factory=Server,
+                          server_host_keys=["host"], sftp_factory=True)
+    await asyncio.Future()
+asyncio.run(serve())
+"""
+
+
+class AsyncSsh(files.SshServer):
+    def start(self):
+        return self.box.peer([sys.executable, "-Wignore", "-c", SERVER, self.port, files.PASSWORD], self.port)
+
+
+def keeps_credentials_from_other_servers(box, server):
+    box.serve(server.writer(scheme="FTP", **files.scheme_properties("FTP")),
+              server.writer("moved", host=f"127.0.0.2:{server.port}{server.prefix}/out"),
+              server.writer("hostile", host="127.0.0.1${name}/out", outputPattern="x"))
+    box.send("writer", b"a=1")
+    box.send("moved", b"b=2")
+    for name in b"0", b":1", b"@localhost", b"/..":
+        box.send("hostile", name + b"=")
+    box.wait_for("hostile", error=4, queued=0)
+    box.serve(server.writer(), server.writer("moved"))
+    server.start()
+    for channel, reason in ("writer", "another protocol"), ("moved", "another server"):
+        files.stays_queued(box, reason, channel)
+        box.engine.cli("readdress", "--data-dir", str(box.data), "--channel", channel, "--destination", "1")
+        box.wait_for(channel, sent=1)
+    for name in b"a/below a file", b"c/d", b"c":   # Unusable names must not block the queue.
+        box.send("writer", name + b"=")
+    box.wait_for("writer", sent=2, error=2)
+    expect(server.files(), {"out/a": b"a=1", "out/b": b"b=2", "out/c/d": b"c/d="})
+
+
+files.check_server(AsyncSsh, [*files.COMMON, files.trusts_host_keys_only_when_told, files.loses_no_file_when_killed,
+                              files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers])
+if __name__ == "__main__":
+    sys.exit(main(__doc__, megabytes=17, kills=2))
