@@ -12,7 +12,9 @@
 #include <QFile>
 #include <QGuiApplication>
 
+#include <csignal>
 #include <cstdio>
+#include <cstdlib>
 
 #include <sys/resource.h>
 #include <sysexits.h>
@@ -76,7 +78,10 @@ int main(int argc, char **argv)
 {
     limitResources();
     ignoreDesktop();
+    // Qt aborts if its platform plugin is missing, which is no fault of the document.
+    std::signal(SIGABRT, [](int) { std::_Exit(EX_UNAVAILABLE); });
     QGuiApplication application(argc, argv);
+    std::signal(SIGABRT, SIG_DFL);
     const QStringList arguments = QCoreApplication::arguments();
     if (arguments.size() != 8) {
         std::fputs("This program is run by Millrace's Document Writer.\n", stderr);

@@ -34,7 +34,7 @@ struct ConnectorActionInfo
 struct ActionOption
 {
     QString value; ///< Unique within the question. Users type it on the command line.
-    QString label = {}; ///< If empty, `value` is shown.
+    QString label = {}; ///< If empty, `value` is shown. Translated, except in a tree.
     std::vector<ActionOption> children = {};
 };
 

@@ -166,10 +166,10 @@ def sender_exchanges_mtom(box):
 @check
 def sender_retries_only_what_can_succeed(box):
     service, other = Service(box), Service(box)
-    service.routes["/moved"] = service.routes["/soap"]
+    service.routes["/moved"] = (202, {}, "")
     service.routes["/soap"] = (500, {}, envelope("<e:Fault><faultstring>no</faultstring></e:Fault>"))
     (box.folder / "wsdl").write_text(service.routes["/wsdl"][2])
-    box.serve(sender(box, "out", (box.folder / "wsdl").as_uri(), oneWay=True, **QUEUED))
+    box.serve(sender(box, "out", (box.folder / "wsdl").as_uri(), **QUEUED))
     box.send("out", b"a < b")
     box.send("out", b"fault")
     box.wait_for("out", error=2, queued=0)

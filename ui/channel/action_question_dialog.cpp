@@ -87,7 +87,9 @@ void ActionQuestionDialog::addOptions(QTreeWidgetItem *parent,
 {
     for (const ActionOption &option : options) {
         auto *item = new QTreeWidgetItem(parent);
-        item->setText(0, option.label.isEmpty() ? option.value : option.label);
+        const bool isFlat = !item->parent() && option.children.empty();
+        const QString label = isFlat ? specText(option.label) : option.label;
+        item->setText(0, option.label.isEmpty() ? option.value : label);
         item->setData(0, Qt::UserRole, option.value);
         if (m_kind == ActionQuestion::Kind::PickMany)
             item->setCheckState(0, Qt::Unchecked);

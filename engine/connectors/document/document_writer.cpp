@@ -163,6 +163,10 @@ Result<ActionOutcome> testDocumentFolder(const ActionRequest &request)
     const QString folder = fixedText(request.properties, "host");
     if (folder.isEmpty())
         return Error{ErrorCode::Invalid, u"The directory is empty or depends on the message."_s};
+    if (const auto allowed = request.context.limits().checkPath(
+            QFile::encodeName(documentPath(request.properties)));
+        !allowed)
+        return allowed.error();
     QFileInfo existing(QDir(folder).absolutePath());
     while (!existing.exists() && existing.path() != existing.filePath())
         existing.setFile(existing.path());
@@ -267,6 +271,10 @@ Result<QByteArray> DocumentWriter::render(const PropertyTree &settings,
     const QByteArray password = encrypts ? settings.value("password") : QByteArray();
     if (encrypts && password.isEmpty())
         return Error{ErrorCode::Invalid, u"the password is empty"_s};
+    static const QRegularExpression reference(uR"(\$\{[^}]+\})"_s);
+    const QString leftover = reference.match(QString::fromUtf8(password)).captured();
+    if (!leftover.isEmpty() && properties().string("password").contains(leftover))
+        return Error{ErrorCode::Invalid, u"a variable in the password is not set"_s};
     const Result<QSizeF> page = pageInPoints(settings);
     if (!page)
         return page.error();

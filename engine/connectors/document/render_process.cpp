@@ -130,6 +130,8 @@ Result<QByteArray> renderDocument(const PrintableHtml &document, DocumentFormat 
         return rendererError(errno);
     if (code == EX_DATAERR)
         return Error{ErrorCode::Invalid, QString::fromUtf8(output.readAll())};
+    if (code == EX_UNAVAILABLE)
+        return Error{ErrorCode::NotFound, u"Qt's offscreen platform plugin cannot be loaded"_s};
     if (code != EX_OK)
         return Error{ErrorCode::Io, u"millrace-render failed with exit code %1"_s.arg(code)};
     return output.readAll();

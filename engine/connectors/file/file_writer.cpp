@@ -8,6 +8,7 @@
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/file/remote_writer.h"
+#include "engine/connectors/file_names.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
@@ -26,23 +27,6 @@
 #include <unistd.h>
 
 namespace millrace {
-
-namespace {
-
-// Returns whether a write failed because of the file name, which a sender may have chosen. Retrying
-// it would block the queue forever.
-bool isUnusableName(const QString &folder, const QString &name)
-{
-    for (qsizetype slash = name.indexOf(u'/'); slash >= 0; slash = name.indexOf(u'/', slash + 1)) {
-        if (QFileInfo(folder + u'/' + name.first(slash)).isFile())
-            return true;
-    }
-    const QString temporaryName = name.section(u'/', -1) + u".tmp"_s;
-    return QFileInfo(folder + u'/' + name).isDir()
-        || QFile::encodeName(temporaryName).size() > NAME_MAX;
-}
-
-} // namespace
 
 // A file that is open for appending. Thread-safe.
 class FileWriter::OpenFile
@@ -349,8 +333,8 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
                                        message.durability);
     if (written)
         return {};
-    const bool isFinal = isUnusableName(settings.trimmed("host"),
-                                        settings.trimmed("outputPattern"));
+    const bool isFinal = isUnusableName(settings.trimmed("host"), settings.trimmed("outputPattern"),
+                                        u".tmp"_s);
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 

@@ -75,7 +75,7 @@ QByteArray soapMediaType(SoapVersion version)
 
 Result<QByteArray> xmlBodyText(const MimePart &entity)
 {
-    const auto type = HttpContentType::parse(headerValue(entity.headers, "Content-Type"));
+    const auto type = HttpContentType::of(entity.headers);
     return xmlToUtf8(entity.body, u"the document"_s, type.parameters.value("charset"));
 }
 
@@ -99,7 +99,7 @@ Result<SoapEnvelope> SoapEnvelope::parse(const QByteArray &xml)
 
 Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
 {
-    const auto type = HttpContentType::parse(headerValue(entity.headers, "Content-Type"));
+    const auto type = HttpContentType::of(entity.headers);
     if (type.mimeType != "multipart/related")
         return parseSoapPart(entity);
     const Result<MimeMultipart> multipart = readMultipart(entity.body,

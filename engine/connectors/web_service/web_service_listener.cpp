@@ -115,7 +115,7 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
 {
     const HttpRequestHead &request = exchange.request();
     const QByteArray mediaType = soapMediaType(m_version);
-    const auto type = HttpContentType::parse(headerValue(request.headers, "Content-Type"));
+    const auto type = HttpContentType::of(request.headers);
     if (type.mimeType != mediaType && type.mimeType != "multipart/related") {
         exchange.refuse({415,
                          {ErrorCode::Invalid,

@@ -309,6 +309,8 @@ Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
         response = invocationFailure(MessageStatus::Queued, QString::fromUtf8(answer.statusLine));
     } else if (settings.flag("oneWay", false)) {
         response.statusMessage = u"Invoked one way operation successfully."_s;
+    } else if (answer.body.isEmpty() && (answer.statusCode == 202 || answer.statusCode == 204)) {
+        response.statusMessage = u"The service accepted the request without a response."_s;
     } else if (!envelope) {
         response = invocationFailure(MessageStatus::Queued,
                                      u"the response is not SOAP: "_s + envelope.error().message);
