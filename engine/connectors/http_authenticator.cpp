@@ -191,7 +191,10 @@ public:
             return pair.first != (m_isInQuery ? *name : name->toLower());
         });
         // Without a token, there is something to verify only if the URL carries request data.
-        if (tokens.empty() && !m_url.hasReferences())
+        const auto isOfRequest = [&variables](const QByteArray &variable) {
+            return variables.contains(QString::fromUtf8(variable));
+        };
+        if (tokens.empty() && std::ranges::none_of(m_url.variables(), isOfRequest))
             return challengeWith("Bearer");
         for (auto &token : tokens)
             token.first = *name;

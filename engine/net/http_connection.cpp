@@ -123,6 +123,7 @@ std::optional<HttpRefusal> HttpConnection::readHead()
 
 void HttpConnection::handleRequest()
 {
+    m_bodyProgress = Clock::now();
     m_idleSince = Clock::time_point::max();
     try {
         m_options.handle(*this);
@@ -154,8 +155,12 @@ Result<qsizetype> HttpConnection::read(char *buffer, qsizetype size)
             if (const Result<void> sent = send("HTTP/1.1 100 Continue\r\n\r\n"); !sent)
                 return sent.error();
         }
-        m_idleSince = Clock::now();
+        // A body that trickles in at less than a byte per millisecond counts as idle.
+        const qsizetype pending = m_input.size();
+        m_idleSince = m_bodyProgress;
         const Result<void> received = receive();
+        m_bodyProgress = std::min<Clock::time_point>(
+            Clock::now(), m_bodyProgress + std::chrono::milliseconds(m_input.size() - pending));
         m_idleSince = Clock::time_point::max();
         if (!received)
             return received.error();

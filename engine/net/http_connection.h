@@ -62,6 +62,7 @@ private:
     HttpHeaders m_addedHeaders;
     std::optional<QByteArray> m_wholeBody;
     std::optional<MemorySource> m_wholeBodySource;
+    Clock::time_point m_bodyProgress;
     bool m_owesContinue = false;
     bool m_hasResponded = false;
 };

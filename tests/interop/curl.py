@@ -211,7 +211,7 @@ def token_authentication(box):
     server = http.server.HTTPServer(("127.0.0.1", 0), Verifier)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     url = f"<verificationURL>http://127.0.0.1:{server.server_port}/</verificationURL>"
-    header = Listener(box, xml=plugin("OAuth2", url))
+    header = Listener(box, xml=plugin("OAuth2", url.replace("/<", "/$!{path}<")))
     query = Listener(box, "query", xml=plugin("OAuth2", url + "<tokenLocation>QUERY</tokenLocation><locationKey>t</locationKey>"))
     box.serve(header.file, query.file)
     for token, status in ("204", 200), ("403", 401), ("302", 401), ("500", 503):
