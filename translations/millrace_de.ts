@@ -258,6 +258,18 @@
         <source>Connection</source>
         <translation>Verbindung</translation>
     </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Authentifizierung</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Antwort</translation>
+    </message>
 </context>
 <context>
     <name>Hl7Names</name>
@@ -774,6 +786,10 @@
     <message>
         <source>%1: none</source>
         <translation>%1: nichts</translation>
+    </message>
+    <message>
+        <source>a file path</source>
+        <translation>ein Dateipfad</translation>
     </message>
 </context>
 <context>
@@ -1579,10 +1595,6 @@
         <translation>Je Spalte eine Anzahl Zeichen, für Datensätze fester Breite. Leer: Spalten haben Trenner.</translation>
     </message>
     <message>
-        <source>Only local files are supported.</source>
-        <translation>Bisher nur Dateien dieses Rechners.</translation>
-    </message>
-    <message>
         <source>Sort files by</source>
         <translation>Reihenfolge</translation>
     </message>
@@ -1871,18 +1883,6 @@
         <translation>Das XML enthält die Statuszeile und die Header der Antwort.</translation>
     </message>
     <message>
-        <source>The account on the server.</source>
-        <translation>Das Konto auf dem Server.</translation>
-    </message>
-    <message>
-        <source>The account&apos;s password.</source>
-        <translation>Das Passwort des Kontos.</translation>
-    </message>
-    <message>
-        <source>The local address to connect from.</source>
-        <translation>Die Adresse, von der aus es sich verbindet.</translation>
-    </message>
-    <message>
         <source>The character set is appended unless one is specified.</source>
         <translation>Der Zeichensatz wird ergänzt, wo keiner steht.</translation>
     </message>
@@ -1943,10 +1943,6 @@
         <translation>Das Passwort beim Server.</translation>
     </message>
     <message>
-        <source>The local port to connect from. 0 selects a free port.</source>
-        <translation>Der Port, von dem aus es sich verbindet; 0 nimmt irgendeinen freien.</translation>
-    </message>
-    <message>
         <source>The port on that host.</source>
         <translation>Der Port, auf dem er lauscht.</translation>
     </message>
@@ -1985,10 +1981,6 @@
     <message>
         <source>Sending fails if the file already exists.</source>
         <translation>Das Senden schlägt fehl, wenn es schon eine Datei dieses Namens gibt.</translation>
-    </message>
-    <message>
-        <source>The sender connects to the peer.</source>
-        <translation>Der Sender verbindet sich mit der Gegenstelle.</translation>
     </message>
     <message>
         <source>MSH-15 of the message determines when an acknowledgment is sent: AL always, NE never, ER on error or rejection, SU on success.</source>
@@ -2257,6 +2249,1390 @@
     <message>
         <source>At this limit, a new connection replaces one that has never sent data, or else is closed.</source>
         <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die nie Daten gesendet hat. Andernfalls wird sie geschlossen.</translation>
+    </message>
+    <message>
+        <source>SQL</source>
+        <translation>SQL</translation>
+    </message>
+    <message>
+        <source>The query. A script must return a result set or a list of maps.</source>
+        <translation>Die Abfrage. Ein Skript muss ein ResultSet oder eine Liste von Maps zurückgeben.</translation>
+    </message>
+    <message>
+        <source>Post-process SQL</source>
+        <translation>SQL zur Nachbearbeitung</translation>
+    </message>
+    <message>
+        <source>Marks rows as read, even if their message was filtered or failed. SQL can use ${column}, and a script resultMap.</source>
+        <translation>Markiert Zeilen als gelesen, auch wenn ihre Nachricht gefiltert wurde oder fehlschlug. SQL kann ${column} verwenden, ein Skript resultMap.</translation>
+    </message>
+    <message>
+        <source>Aggregate results</source>
+        <translation>Ergebnisse bündeln</translation>
+    </message>
+    <message>
+        <source>Puts all rows of a poll into one message.</source>
+        <translation>Fasst alle Zeilen einer Abfrage in einer Nachricht zusammen.</translation>
+    </message>
+    <message>
+        <source>Cache results</source>
+        <translation>Ergebnisse puffern</translation>
+    </message>
+    <message>
+        <source>Keeps a small result in memory. A large one always goes to an encrypted temporary file.</source>
+        <translation>Hält ein kleines Ergebnis im Speicher. Ein großes wird immer in eine verschlüsselte temporäre Datei geschrieben.</translation>
+    </message>
+    <message>
+        <source>Reuses the connection for the next poll.</source>
+        <translation>Verwendet die Verbindung für die nächste Abfrage wieder.</translation>
+    </message>
+    <message>
+        <source>Run post-process SQL</source>
+        <translation>Nachbearbeitung</translation>
+    </message>
+    <message>
+        <source>When to run the statement that marks rows as read.</source>
+        <translation>Wann die Anweisung ausgeführt wird, die Zeilen als gelesen markiert.</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>Nie</translation>
+    </message>
+    <message>
+        <source>After each message</source>
+        <translation>Nach jeder Nachricht</translation>
+    </message>
+    <message>
+        <source>Once after all messages</source>
+        <translation>Einmal nach allen Nachrichten</translation>
+    </message>
+    <message>
+        <source>Retries on error</source>
+        <translation>Wiederholungen bei Fehler</translation>
+    </message>
+    <message>
+        <source>How often a failed statement is repeated.</source>
+        <translation>Wie oft eine fehlgeschlagene Anweisung wiederholt wird.</translation>
+    </message>
+    <message>
+        <source>The time before a failed query is repeated.</source>
+        <translation>Die Zeit, bis eine fehlgeschlagene Abfrage wiederholt wird.</translation>
+    </message>
+    <message>
+        <source>Fetch size</source>
+        <translation>Abrufgröße</translation>
+    </message>
+    <message>
+        <source>The number of rows to load into memory at a time.</source>
+        <translation>Die Anzahl der Zeilen, die auf einmal in den Speicher geladen werden.</translation>
+    </message>
+    <message>
+        <source>The character set of binary columns. DEFAULT_ENCODING is UTF-8.</source>
+        <translation>Der Zeichensatz binärer Spalten. DEFAULT_ENCODING ist UTF-8.</translation>
+    </message>
+    <message>
+        <source>Driver</source>
+        <translation>Treiber</translation>
+    </message>
+    <message>
+        <source>The JDBC driver that OIE uses. Millrace selects its own by the URL.</source>
+        <translation>Der JDBC-Treiber, den OIE verwendet. Millrace wählt seinen eigenen anhand der URL.</translation>
+    </message>
+    <message>
+        <source>The JDBC URL, such as jdbc:postgresql://host:5432/name.</source>
+        <translation>Die JDBC-URL, zum Beispiel jdbc:postgresql://host:5432/name.</translation>
+    </message>
+    <message>
+        <source>The database user.</source>
+        <translation>Der Datenbankbenutzer.</translation>
+    </message>
+    <message>
+        <source>The password of the database user.</source>
+        <translation>Das Passwort des Datenbankbenutzers.</translation>
+    </message>
+    <message>
+        <source>Use JavaScript</source>
+        <translation>JavaScript verwenden</translation>
+    </message>
+    <message>
+        <source>Runs JavaScript instead of SQL. The script opens its own connection.</source>
+        <translation>Führt JavaScript statt SQL aus. Das Skript öffnet seine eigene Verbindung.</translation>
+    </message>
+    <message>
+        <source>Insert URL Template</source>
+        <translation>URL-Vorlage einfügen</translation>
+    </message>
+    <message>
+        <source>Replaces the URL with the pattern for the selected driver.</source>
+        <translation>Ersetzt die URL durch das Muster für den gewählten Treiber.</translation>
+    </message>
+    <message>
+        <source>Replaces the statement with one for a table of the database.</source>
+        <translation>Ersetzt die Anweisung durch eine für eine Tabelle der Datenbank.</translation>
+    </message>
+    <message>
+        <source>Generate SELECT</source>
+        <translation>SELECT erzeugen</translation>
+    </message>
+    <message>
+        <source>Generate INSERT</source>
+        <translation>INSERT erzeugen</translation>
+    </message>
+    <message>
+        <source>Runs for each message. In SQL, each ${variable} is a bound value, so do not put it in quotes.</source>
+        <translation>Wird für jede Nachricht ausgeführt. In SQL ist jede ${variable} ein gebundener Wert und darf nicht in Anführungszeichen stehen.</translation>
+    </message>
+    <message>
+        <source>Select a table.</source>
+        <translation>Wählen Sie eine Tabelle.</translation>
+    </message>
+    <message>
+        <source>Select the columns.</source>
+        <translation>Wählen Sie die Spalten.</translation>
+    </message>
+    <message>
+        <source>Kept for OIE. It has no effect in Millrace.</source>
+        <translation>Bleibt für OIE erhalten. In Millrace ohne Wirkung.</translation>
+    </message>
+    <message>
+        <source>The size of P-DATA-TF packets. Values above 1024 are bytes.</source>
+        <translation>Die Größe der P-DATA-TF-Pakete. Werte über 1024 sind Bytes.</translation>
+    </message>
+    <message>
+        <source>Application entity</source>
+        <translation>Application Entity</translation>
+    </message>
+    <message>
+        <source>If set, associations that call another title are rejected.</source>
+        <translation>Falls gesetzt, werden Verbindungen an einen anderen Titel abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Socket close delay after A-ABORT (ms)</source>
+        <translation>Schließverzögerung nach A-ABORT (ms)</translation>
+    </message>
+    <message>
+        <source>A-RELEASE-RP timeout (s)</source>
+        <translation>A-RELEASE-RP-Zeitlimit (s)</translation>
+    </message>
+    <message>
+        <source>ASSOCIATE-RQ timeout (ms)</source>
+        <translation>ASSOCIATE-RQ-Zeitlimit (ms)</translation>
+    </message>
+    <message>
+        <source>How long a new connection may be silent. As in OIE, 5 means five seconds.</source>
+        <translation>Wie lange eine neue Verbindung schweigen darf. Wie in OIE bedeutet 5 fünf Sekunden.</translation>
+    </message>
+    <message>
+        <source>DIMSE-RQ timeout (ms)</source>
+        <translation>DIMSE-RQ-Zeitlimit (ms)</translation>
+    </message>
+    <message>
+        <source>How long an association may be idle. As in OIE, 60 means one minute.</source>
+        <translation>Wie lange eine Verbindung untätig sein darf. Wie in OIE bedeutet 60 eine Minute.</translation>
+    </message>
+    <message>
+        <source>DIMSE-RSP interval period (s)</source>
+        <translation>DIMSE-RSP-Prüfintervall (s)</translation>
+    </message>
+    <message>
+        <source>DIMSE-RSP delay</source>
+        <translation>DIMSE-RSP-Verzögerung</translation>
+    </message>
+    <message>
+        <source>Milliseconds to wait before confirming an object.</source>
+        <translation>Wartezeit in Millisekunden, bevor ein Objekt bestätigt wird.</translation>
+    </message>
+    <message>
+        <source>Pack PDV</source>
+        <translation>PDV packen</translation>
+    </message>
+    <message>
+        <source>Max PDU length sent (KB)</source>
+        <translation>Max. PDU-Länge beim Senden (KB)</translation>
+    </message>
+    <message>
+        <source>Max PDU length received (KB)</source>
+        <translation>Max. PDU-Länge beim Empfang (KB)</translation>
+    </message>
+    <message>
+        <source>Max async operations</source>
+        <translation>Max. asynchrone Operationen</translation>
+    </message>
+    <message>
+        <source>Accept explicit VR big endian</source>
+        <translation>Explicit VR Big Endian annehmen</translation>
+    </message>
+    <message>
+        <source>Also accepts this retired transfer syntax.</source>
+        <translation>Nimmt auch diese veraltete Transfersyntax an.</translation>
+    </message>
+    <message>
+        <source>Transcoder buffer size (KB)</source>
+        <translation>Transcoder-Puffer (KB)</translation>
+    </message>
+    <message>
+        <source>Only accept default transfer syntax</source>
+        <translation>Nur Standard-Transfersyntax annehmen</translation>
+    </message>
+    <message>
+        <source>Accepts only implicit VR little endian.</source>
+        <translation>Nimmt nur Implicit VR Little Endian an.</translation>
+    </message>
+    <message>
+        <source>Store received objects in directory</source>
+        <translation>Verzeichnis für empfangene Objekte</translation>
+    </message>
+    <message>
+        <source>Only uncompressed pixel data</source>
+        <translation>Nur unkomprimierte Pixeldaten</translation>
+    </message>
+    <message>
+        <source>Rejects compressed transfer syntaxes.</source>
+        <translation>Lehnt komprimierte Transfersyntaxen ab.</translation>
+    </message>
+    <message>
+        <source>Receive socket buffer size (KB)</source>
+        <translation>Socket-Empfangspuffer (KB)</translation>
+    </message>
+    <message>
+        <source>Send socket buffer size (KB)</source>
+        <translation>Socket-Sendepuffer (KB)</translation>
+    </message>
+    <message>
+        <source>TCP delay</source>
+        <translation>TCP-Verzögerung</translation>
+    </message>
+    <message>
+        <source>Remote host</source>
+        <translation>Entfernter Host</translation>
+    </message>
+    <message>
+        <source>The host name or address of the DICOM server.</source>
+        <translation>Hostname oder Adresse des DICOM-Servers.</translation>
+    </message>
+    <message>
+        <source>Remote application entity</source>
+        <translation>Entfernte Application Entity</translation>
+    </message>
+    <message>
+        <source>The called title. The default is DCMRCV.</source>
+        <translation>Der gerufene Titel. Standard ist DCMRCV.</translation>
+    </message>
+    <message>
+        <source>Local host</source>
+        <translation>Lokaler Host</translation>
+    </message>
+    <message>
+        <source>The local address of the connection.</source>
+        <translation>Die lokale Adresse der Verbindung.</translation>
+    </message>
+    <message>
+        <source>The port on the local host at which storage commitment reports are accepted.</source>
+        <translation>Der Port des lokalen Hosts, an dem Storage-Commitment-Berichte angenommen werden.</translation>
+    </message>
+    <message>
+        <source>Local application entity</source>
+        <translation>Lokale Application Entity</translation>
+    </message>
+    <message>
+        <source>The calling title. The default is DCMSND.</source>
+        <translation>Der rufende Titel. Standard ist DCMSND.</translation>
+    </message>
+    <message>
+        <source>A DICOM file as Base64.</source>
+        <translation>Eine DICOM-Datei als Base64.</translation>
+    </message>
+    <message>
+        <source>Timeout A-ASSOCIATE-AC</source>
+        <translation>A-ASSOCIATE-AC-Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Milliseconds to wait for the association. 0 means no timeout.</source>
+        <translation>Wartezeit auf die Annahme in Millisekunden. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>TCP connection timeout</source>
+        <translation>TCP-Verbindungs-Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Milliseconds to wait for the connection. 0 means no timeout.</source>
+        <translation>Wartezeit auf die Verbindung in Millisekunden. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>The priority of the C-STORE request.</source>
+        <translation>Die Priorität der C-STORE-Anfrage.</translation>
+    </message>
+    <message>
+        <source>High</source>
+        <translation>Hoch</translation>
+    </message>
+    <message>
+        <source>Medium</source>
+        <translation>Mittel</translation>
+    </message>
+    <message>
+        <source>Low</source>
+        <translation>Niedrig</translation>
+    </message>
+    <message>
+        <source>Pass code</source>
+        <translation>Passcode</translation>
+    </message>
+    <message>
+        <source>Seconds to wait for the association to end. 0 means no timeout.</source>
+        <translation>Wartezeit auf das Verbindungsende in Sekunden. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>DIMSE-RSP timeout (s)</source>
+        <translation>DIMSE-RSP-Zeitlimit (s)</translation>
+    </message>
+    <message>
+        <source>Seconds to wait for a response or report. 0 means no timeout.</source>
+        <translation>Wartezeit auf eine Antwort oder einen Bericht in Sekunden. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>Shutdown delay (ms)</source>
+        <translation>Verzögerung beim Beenden (ms)</translation>
+    </message>
+    <message>
+        <source>Request storage commitment</source>
+        <translation>Storage Commitment anfordern</translation>
+    </message>
+    <message>
+        <source>A message counts as sent only once the server has committed to keeping it.</source>
+        <translation>Eine Nachricht gilt erst als gesendet, wenn der Server ihre Aufbewahrung zugesagt hat.</translation>
+    </message>
+    <message>
+        <source>Default presentation syntax</source>
+        <translation>Standard-Präsentationssyntax</translation>
+    </message>
+    <message>
+        <source>Offers implicit VR little endian in a separate presentation context.</source>
+        <translation>Bietet Implicit VR Little Endian in einem eigenen Präsentationskontext an.</translation>
+    </message>
+    <message>
+        <source>Request positive user identity response</source>
+        <translation>Bestätigung der Identität anfordern</translation>
+    </message>
+    <message>
+        <source>Sends nothing unless the server confirms the user.</source>
+        <translation>Sendet nur, wenn der Server den Benutzer bestätigt.</translation>
+    </message>
+    <message>
+        <source>Key password</source>
+        <translation>Schlüsselpasswort</translation>
+    </message>
+    <message>
+        <source>Needed if the key has another password than the keystore.</source>
+        <translation>Nötig, wenn der Schlüssel ein anderes Passwort hat als der Keystore.</translation>
+    </message>
+    <message>
+        <source>Keystore</source>
+        <translation>Keystore</translation>
+    </message>
+    <message>
+        <source>A JKS, PKCS #12 or PEM file with the local certificate and its key.</source>
+        <translation>Eine JKS-, PKCS-#12- oder PEM-Datei mit dem lokalen Zertifikat und seinem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>The password of that file.</source>
+        <translation>Das Passwort dieser Datei.</translation>
+    </message>
+    <message>
+        <source>Client authentication TLS</source>
+        <translation>TLS-Client-Authentifizierung</translation>
+    </message>
+    <message>
+        <source>Requires a trusted certificate on incoming connections.</source>
+        <translation>Verlangt bei eingehenden Verbindungen ein vertrauenswürdiges Zertifikat.</translation>
+    </message>
+    <message>
+        <source>Accept SSL v2 TLS handshake</source>
+        <translation>SSL-v2-Handshake annehmen</translation>
+    </message>
+    <message>
+        <source>TLS with keystore</source>
+        <translation>TLS mit Keystore</translation>
+    </message>
+    <message>
+        <source>Every choice but No TLS uses TLS 1.2 or later with current ciphers.</source>
+        <translation>Jede Auswahl außer „Kein TLS“ verwendet TLS 1.2 oder neuer mit aktuellen Verfahren.</translation>
+    </message>
+    <message>
+        <source>No TLS</source>
+        <translation>Kein TLS</translation>
+    </message>
+    <message>
+        <source>AES</source>
+        <translation>AES</translation>
+    </message>
+    <message>
+        <source>3DES</source>
+        <translation>3DES</translation>
+    </message>
+    <message>
+        <source>Without</source>
+        <translation>Ohne</translation>
+    </message>
+    <message>
+        <source>Trust store</source>
+        <translation>Truststore</translation>
+    </message>
+    <message>
+        <source>A JKS, PKCS #12 or PEM file with the trusted certificates.</source>
+        <translation>Eine JKS-, PKCS-#12- oder PEM-Datei mit den vertrauenswürdigen Zertifikaten.</translation>
+    </message>
+    <message>
+        <source>Trust store password</source>
+        <translation>Truststore-Passwort</translation>
+    </message>
+    <message>
+        <source>An @page rule in the template overrides this.</source>
+        <translation>Eine @page-Regel in der Vorlage hat Vorrang.</translation>
+    </message>
+    <message>
+        <source>An existing file of this name is replaced.</source>
+        <translation>Eine vorhandene Datei dieses Namens wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>Document type</source>
+        <translation>Dokumenttyp</translation>
+    </message>
+    <message>
+        <source>The format that the template is converted to.</source>
+        <translation>Das Format, in das die Vorlage umgewandelt wird.</translation>
+    </message>
+    <message>
+        <source>PDF</source>
+        <translation>PDF</translation>
+    </message>
+    <message>
+        <source>RTF</source>
+        <translation>RTF</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Protects a PDF with a password. RTF cannot be encrypted.</source>
+        <translation>Schützt ein PDF mit einem Passwort. RTF lässt sich nicht verschlüsseln.</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>For an attachment, the response is its token.</source>
+        <translation>Bei einem Anhang ist die Antwort sein Token.</translation>
+    </message>
+    <message>
+        <source>Attachment</source>
+        <translation>Anhang</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>Beides</translation>
+    </message>
+    <message>
+        <source>The password that opens the PDF.</source>
+        <translation>Das Passwort zum Öffnen des PDFs.</translation>
+    </message>
+    <message>
+        <source>Page width</source>
+        <translation>Seitenbreite</translation>
+    </message>
+    <message>
+        <source>Page height</source>
+        <translation>Seitenhöhe</translation>
+    </message>
+    <message>
+        <source>Page unit</source>
+        <translation>Maßeinheit</translation>
+    </message>
+    <message>
+        <source>Letter is 8.5 by 11 inches, and A4 is 210 by 297 millimeters.</source>
+        <translation>Letter misst 8.5 × 11 Zoll, A4 210 × 297 Millimeter.</translation>
+    </message>
+    <message>
+        <source>Inches</source>
+        <translation>Zoll</translation>
+    </message>
+    <message>
+        <source>Millimeters</source>
+        <translation>Millimeter</translation>
+    </message>
+    <message>
+        <source>Twips</source>
+        <translation>Twips</translation>
+    </message>
+    <message>
+        <source>HTML template</source>
+        <translation>HTML-Vorlage</translation>
+    </message>
+    <message>
+        <source>Must be well-formed XML. Insert text with ${XmlUtil.encode($name)}.</source>
+        <translation>Muss wohlgeformtes XML sein. Text wird mit ${XmlUtil.encode($name)} eingefügt.</translation>
+    </message>
+    <message>
+        <source>Test Write</source>
+        <translation>Schreiben testen</translation>
+    </message>
+    <message>
+        <source>Checks that files can be created in the directory.</source>
+        <translation>Prüft, ob sich im Verzeichnis Dateien anlegen lassen.</translation>
+    </message>
+    <message>
+        <source>Trust this host key only if the server&apos;s administrator confirms its fingerprint.</source>
+        <translation>Vertrauen Sie diesem Hostschlüssel nur, wenn der Administrator des Servers den Fingerabdruck bestätigt.</translation>
+    </message>
+    <message>
+        <source>Trust Host Key</source>
+        <translation>Hostschlüssel vertrauen</translation>
+    </message>
+    <message>
+        <source>Initial commands</source>
+        <translation>Anfangsbefehle</translation>
+    </message>
+    <message>
+        <source>FTP commands that are sent before each operation. The server may refuse them.</source>
+        <translation>FTP-Befehle, die vor jedem Vorgang gesendet werden. Der Server darf sie ablehnen.</translation>
+    </message>
+    <message>
+        <source>Password authentication</source>
+        <translation>Anmeldung mit Passwort</translation>
+    </message>
+    <message>
+        <source>Logs in with the password.</source>
+        <translation>Meldet sich mit dem Passwort an.</translation>
+    </message>
+    <message>
+        <source>Public key authentication</source>
+        <translation>Anmeldung mit Schlüssel</translation>
+    </message>
+    <message>
+        <source>Logs in with a private key.</source>
+        <translation>Meldet sich mit einem privaten Schlüssel an.</translation>
+    </message>
+    <message>
+        <source>Private key file</source>
+        <translation>Datei des privaten Schlüssels</translation>
+    </message>
+    <message>
+        <source>A key in OpenSSH or PEM format.</source>
+        <translation>Ein Schlüssel im OpenSSH- oder PEM-Format.</translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation>Passphrase</translation>
+    </message>
+    <message>
+        <source>Leave empty if the key is not encrypted.</source>
+        <translation>Leer lassen, wenn der Schlüssel nicht verschlüsselt ist.</translation>
+    </message>
+    <message>
+        <source>Host key checking</source>
+        <translation>Hostschlüssel prüfen</translation>
+    </message>
+    <message>
+        <source>Yes accepts only known keys, and Ask also records the first key of a new server. No lets anyone impersonate the server.</source>
+        <translation>„Ja“ akzeptiert nur bekannte Schlüssel, „Fragen“ speichert auch den ersten Schlüssel eines neuen Servers. Bei „Nein“ kann sich jeder als der Server ausgeben.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>Fragen</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Known hosts file</source>
+        <translation>Datei der bekannten Hosts</translation>
+    </message>
+    <message>
+        <source>Host keys in OpenSSH format. Leave empty to use the workspace&apos;s file.</source>
+        <translation>Hostschlüssel im OpenSSH-Format. Leer lassen, um die Datei des Arbeitsbereichs zu verwenden.</translation>
+    </message>
+    <message>
+        <source>Configuration options</source>
+        <translation>Konfigurationsoptionen</translation>
+    </message>
+    <message>
+        <source>SSH options, such as kex, server_host_key or PreferredAuthentications.</source>
+        <translation>SSH-Optionen wie kex, server_host_key oder PreferredAuthentications.</translation>
+    </message>
+    <message>
+        <source>Use default credential provider chain</source>
+        <translation>Standardquellen für Zugangsdaten verwenden</translation>
+    </message>
+    <message>
+        <source>If the username and password are empty, uses the AWS credentials of this computer.</source>
+        <translation>Verwendet die AWS-Zugangsdaten dieses Computers, wenn Benutzername und Passwort leer sind.</translation>
+    </message>
+    <message>
+        <source>Use temporary credentials</source>
+        <translation>Temporäre Zugangsdaten verwenden</translation>
+    </message>
+    <message>
+        <source>Requests a session from the AWS Security Token Service.</source>
+        <translation>Fordert eine Sitzung beim AWS Security Token Service an.</translation>
+    </message>
+    <message>
+        <source>Duration (seconds)</source>
+        <translation>Dauer (Sekunden)</translation>
+    </message>
+    <message>
+        <source>How long temporary credentials are valid, from 900 to 129600 seconds.</source>
+        <translation>Wie lange temporäre Zugangsdaten gelten, von 900 bis 129600 Sekunden.</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>The AWS region of the bucket.</source>
+        <translation>Die AWS-Region des Buckets.</translation>
+    </message>
+    <message>
+        <source>Custom HTTP headers</source>
+        <translation>Eigene HTTP-Header</translation>
+    </message>
+    <message>
+        <source>Metadata for written objects. Names that start with x-amz- are sent unchanged.</source>
+        <translation>Metadaten für geschriebene Objekte. Namen, die mit x-amz- beginnen, werden unverändert gesendet.</translation>
+    </message>
+    <message>
+        <source>SMB v1</source>
+        <translation>SMB v1</translation>
+    </message>
+    <message>
+        <source>SMB v2.0.2</source>
+        <translation>SMB v2.0.2</translation>
+    </message>
+    <message>
+        <source>SMB v2.1</source>
+        <translation>SMB v2.1</translation>
+    </message>
+    <message>
+        <source>SMB v3.0</source>
+        <translation>SMB v3.0</translation>
+    </message>
+    <message>
+        <source>SMB v3.0.2</source>
+        <translation>SMB v3.0.2</translation>
+    </message>
+    <message>
+        <source>SMB v3.1.1</source>
+        <translation>SMB v3.1.1</translation>
+    </message>
+    <message>
+        <source>SMB minimum version</source>
+        <translation>Niedrigste SMB-Version</translation>
+    </message>
+    <message>
+        <source>The oldest protocol version to accept.</source>
+        <translation>Die älteste akzeptierte Protokollversion.</translation>
+    </message>
+    <message>
+        <source>SMB maximum version</source>
+        <translation>Höchste SMB-Version</translation>
+    </message>
+    <message>
+        <source>The newest protocol version to offer.</source>
+        <translation>Die neueste angebotene Protokollversion.</translation>
+    </message>
+    <message>
+        <source>For a server, write the directory as server[:port]/path. For Amazon S3, write bucket/prefix.</source>
+        <translation>Für einen Server hat das Verzeichnis die Form Server[:Port]/Pfad, für Amazon S3 die Form Bucket/Präfix.</translation>
+    </message>
+    <message>
+        <source>FTP</source>
+        <translation>FTP</translation>
+    </message>
+    <message>
+        <source>SFTP</source>
+        <translation>SFTP</translation>
+    </message>
+    <message>
+        <source>Amazon S3</source>
+        <translation>Amazon S3</translation>
+    </message>
+    <message>
+        <source>SMB</source>
+        <translation>SMB</translation>
+    </message>
+    <message>
+        <source>WebDAV</source>
+        <translation>WebDAV</translation>
+    </message>
+    <message>
+        <source>The account on the server, or the access key ID for Amazon S3.</source>
+        <translation>Das Konto auf dem Server oder die Zugriffsschlüssel-ID für Amazon S3.</translation>
+    </message>
+    <message>
+        <source>The account&apos;s password, or the secret access key for Amazon S3.</source>
+        <translation>Das Passwort des Kontos oder der geheime Zugriffsschlüssel für Amazon S3.</translation>
+    </message>
+    <message>
+        <source>Message content</source>
+        <translation>Nachrichteninhalt</translation>
+    </message>
+    <message>
+        <source>An XML body wraps the request in an &lt;HttpRequest&gt; element.</source>
+        <translation>Als XML wird die Anfrage in ein &lt;HttpRequest&gt;-Element eingebettet.</translation>
+    </message>
+    <message>
+        <source>Plain body</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>XML body</source>
+        <translation>Als XML</translation>
+    </message>
+    <message>
+        <source>Includes the URL, parameters and headers of the request in the XML.</source>
+        <translation>Nimmt URL, Parameter und Header der Anfrage in das XML auf.</translation>
+    </message>
+    <message>
+        <source>Requests of these types are encoded as Base64.</source>
+        <translation>Anfragen dieser Typen werden als Base64 kodiert.</translation>
+    </message>
+    <message>
+        <source>Response content type</source>
+        <translation>Inhaltstyp der Antwort</translation>
+    </message>
+    <message>
+        <source>Response status code</source>
+        <translation>Statuscode der Antwort</translation>
+    </message>
+    <message>
+        <source>If this gives no number, the status is 200, or 500 for an error response.</source>
+        <translation>Ergibt dies keine Zahl, ist der Status 200, bei einer Fehlerantwort 500.</translation>
+    </message>
+    <message>
+        <source>Response headers</source>
+        <translation>Header der Antwort</translation>
+    </message>
+    <message>
+        <source>Sent with the response to each message.</source>
+        <translation>Werden mit der Antwort auf jede Nachricht gesendet.</translation>
+    </message>
+    <message>
+        <source>The character set of responses. Requests declare their own.</source>
+        <translation>Der Zeichensatz der Antworten. Anfragen geben ihren eigenen an.</translation>
+    </message>
+    <message>
+        <source>Base context path</source>
+        <translation>Basispfad</translation>
+    </message>
+    <message>
+        <source>Requests outside this path get status 404.</source>
+        <translation>Anfragen außerhalb dieses Pfads erhalten den Status 404.</translation>
+    </message>
+    <message>
+        <source>Milliseconds for which a connection may be idle. 0 means no timeout.</source>
+        <translation>Millisekunden, die eine Verbindung untätig sein darf. 0 bedeutet kein Zeitlimit.</translation>
+    </message>
+    <message>
+        <source>Static resources</source>
+        <translation>Statische Ressourcen</translation>
+    </message>
+    <message>
+        <source>Texts and files that answer GET requests without creating a message.</source>
+        <translation>Texte und Dateien, die GET-Anfragen beantworten, ohne eine Nachricht zu erzeugen.</translation>
+    </message>
+    <message>
+        <source>Context path</source>
+        <translation>Pfad</translation>
+    </message>
+    <message>
+        <source>Resource type</source>
+        <translation>Ressourcentyp</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>Benutzerdefiniert</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Realm</source>
+        <translation>Bereich (Realm)</translation>
+    </message>
+    <message>
+        <source>Tells clients which credentials to use.</source>
+        <translation>Teilt Clients mit, welche Zugangsdaten gelten.</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>The users who may send requests.</source>
+        <translation>Die Benutzer, die Anfragen senden dürfen.</translation>
+    </message>
+    <message>
+        <source>Use map for credentials</source>
+        <translation>Map für Zugangsdaten verwenden</translation>
+    </message>
+    <message>
+        <source>Reads the users from a global variable that maps usernames to passwords.</source>
+        <translation>Liest die Benutzer aus einer globalen Variablen, die Benutzernamen Passwörter zuordnet.</translation>
+    </message>
+    <message>
+        <source>Credentials variable</source>
+        <translation>Variable für Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Algorithms</source>
+        <translation>Algorithmen</translation>
+    </message>
+    <message>
+        <source>The digest algorithms that clients may use.</source>
+        <translation>Die Digest-Algorithmen, die Clients verwenden dürfen.</translation>
+    </message>
+    <message>
+        <source>MD5</source>
+        <translation>MD5</translation>
+    </message>
+    <message>
+        <source>MD5-sess</source>
+        <translation>MD5-sess</translation>
+    </message>
+    <message>
+        <source>QOP modes</source>
+        <translation>QOP-Modi</translation>
+    </message>
+    <message>
+        <source>The qualities of protection that clients may use. Only auth-int covers the body.</source>
+        <translation>Die Schutzstufen, die Clients verwenden dürfen. Nur auth-int schützt den Inhalt.</translation>
+    </message>
+    <message>
+        <source>auth</source>
+        <translation>auth</translation>
+    </message>
+    <message>
+        <source>auth-int</source>
+        <translation>auth-int</translation>
+    </message>
+    <message>
+        <source>Opaque</source>
+        <translation>Opaque-Wert</translation>
+    </message>
+    <message>
+        <source>A value that clients must return unchanged.</source>
+        <translation>Ein Wert, den Clients unverändert zurückgeben müssen.</translation>
+    </message>
+    <message>
+        <source>Accepts a request by returning true or AuthenticationResult.Success().</source>
+        <translation>Nimmt eine Anfrage an, indem es true oder AuthenticationResult.Success() zurückgibt.</translation>
+    </message>
+    <message>
+        <source>Token location</source>
+        <translation>Ort des Tokens</translation>
+    </message>
+    <message>
+        <source>Where clients put the access token.</source>
+        <translation>Wo Clients das Zugriffstoken übergeben.</translation>
+    </message>
+    <message>
+        <source>Request header</source>
+        <translation>Header der Anfrage</translation>
+    </message>
+    <message>
+        <source>Query parameter</source>
+        <translation>Abfrageparameter</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>Name des Tokens</translation>
+    </message>
+    <message>
+        <source>The name of that header or parameter.</source>
+        <translation>Der Name dieses Headers oder Parameters.</translation>
+    </message>
+    <message>
+        <source>Verification URL</source>
+        <translation>Prüf-URL</translation>
+    </message>
+    <message>
+        <source>Receives the token in a GET request, and accepts it with a 2xx status.</source>
+        <translation>Erhält das Token in einer GET-Anfrage und bestätigt es mit einem 2xx-Status.</translation>
+    </message>
+    <message>
+        <source>Requests without valid credentials get status 401 and create no message.</source>
+        <translation>Anfragen ohne gültige Zugangsdaten erhalten den Status 401 und erzeugen keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>OAuth 2.0 token verification</source>
+        <translation>OAuth-2.0-Tokenprüfung</translation>
+    </message>
+    <message>
+        <source>Test Connection</source>
+        <translation>Verbindung testen</translation>
+    </message>
+    <message>
+        <source>Connects with these settings, without sending a message.</source>
+        <translation>Verbindet sich mit diesen Einstellungen, ohne eine Nachricht zu senden.</translation>
+    </message>
+    <message>
+        <source>SMTP host</source>
+        <translation>SMTP-Host</translation>
+    </message>
+    <message>
+        <source>The host name or address of the mail server.</source>
+        <translation>Hostname oder Adresse des Mailservers.</translation>
+    </message>
+    <message>
+        <source>SMTP port</source>
+        <translation>SMTP-Port</translation>
+    </message>
+    <message>
+        <source>Usually 25, 587 for STARTTLS or 465 for SSL.</source>
+        <translation>Üblich sind 25, 587 für STARTTLS oder 465 für SSL.</translation>
+    </message>
+    <message>
+        <source>The local port of the connection. 0 means any.</source>
+        <translation>Der lokale Port der Verbindung. 0 bedeutet beliebig.</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>With STARTTLS or SSL, nothing is sent unless the connection is encrypted.</source>
+        <translation>Mit STARTTLS oder SSL wird nur über eine verschlüsselte Verbindung gesendet.</translation>
+    </message>
+    <message>
+        <source>STARTTLS</source>
+        <translation>STARTTLS</translation>
+    </message>
+    <message>
+        <source>SSL</source>
+        <translation>SSL</translation>
+    </message>
+    <message>
+        <source>Logs in to the mail server.</source>
+        <translation>Meldet sich am Mailserver an.</translation>
+    </message>
+    <message>
+        <source>The recipients, separated by commas.</source>
+        <translation>Die Empfänger, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>The address of the sender.</source>
+        <translation>Die Adresse des Absenders.</translation>
+    </message>
+    <message>
+        <source>Cc</source>
+        <translation>Cc</translation>
+    </message>
+    <message>
+        <source>The recipients of copies.</source>
+        <translation>Die Empfänger von Kopien.</translation>
+    </message>
+    <message>
+        <source>Bcc</source>
+        <translation>Bcc</translation>
+    </message>
+    <message>
+        <source>Recipients that the others do not see.</source>
+        <translation>Empfänger, die für die anderen nicht sichtbar sind.</translation>
+    </message>
+    <message>
+        <source>Reply to</source>
+        <translation>Antwort an</translation>
+    </message>
+    <message>
+        <source>The addresses that replies go to.</source>
+        <translation>Die Adressen, an die Antworten gehen.</translation>
+    </message>
+    <message>
+        <source>Further headers of the email.</source>
+        <translation>Weitere Header der E-Mail.</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>The subject of the email.</source>
+        <translation>Der Betreff der E-Mail.</translation>
+    </message>
+    <message>
+        <source>HTML body</source>
+        <translation>HTML-Text</translation>
+    </message>
+    <message>
+        <source>Sends the body as HTML instead of plain text.</source>
+        <translation>Sendet den Text als HTML statt als reinen Text.</translation>
+    </message>
+    <message>
+        <source>The body of the email.</source>
+        <translation>Der Text der E-Mail.</translation>
+    </message>
+    <message>
+        <source>Attachments</source>
+        <translation>Anhänge</translation>
+    </message>
+    <message>
+        <source>The content is text for text types and application/xml, and otherwise Base64.</source>
+        <translation>Der Inhalt ist bei Texttypen und application/xml Text, sonst Base64.</translation>
+    </message>
+    <message>
+        <source>MIME type</source>
+        <translation>MIME-Typ</translation>
+    </message>
+    <message>
+        <source>Attachments variable</source>
+        <translation>Variable für Anhänge</translation>
+    </message>
+    <message>
+        <source>Use list for attachments</source>
+        <translation>Liste für Anhänge verwenden</translation>
+    </message>
+    <message>
+        <source>Reads the attachments from a map variable that holds a list of AttachmentEntry objects.</source>
+        <translation>Liest die Anhänge aus einer Map-Variablen mit einer Liste von AttachmentEntry-Objekten.</translation>
+    </message>
+    <message>
+        <source>Send Test Email</source>
+        <translation>Test-E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Sends a short fixed text to the addresses in To.</source>
+        <translation>Sendet einen kurzen festen Text an die Adressen unter „An“.</translation>
+    </message>
+    <message>
+        <source>A client connects to the remote host. A server listens on the local port and sends each message to all connected clients.</source>
+        <translation>Ein Client verbindet sich mit der Gegenstelle. Ein Server wartet am lokalen Port und sendet jede Nachricht an alle verbundenen Clients.</translation>
+    </message>
+    <message>
+        <source>The address to listen on in server mode, or to connect from if the local binding is overridden.</source>
+        <translation>Die Adresse des Servers oder, bei festgelegter lokaler Bindung, die Absenderadresse.</translation>
+    </message>
+    <message>
+        <source>The port to listen on in server mode, or to connect from if the local binding is overridden. For a client, 0 selects a free port.</source>
+        <translation>Der Port des Servers oder, bei festgelegter lokaler Bindung, der Absenderport. Für einen Client wählt 0 einen freien Port.</translation>
+    </message>
+    <message>
+        <source>Use TLS</source>
+        <translation>TLS verwenden</translation>
+    </message>
+    <message>
+        <source>Encrypts every connection. OIE needs the SSL Manager plugin to load a channel that has this on.</source>
+        <translation>Verschlüsselt jede Verbindung. OIE braucht das Plugin SSL Manager, um einen solchen Kanal zu laden.</translation>
+    </message>
+    <message>
+        <source>Local certificate</source>
+        <translation>Eigenes Zertifikat</translation>
+    </message>
+    <message>
+        <source>The alias of an entry with a private key on the Certificates page. A client needs one only for mutual TLS.</source>
+        <translation>Der Alias eines Eintrags mit privatem Schlüssel auf der Seite Zertifikate. Ein Client braucht ihn nur für gegenseitiges TLS.</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>When listening, whether clients must present a trusted certificate.</source>
+        <translation>Ob Clients bei eingehenden Verbindungen ein vertrauenswürdiges Zertifikat vorlegen müssen.</translation>
+    </message>
+    <message>
+        <source>Not requested</source>
+        <translation>Nicht angefordert</translation>
+    </message>
+    <message>
+        <source>Requested</source>
+        <translation>Angefordert</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Erforderlich</translation>
+    </message>
+    <message>
+        <source>Trusted certificates</source>
+        <translation>Vertrauenswürdige Zertifikate</translation>
+    </message>
+    <message>
+        <source>The aliases of authorities or peers on the Certificates page.</source>
+        <translation>Die Aliasse von Zertifizierungsstellen oder Gegenstellen auf der Seite Zertifikate.</translation>
+    </message>
+    <message>
+        <source>Trust system authorities</source>
+        <translation>System-CAs vertrauen</translation>
+    </message>
+    <message>
+        <source>Also accepts certificates from the authorities that the operating system trusts.</source>
+        <translation>Akzeptiert auch Zertifikate der Stellen, denen das Betriebssystem vertraut.</translation>
+    </message>
+    <message>
+        <source>Verify host name</source>
+        <translation>Hostnamen prüfen</translation>
+    </message>
+    <message>
+        <source>When connecting, requires that the server&apos;s certificate names the host.</source>
+        <translation>Verlangt beim Verbinden, dass das Zertifikat des Servers den Host nennt.</translation>
+    </message>
+    <message>
+        <source>Trust all certificates</source>
+        <translation>Allen Zertifikaten vertrauen</translation>
+    </message>
+    <message>
+        <source>Lets anyone pose as the peer. Use this only for tests.</source>
+        <translation>Jeder kann sich als Gegenstelle ausgeben. Nur für Tests verwenden.</translation>
+    </message>
+    <message>
+        <source>Allow expired certificates</source>
+        <translation>Abgelaufene zulassen</translation>
+    </message>
+    <message>
+        <source>Ignores the validity period of the peer&apos;s certificates.</source>
+        <translation>Ignoriert die Gültigkeitsdauer der Zertifikate der Gegenstelle.</translation>
+    </message>
+    <message>
+        <source>Implicit FTPS</source>
+        <translation>Implizites FTPS</translation>
+    </message>
+    <message>
+        <source>For FTP, starts TLS on connecting. If off, it is negotiated with AUTH TLS.</source>
+        <translation>Startet TLS bei FTP sofort beim Verbinden. Andernfalls wird es mit AUTH TLS ausgehandelt.</translation>
+    </message>
+    <message>
+        <source>Use TLS with key stores</source>
+        <translation>TLS mit Keystores</translation>
+    </message>
+    <message>
+        <source>Encrypts every connection with the key store settings that this channel was imported with.</source>
+        <translation>Verschlüsselt jede Verbindung mit den Keystore-Einstellungen, mit denen dieser Kanal importiert wurde.</translation>
+    </message>
+    <message>
+        <source>Mutual TLS</source>
+        <translation>Gegenseitiges TLS</translation>
+    </message>
+    <message>
+        <source>Managed key store</source>
+        <translation>Verwalteter Keystore</translation>
+    </message>
+    <message>
+        <source>Uses an entry on the Certificates page instead of a file.</source>
+        <translation>Verwendet einen Eintrag der Seite Zertifikate statt einer Datei.</translation>
+    </message>
+    <message>
+        <source>Key store</source>
+        <translation>Keystore</translation>
+    </message>
+    <message>
+        <source>A PEM, PKCS #12 or JKS file.</source>
+        <translation>Eine PEM-, PKCS-#12- oder JKS-Datei.</translation>
+    </message>
+    <message>
+        <source>Key store password</source>
+        <translation>Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>Key name</source>
+        <translation>Schlüsselname</translation>
+    </message>
+    <message>
+        <source>Needed only if the file has several private keys.</source>
+        <translation>Nur nötig, wenn die Datei mehrere private Schlüssel enthält.</translation>
+    </message>
+    <message>
+        <source>Needed only if it differs from the password of the file.</source>
+        <translation>Nur nötig, wenn es vom Passwort der Datei abweicht.</translation>
+    </message>
+    <message>
+        <source>Managed trust store</source>
+        <translation>Verwalteter Truststore</translation>
+    </message>
+    <message>
+        <source>The alias of an entry on the Certificates page.</source>
+        <translation>Der Alias eines Eintrags auf der Seite Zertifikate.</translation>
+    </message>
+    <message>
+        <source>Choose an operation.</source>
+        <translation>Eine Operation auswählen.</translation>
+    </message>
+    <message>
+        <source>Replace the SOAP envelope with a new one?</source>
+        <translation>Den SOAP-Envelope durch einen neuen ersetzen?</translation>
+    </message>
+    <message>
+        <source>With optional elements</source>
+        <translation>Mit optionalen Elementen</translation>
+    </message>
+    <message>
+        <source>With required elements only</source>
+        <translation>Nur mit Pflichtelementen</translation>
+    </message>
+    <message>
+        <source>Get Operations</source>
+        <translation>Operationen abrufen</translation>
+    </message>
+    <message>
+        <source>Reads the WSDL and fills in the service, port, operation and SOAP action.</source>
+        <translation>Liest die WSDL und trägt Dienst, Port, Operation und SOAP-Aktion ein.</translation>
+    </message>
+    <message>
+        <source>Generate Envelope</source>
+        <translation>Envelope erzeugen</translation>
+    </message>
+    <message>
+        <source>Writes a sample request for the operation.</source>
+        <translation>Schreibt eine Beispielanfrage für die Operation.</translation>
+    </message>
+    <message>
+        <source>Service class name</source>
+        <translation>Dienstklasse</translation>
+    </message>
+    <message>
+        <source>Only the default service is supported.</source>
+        <translation>Nur der Standarddienst wird unterstützt.</translation>
+    </message>
+    <message>
+        <source>Service name</source>
+        <translation>Dienstname</translation>
+    </message>
+    <message>
+        <source>The service is at /services/NAME, and its WSDL at /services/NAME?wsdl.</source>
+        <translation>Der Dienst liegt unter /services/NAME, seine WSDL unter /services/NAME?wsdl.</translation>
+    </message>
+    <message>
+        <source>Binding</source>
+        <translation>Binding</translation>
+    </message>
+    <message>
+        <source>The SOAP version that clients must use. The default is 1.1.</source>
+        <translation>Die SOAP-Version, die Clients verwenden müssen. Standard ist 1.1.</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>SOAP 1.1</source>
+        <translation>SOAP 1.1</translation>
+    </message>
+    <message>
+        <source>SOAP 1.2</source>
+        <translation>SOAP 1.2</translation>
+    </message>
+    <message>
+        <source>WSDL URL</source>
+        <translation>WSDL-URL</translation>
+    </message>
+    <message>
+        <source>The description of the service, as an http:, https: or file: URL.</source>
+        <translation>Die Beschreibung des Dienstes, als URL mit http:, https: oder file:.</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>A name from the WSDL, written as {namespace}name.</source>
+        <translation>Ein Name aus der WSDL in der Form {Namensraum}Name.</translation>
+    </message>
+    <message>
+        <source>Port / Endpoint</source>
+        <translation>Port / Endpunkt</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>Operation</translation>
+    </message>
+    <message>
+        <source>Used only to generate the envelope.</source>
+        <translation>Dient nur zum Erzeugen des Envelopes.</translation>
+    </message>
+    <message>
+        <source>Location URI</source>
+        <translation>Ziel-URI</translation>
+    </message>
+    <message>
+        <source>Where requests are sent. If empty, the address in the WSDL is used.</source>
+        <translation>Das Ziel der Anfragen. Ohne Angabe gilt die Adresse aus der WSDL.</translation>
+    </message>
+    <message>
+        <source>Socket timeout</source>
+        <translation>Socket-Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Sends Basic credentials with each request.</source>
+        <translation>Sendet mit jeder Anfrage Basic-Zugangsdaten.</translation>
+    </message>
+    <message>
+        <source>SOAP envelope</source>
+        <translation>SOAP-Envelope</translation>
+    </message>
+    <message>
+        <source>Invocation type</source>
+        <translation>Aufrufart</translation>
+    </message>
+    <message>
+        <source>A one-way call expects no envelope in response.</source>
+        <translation>Ein Einwegaufruf erwartet keinen Envelope als Antwort.</translation>
+    </message>
+    <message>
+        <source>Two-way</source>
+        <translation>Mit Antwort</translation>
+    </message>
+    <message>
+        <source>One-way</source>
+        <translation>Einweg</translation>
+    </message>
+    <message>
+        <source>HTTP headers. SOAP headers belong in the envelope.</source>
+        <translation>HTTP-Header. SOAP-Header gehören in den Envelope.</translation>
+    </message>
+    <message>
+        <source>The content is Base64. The envelope refers to it as cid:ID.</source>
+        <translation>Der Inhalt ist Base64. Der Envelope verweist mit cid:ID darauf.</translation>
+    </message>
+    <message>
+        <source>Use MTOM</source>
+        <translation>MTOM verwenden</translation>
+    </message>
+    <message>
+        <source>Sends binary attachments along with the envelope.</source>
+        <translation>Sendet binäre Anhänge zusammen mit dem Envelope.</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Reads the attachments from a map variable with a list of AttachmentEntry objects.</source>
+        <translation>Liest die Anhänge aus einer Map-Variablen mit einer Liste von AttachmentEntry-Objekten.</translation>
+    </message>
+    <message>
+        <source>SOAP action</source>
+        <translation>SOAP-Aktion</translation>
+    </message>
+    <message>
+        <source>Tells the service which operation is meant.</source>
+        <translation>Teilt dem Dienst mit, welche Operation gemeint ist.</translation>
     </message>
 </context>
 <context>
@@ -3107,6 +4483,13 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ActionQuestionDialog</name>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::AttachmentSettings</name>
     <message>
         <source>None</source>
@@ -3245,6 +4628,172 @@
     <message>
         <source>Close the tool panes</source>
         <translation>Werkzeugbereiche schließen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::CertificateDialog</name>
+    <message>
+        <source>Alias</source>
+        <translation>Alias</translation>
+    </message>
+    <message>
+        <source>The name that connectors use</source>
+        <translation>Der Name für Konnektoren</translation>
+    </message>
+    <message>
+        <source>Import certificate</source>
+        <translation>Zertifikat importieren</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>If the file has one</source>
+        <translation>Falls die Datei eines hat</translation>
+    </message>
+    <message>
+        <source>Key name</source>
+        <translation>Schlüsselname</translation>
+    </message>
+    <message>
+        <source>If the file has several keys</source>
+        <translation>Falls es mehrere Schlüssel gibt</translation>
+    </message>
+    <message>
+        <source>Key password</source>
+        <translation>Schlüsselpasswort</translation>
+    </message>
+    <message>
+        <source>If it is different</source>
+        <translation>Falls es abweicht</translation>
+    </message>
+    <message>
+        <source>Replace the certificate that has this alias</source>
+        <translation>Zertifikat mit diesem Alias ersetzen</translation>
+    </message>
+    <message>
+        <source>Create development certificate</source>
+        <translation>Entwicklungszertifikat erstellen</translation>
+    </message>
+    <message>
+        <source>Host names</source>
+        <translation>Hostnamen</translation>
+    </message>
+    <message>
+        <source>The certificate was not added: %1</source>
+        <translation>Das Zertifikat wurde nicht hinzugefügt: %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::CertificatesPage</name>
+    <message>
+        <source>Expires soon</source>
+        <translation>Läuft bald ab</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>Abgelaufen</translation>
+    </message>
+    <message>
+        <source>Not yet valid</source>
+        <translation>Noch nicht gültig</translation>
+    </message>
+    <message>
+        <source>Valid</source>
+        <translation>Gültig</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Create for development…</source>
+        <translation>Für Entwicklung erstellen…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Alias</source>
+        <translation>Alias</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>Issued to</source>
+        <translation>Ausgestellt für</translation>
+    </message>
+    <message>
+        <source>Choose a certificate and any key file</source>
+        <translation>Zertifikat und ggf. Schlüsseldatei wählen</translation>
+    </message>
+    <message>
+        <source>Certificates (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;All files (*)</source>
+        <translation>Zertifikate (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Es wurde nichts importiert.</translation>
+    </message>
+    <message>
+        <source>Export certificate without its key</source>
+        <translation>Zertifikat ohne Schlüssel exportieren</translation>
+    </message>
+    <message>
+        <source>The certificate was not exported.</source>
+        <translation>Das Zertifikat wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>The certificate was not removed.</source>
+        <translation>Das Zertifikat wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Remove the certificate %1?</source>
+        <translation>Zertifikat %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Connectors that use it will not start again. This cannot be undone.</source>
+        <translation>Konnektoren, die es verwenden, starten nicht mehr. Dies lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Import or create a certificate, then enter its alias in the TLS settings of a connector.</source>
+        <translation>Importieren oder erstellen Sie ein Zertifikat und tragen Sie seinen Alias in den TLS-Einstellungen eines Konnektors ein.</translation>
+    </message>
+    <message>
+        <source>Issued by: %1</source>
+        <translation>Ausgestellt von: %1</translation>
+    </message>
+    <message>
+        <source>Host names: %1</source>
+        <translation>Hostnamen: %1</translation>
     </message>
 </context>
 <context>
@@ -3677,6 +5226,10 @@
         <source>Keep the old address</source>
         <translation>Alte Adresse beibehalten</translation>
     </message>
+    <message>
+        <source>Migration report</source>
+        <translation>Migrationsbericht</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -3858,6 +5411,34 @@
     <message>
         <source>The channel is deployed.</source>
         <translation>Der Kanal ist bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>Import connector…</source>
+        <translation>Konnektor importieren…</translation>
+    </message>
+    <message>
+        <source>Import connector</source>
+        <translation>Konnektor importieren</translation>
+    </message>
+    <message>
+        <source>XML files (*.xml);;All files (*)</source>
+        <translation>XML-Dateien (*.xml);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>The file was not imported.</source>
+        <translation>Die Datei wurde nicht importiert.</translation>
+    </message>
+    <message>
+        <source>To import a filter or transformer, open its editor.</source>
+        <translation>Öffnen Sie zum Importieren eines Filters oder Transformers dessen Editor.</translation>
+    </message>
+    <message>
+        <source>The source connector was replaced.</source>
+        <translation>Der Quellkonnektor wurde ersetzt.</translation>
+    </message>
+    <message>
+        <source>Imported.</source>
+        <translation>Importiert.</translation>
     </message>
 </context>
 <context>
@@ -4494,6 +6075,17 @@
     <message>
         <source>Source</source>
         <translation>Quelle</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ConnectorActionButton</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>%1 is running…</source>
+        <translation>„%1“ läuft…</translation>
     </message>
 </context>
 <context>
@@ -5480,6 +7072,10 @@
         <source>Keep mine</source>
         <translation>Meine behalten</translation>
     </message>
+    <message>
+        <source>Migration report</source>
+        <translation>Migrationsbericht</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Importer</name>
@@ -5490,10 +7086,6 @@
     <message>
         <source>Global scripts</source>
         <translation>Globale Skripte</translation>
-    </message>
-    <message>
-        <source>%1: to import code templates without a library, open the Code templates page and select a library.</source>
-        <translation>%1: Codevorlagen ohne Bibliothek werden auf der Seite Codevorlagen importiert, in die dort gewählte Bibliothek.</translation>
     </message>
 </context>
 <context>
@@ -5814,6 +7406,10 @@
     <message>
         <source>Choose a folder</source>
         <translation>Ordner wählen</translation>
+    </message>
+    <message>
+        <source>Choose a file</source>
+        <translation>Datei wählen</translation>
     </message>
 </context>
 <context>
@@ -6380,6 +7976,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>These certificates are not valid or expire soon:</source>
+        <translation>Diese Zertifikate sind ungültig oder laufen bald ab:</translation>
+    </message>
+    <message>
+        <source>Show certificates</source>
+        <translation>Zertifikate anzeigen</translation>
     </message>
 </context>
 <context>
@@ -7575,6 +9179,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::RawSettingsView</name>
+    <message>
+        <source>Connector settings</source>
+        <translation>Konnektoreinstellungen</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Einstellung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RowsField</name>
     <message>
         <source>Remove</source>
@@ -8230,6 +9849,70 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Export</source>
         <translation>Export</translation>
     </message>
+    <message>
+        <source>Email</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>The mail server for alerts and scripts. Destinations have their own settings.</source>
+        <translation>Der Mailserver für Alarme und Skripte. Ziele haben eigene Einstellungen.</translation>
+    </message>
+    <message>
+        <source>SMTP host</source>
+        <translation>SMTP-Host</translation>
+    </message>
+    <message>
+        <source>SMTP port</source>
+        <translation>SMTP-Port</translation>
+    </message>
+    <message>
+        <source>Send timeout (ms)</source>
+        <translation>Sende-Zeitlimit (ms)</translation>
+    </message>
+    <message>
+        <source>Default from address</source>
+        <translation>Standardabsender</translation>
+    </message>
+    <message>
+        <source>Secure connection</source>
+        <translation>Sichere Verbindung</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>STARTTLS</source>
+        <translation>STARTTLS</translation>
+    </message>
+    <message>
+        <source>SSL</source>
+        <translation>SSL</translation>
+    </message>
+    <message>
+        <source>Require authentication</source>
+        <translation>Authentifizierung erforderlich</translation>
+    </message>
+    <message>
+        <source>Username</source>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Send Test Email</source>
+        <translation>Test-E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Sent a test email to the default from address.</source>
+        <translation>Eine Test-E-Mail wurde an den Standardabsender gesendet.</translation>
+    </message>
+    <message>
+        <source>The test email was not sent.</source>
+        <translation>Die Test-E-Mail wurde nicht gesendet.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StageButton</name>
@@ -8708,6 +10391,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>XML files (*.xml)</source>
         <translation>XML-Dateien (*.xml)</translation>
+    </message>
+    <message>
+        <source>Imported.</source>
+        <translation>Importiert.</translation>
     </message>
 </context>
 <context>
@@ -9668,6 +11355,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Dashboard</source>
         <translation>Dashboard</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
     </message>
 </context>
 <context>
