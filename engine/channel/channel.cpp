@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/batch.h"
@@ -346,7 +347,7 @@ void Channel::stop()
 
 void Channel::interrupt()
 {
-    std::stop_source halt;
+    std::stop_source halt = newStopSource();
     {
         const std::lock_guard lock(m_mutex);
         halt = m_halt;
@@ -388,7 +389,7 @@ void Channel::endHalt()
 {
     {
         const std::lock_guard lock(m_mutex);
-        m_halt = std::stop_source();
+        m_halt = newStopSource();
     }
     m_parts.scripts->reset();
 }
@@ -584,7 +585,7 @@ Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
                 "deadlock. Turn on its source queue or the sending destination's queue."_s.arg(
                     m_parts.config.name)};
         }
-        std::stop_source either;
+        std::stop_source either = newStopSource();
         const auto giveUp = [&either] { either.request_stop(); };
         const std::stop_callback onHalt(halted, giveUp);
         const std::stop_callback onSenderHalt(sender->halted, giveUp);

@@ -4,6 +4,7 @@
 #include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stop_source.h"
 #include "engine/channel/channel.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_record.h"
@@ -168,10 +169,10 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
 
 void ChannelOperations::undeployAll(Done done)
 {
-    std::stop_source superseded;
+    std::stop_source superseded = newStopSource();
     {
         const std::lock_guard lock(m_mutex);
-        superseded = std::exchange(m_superseded, std::stop_source());
+        superseded = std::exchange(m_superseded, newStopSource());
     }
     superseded.request_stop();
     const auto operation = [this](const std::stop_token &stop) {

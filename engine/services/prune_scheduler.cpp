@@ -5,6 +5,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/model/message_document.h"
 #include "engine/services/channel_repository.h"
@@ -168,7 +169,7 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
         if (m_isRunning)
             return Error{ErrorCode::Busy, u"The Data Pruner is running already"_s};
         m_isRunning = true;
-        m_halt = std::stop_source();
+        m_halt = newStopSource();
         stop = m_halt.get_token();
     }
     const QString folder = !settings->archives
@@ -293,7 +294,7 @@ void PruneScheduler::pruneEvents(int days)
 
 void PruneScheduler::halt()
 {
-    std::stop_source halt;
+    std::stop_source halt = newStopSource();
     {
         const std::lock_guard lock(m_mutex);
         halt = m_halt;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/ordered_tasks.h"
 #include "engine/base/shared_promise.h"
+#include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
 #include "engine/services/event_log.h"
@@ -68,7 +69,7 @@ public:
     {
         const SharedPromise<T> promise;
         const auto task = [this, audit, work, promise] {
-            std::stop_source stop;
+            std::stop_source stop = newStopSource();
             T outcome = noThread();
             const std::future<void> running = m_pool.run([&] { outcome = work(stop.get_token()); });
             // Without an event loop, a QPromise reveals its cancellation only when asked.
@@ -110,7 +111,7 @@ public:
         const SharedPromise<T> promise;
         const auto task = [this, threadName, audit, work, promise] {
             const ThreadName name(threadName);
-            std::stop_source stop;
+            std::stop_source stop = newStopSource();
             const std::stop_callback onShutdown(shutdownToken(), [&stop] { stop.request_stop(); });
             const auto report = [&stop, &promise](qint64 done, qint64 total) {
                 promise.setProgress(done, total);

@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stop_source.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 
@@ -55,7 +56,7 @@ Result<void> DestinationQueue::load(MessageStore &store)
 Result<void> DestinationQueue::start(MessageStore &store, Attempt attempt, std::stop_token halted)
 {
     m_attempt = std::move(attempt);
-    m_stop = std::stop_source();
+    m_stop = newStopSource();
     m_whenHalted.emplace(std::move(halted), [stop = m_stop]() mutable { stop.request_stop(); });
     try {
         for (int number = 0; number < m_options.settings.threadCount; ++number)
