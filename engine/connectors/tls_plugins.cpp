@@ -86,11 +86,12 @@ std::vector<PropertySpec> sslManagerSpecs()
     };
 }
 
-TlsRequest readSslManager(const PropertyTree &element, TlsRole)
+TlsRequest readSslManager(const PropertyTree &element, TlsRole role)
 {
     TlsRequest request;
     TlsConfig &config = request.config;
-    config.trustsSystemAuthorities = element.flag("trustedCertificates/trustCACerts", true);
+    config.trustsSystemAuthorities = element.flag("trustedCertificates/trustCACerts",
+                                                  role == TlsRole::Client);
     config.verifiesPeer = !element.flag("trustAllCertificates", false);
     config.verifiesHostName = element.flag("hostnameVerificationEnabled", true);
     config.allowsExpired = element.flag("allowExpiredCertificates", false);

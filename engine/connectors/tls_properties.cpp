@@ -143,6 +143,10 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         for (PropertySpec spec : plugin.specs) {
             if (!tlsSettingApplies(spec.key, type, roles))
                 spec.kind = PropertyKind::Hidden;
+            // Anyone can get a certificate from a public authority, so it identifies no client.
+            if (spec.key.endsWith("trustCACerts") && type.mode == ConnectorMode::Source
+                && roles.contains(TlsRole::Server))
+                spec.defaultValue = "false";
             spec.key.prepend(prefix);
             if (!spec.shownWhenKey.isEmpty())
                 spec.shownWhenKey.prepend(prefix);
@@ -218,7 +222,8 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
     if (!tls || !*tls)
         return tls;
     const Result<CertificateInfo> local = describeCertificates({}, (*tls)->config().identity);
-    if (local && local->validityAt(QDateTime::currentDateTimeUtc()) != CertificateInfo::Validity::Valid) {
+    if (local
+        && local->validityAt(QDateTime::currentDateTimeUtc()) != CertificateInfo::Validity::Valid) {
         Log::warning("connector", u"The local certificate is not valid now, or expires soon"_s,
                      {{"channel", context.channelName()},
                       {"connector", QString::number(context.config().metaDataId)}});

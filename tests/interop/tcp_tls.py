@@ -254,6 +254,7 @@ def key_store_settings_are_honored_or_refused(box):
                         (key_store_plugin(keystoreSettingFromSystem="true", keystoreUid="absent"), "absent"),
                         (key_store_plugin(**settings) + tls_plugin("own"), "twice"),
                         (tls_plugin("own", allowList="a"), "allowList"), (tls_plugin("own", client_auth="yes"), "REQUIRED"),
+                        (tls_plugin("own", client_auth="REQUIRED", trustedCertificates=""), "no certificate is trusted"),
                         (tls_plugin("ca"), "no private key")]:
         succeeds(run(box, "import", "--replace", listener(box, "bad", reserve_port(), tls)))
         fails(run(box, "deploy", "--channel", "bad"), reason)
