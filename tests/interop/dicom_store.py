@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: dcmtk openssl
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
-import base64, json, random, socket, subprocess, sys
+import base64, json, random, re, socket, subprocess, sys
 
 from harness import check, expect, main, program
 import dicom_wire as wire
@@ -63,7 +63,7 @@ def connect(box, port):
 def objects_pass_through_unchanged(box):
     port, (target, stored) = reserve_port(), archive(box, "+xa", "--max-pdu", 4096)
     box.serve(box.channel("c", listener(port, applicationEntity="LAB", bigEndian=True), sender(target, ts1=True)))
-    tool("echoscu", "-aec", "LAB", "127.0.0.1", port)
+    assert "Echo Response (Success)" in tool("echoscu", "-v", "-aec", "LAB", "127.0.0.1", port)
     assert "Called AE Title Not Recognized" in tool("echoscu", "127.0.0.1", port, succeeds=False)
     box.engine.cli("connector-action", "--data-dir", str(box.data), "--channel", "c", "--connector", "1", "test-connection")
     for proposal, *converter in ("-xi", "dcmconv", "+ti"), ("-xe", "dcmconv", "+te"), ("-xb", "dcmconv", "+tb"), ("-xr", "dcmcrle"):
@@ -74,6 +74,19 @@ def objects_pass_through_unchanged(box):
     values = box.engine.messages("c")[0]["connectorMessages"][0]["maps"]["source"]
     expect([values[key] for key in ("remoteApplicationEntityTitle", "localPort", "username", "userIdentityType")],
            ["STORESCU", port, "ann", "USERNAME_PASSCODE"])
+
+
+@check
+def transformed_images_keep_their_pixels(box):
+    port, (target, stored) = reserve_port(), archive(box)
+    file = box.channel("c", listener(port), sender(target, template="${DICOMMESSAGE}"), "msg.tag00100010 = 'ROE^MARY';",
+                       {"storeAttachments": True, "attachmentProperties/type": "DICOM"})
+    text = file.read_text().replace(">RAW<", ">DICOM<").replace("raw.RawData", "dicom.DICOMData")
+    file.write_text(re.sub("(?s)<batchProperties.*?</batchProperties>", "", text))
+    box.serve(file)
+    tool("storescu", "-xi", "127.0.0.1", port, image(box, "dcmconv"))
+    expect(data_set(stored.read_bytes()), IMAGE.replace(b"DOE^JANE", b"ROE^MARY"))
+    assert len(box.engine.messages("c")[0]["connectorMessages"][0]["content"]["raw"]["text"]) < 2000
 
 
 @check
@@ -98,7 +111,8 @@ def listener_confirms_only_what_it_stored(box):
     port = reserve_port()
     box.serve(box.channel("c", listener(port, responseVariable="d1"), sender(reserve_port(), queueEnabled=False)))
     for hostile in [wire.store(SMALL)[:-1], wire.store(SMALL, context=3), wire.pdu(wire.DATA, b""), b"\4\0\xff\xff\xff\xff",
-                    wire.pdu(wire.DATA, b"\xff" * 8), wire.pdu(wire.DATA, b"\0\0\0\4\1\3ab"), wire.request()]:
+                    wire.pdu(wire.DATA, b"\xff" * 8), wire.pdu(wire.DATA, b"\0\0\0\4\1\3ab"), wire.request(),
+                    wire.message(1, {0x100: 0x30, 0x00081199: b""})]:
         peer = connect(box, port)
         peer.sendall(wire.request() + hostile)
         peer.shutdown(socket.SHUT_WR)

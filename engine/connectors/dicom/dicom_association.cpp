@@ -2,6 +2,7 @@
 #include "engine/connectors/dicom/dicom_association.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/dicom/dicom_file.h"
 
 #include <algorithm>
 
@@ -184,10 +185,10 @@ Result<std::optional<DimseMessage>> DicomAssociation::receive()
     const Result<QByteArray> bytes = receivePart(message.contextId, Part::Command, maxCommandBytes);
     if (!bytes)
         return bytes.error();
-    Result<DicomFile> command = readDimseSet(*bytes);
+    Result<std::vector<DicomElement>> command = readDicomCommand(*bytes);
     if (!command)
         return peerSent(u"a malformed command: "_s + command.error().message);
-    message.command = std::move(command->data);
+    message.command = std::move(*command);
     if (message.announcesData()) {
         Result<QByteArray> data = receivePart(message.contextId, Part::Data, m_limits.maxDataBytes);
         if (!data)

@@ -4,7 +4,6 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/dicom/associate_pdu.h"
 #include "engine/datatype/dicom/dicom_file.h"
-#include "engine/datatype/dicom/dicom_scan.h"
 
 #include <algorithm>
 
@@ -61,19 +60,11 @@ DimseMessage DimseMessage::response(DimseStatus status, const QString &comment) 
 
 Result<QByteArray> DimseMessage::encodedCommand() const
 {
-    DicomFile set{{}, command};
-    set.data.push_back(dicomValueElement(DimseTag::groupLength, QByteArray(4, '\0'), DicomVr::UL));
-    set.data.push_back(dicomNumberElement(DimseTag::dataSetType, data ? 0 : noDataSet));
-    std::ranges::sort(set.data, {}, &DicomElement::tag);
-    return writeDicom(set);
-}
-
-Result<DicomFile> readDimseSet(const QByteArray &bytes)
-{
-    // A file could be compressed, and so be far larger than the limits of an association.
-    if (const Result<DicomStart> start = readDicomStart(bytes); start && !start->meta.empty())
-        return Error{ErrorCode::Invalid, u"it has file meta information"_s};
-    return readDicom(bytes);
+    std::vector<DicomElement> set = command;
+    set.push_back(dicomValueElement(DimseTag::groupLength, QByteArray(4, '\0'), DicomVr::UL));
+    set.push_back(dicomNumberElement(DimseTag::dataSetType, data ? 0 : noDataSet));
+    std::ranges::sort(set, {}, &DicomElement::tag);
+    return writeDicomCommand(set);
 }
 
 DicomElement dicomNumberElement(quint32 tag, quint16 number)

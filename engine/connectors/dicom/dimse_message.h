@@ -56,8 +56,6 @@ struct DimseMessage
     Result<QByteArray> encodedCommand() const;
 };
 
-/// Parses a command set or data set in implicit VR little endian. Fails with Invalid.
-Result<DicomFile> readDimseSet(const QByteArray &bytes);
 /// Returns an element of the VR US.
 DicomElement dicomNumberElement(quint32 tag, quint16 number);
 /// Returns an element that has no items.

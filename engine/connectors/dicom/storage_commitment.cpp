@@ -5,6 +5,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
 #include "engine/datatype/dicom/dicom_file.h"
+#include "engine/datatype/dicom/dicom_scan.h"
 
 #include <QRandomGenerator>
 #include <QScopeGuard>
@@ -25,6 +26,14 @@ std::optional<QByteArray> chooseReportSyntax(const PresentationContext &proposed
     if (proposed.sopClass != DicomUid::storageCommitment)
         return std::nullopt;
     return QByteArray(DicomUid::implicitLittle);
+}
+
+Result<DicomFile> parseReport(const QByteArray &bytes)
+{
+    // A file could be compressed, and so be far larger than the limits of an association.
+    if (const Result<DicomStart> start = readDicomStart(bytes); start && !start->meta.empty())
+        return Error{ErrorCode::Invalid, u"the report has file meta information"_s};
+    return readDicom(bytes);
 }
 
 } // namespace
@@ -106,7 +115,7 @@ Result<DicomFile> StorageCommitment::receiveReport(DicomAssociation &association
         const std::optional<DimseMessage> &message = *received;
         if (!message || !message->is(DimseCommand::EventReport) || !message->data)
             return Error{ErrorCode::Io, u"the peer sent no report"_s};
-        Result<DicomFile> report = readDimseSet(*message->data);
+        Result<DicomFile> report = parseReport(*message->data);
         // The report holds even if the archive misses this response.
         (void)association.send(
             message->response(report ? DimseStatus::Success : DimseStatus::ProcessingFailure));

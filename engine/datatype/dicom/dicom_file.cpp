@@ -408,6 +408,34 @@ Result<QByteArray> writeDicom(const DicomFile &file)
     return writeDicomMeta(file.meta) + (syntax.isDeflated ? deflateDicom(*data) : *data);
 }
 
+Result<std::vector<DicomElement>> readDicomCommand(QByteArrayView bytes)
+{
+    if (const auto ready = prepareDcmtk(); !ready)
+        return ready.error();
+    if (const auto checked = checkDicomCommand(bytes); !checked)
+        return checked.error();
+    const auto set = parsed(bytes, EXS_LittleEndianImplicit);
+    if (!set)
+        return set.error();
+    std::vector<DicomElement> command;
+    TreeReader reader(EXS_LittleEndianImplicit, {});
+    if (!reader.elements(**set, command))
+        return failure("The DICOM command can't be read: ", reader.status());
+    return command;
+}
+
+Result<QByteArray> writeDicomCommand(const std::vector<DicomElement> &command)
+{
+    if (const auto ready = prepareDcmtk(); !ready)
+        return ready.error();
+    Encoder encoder;
+    encoder.elements(command);
+    const auto set = parsed(encoder.bytes, EXS_LittleEndianExplicit);
+    if (!set)
+        return set.error();
+    return written(**set, EXS_LittleEndianImplicit);
+}
+
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag)
 {
     if (!prepareDcmtk())

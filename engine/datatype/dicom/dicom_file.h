@@ -23,6 +23,11 @@ Result<QByteArray> writeDicom(const DicomFile &file);
 /// Returns what precedes the data set in a file: the preamble and the meta information.
 QByteArray writeDicomMeta(const std::vector<DicomElement> &meta);
 
+/// Parses the command set of a network message (PS3.7 section 6.3). Fails with Invalid.
+Result<std::vector<DicomElement>> readDicomCommand(QByteArrayView bytes);
+/// Encodes a command set and recalculates its group length. Fails with Invalid.
+Result<QByteArray> writeDicomCommand(const std::vector<DicomElement> &command);
+
 /// Returns the standard VR of `tag`, or nullopt if the tag is not in the dictionary.
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag);
 

@@ -311,4 +311,21 @@ Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSynta
     return scanner.isOrdered() ? scanner.items() : std::vector<qint64>();
 }
 
+Result<void> checkDicomCommand(QByteArrayView command)
+{
+    const DicomSequenceTest never = [](quint32, const QByteArray &) { return false; };
+    Scanner scanner(command, 0, never);
+    for (qsizetype at = 0; at < command.size();) {
+        Head head;
+        scanner.goTo(at);
+        if (!scanner.head(command.size(), DicomEncoding::ImplicitLittle, head))
+            return scanner.error();
+        if (dicomGroup(head.tag) != 0 || head.isUndefined())
+            return Error{ErrorCode::Invalid,
+                         u"%1 is not allowed in a command"_s.arg(dicomTagText(head.tag))};
+        at = head.valueStart + qsizetype(head.length);
+    }
+    return {};
+}
+
 } // namespace millrace

@@ -34,4 +34,7 @@ using DicomSequenceTest = std::function<bool(quint32 tag, const QByteArray &priv
 Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax,
                                            qint64 base, const DicomSequenceTest &isSequence);
 
+/// Like checkDicomData(), for the command set of a network message: group 0000 in implicit VR.
+Result<void> checkDicomCommand(QByteArrayView command);
+
 } // namespace millrace
