@@ -212,7 +212,10 @@ private:
     Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
     {
         return run<ValueMap>(path, [file](SMBCCTX *smb, const char *url) -> Result<ValueMap> {
-            SMBCFILE *handle = SMBC(getFunctionOpen)(smb)(smb, url, openFlags(file.mode), 0666);
+            int flags = openFlags(file.mode);
+            if (file.mode == UploadMode::Append) // Finding the end requires read access.
+                flags = (flags & ~O_ACCMODE) | O_RDWR;
+            SMBCFILE *handle = SMBC(getFunctionOpen)(smb)(smb, url, flags, 0666);
             if (!handle)
                 return lastSmbError();
             Result<ValueMap> result = ValueMap();
