@@ -128,6 +128,9 @@ Result<void> checkRemoteFolderData(const QByteArray &text, const DataSpans &span
         if (cutsServer || containsAnyOf(clipped(text, span, 0, server.size()), " \t?#@%"))
             return dataError("would change the host or port");
     }
+    if (!spans.empty() && spans.front().begin < server.size()
+        && !QUrl(u"//"_s + trimmedSegment(server)).isValid())
+        return dataError("does not give a valid host and port");
     const Result<void> checked = checkHostData(text, spans, 0, server.size());
     return checked ? checkPathData(text, spans) : checked;
 }
