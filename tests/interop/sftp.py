@@ -5,16 +5,26 @@
 import sys
 
 import file_servers as files
-from harness import expect, main
+from harness import expect, main, until
 
 SERVER = """
-import asyncio, asyncssh, sys
+import asyncio, asyncssh, os, sys
 class Server(asyncssh.SSHServer):
     def password_auth_supported(self): return True
     def validate_password(self, user, password): return (user, password) == ("me", sys.argv[2])
+class Files(asyncssh.SFTPServer):
+    def open(self, *arguments):
+        self.is_denied = os.path.exists("denied")
+        if self.is_denied: raise PermissionError(13, "denied")
+        return super().open(*arguments)
+    def remove(self, path):
+        if getattr(self, "is_denied", False):
+            os.remove("denied")
+            raise PermissionError(13, "denied")
+        return super().remove(path)
 async def serve():
     await asyncssh.listen("127.0.0.1", int(sys.argv[1]), reuse_address=True, server_factory=Server,
-                          server_host_keys=["host"], sftp_factory=True)
+                          server_host_keys=["host"], sftp_factory=Files)
     await asyncio.Future()
 asyncio.run(serve())
 """
@@ -46,7 +56,17 @@ def keeps_credentials_from_other_servers(box, server):
     expect(server.files(), {"out/a": b"a=1", "out/b": b"b=2", "out/c/d": b"c/d="})
 
 
+def reads_a_file_after_a_passing_denial(box, server):
+    (box.folder / "denied").touch()     # Until the error reading action has been denied too.
+    server.put("in/a", [b"a"])
+    server.start()
+    box.serve(server.reader())
+    until(lambda: not server.names(), "the file to be deleted")
+    expect(files.received(box), ["a"])
+
+
 files.check_server(AsyncSsh, [*files.COMMON, files.trusts_host_keys_only_when_told, files.loses_no_file_when_killed,
-                              files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers])
+                              files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers,
+                              reads_a_file_after_a_passing_denial])
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17, kills=2))

@@ -559,7 +559,10 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
     const bool isBatch = context().splitting() != Splitting::Off;
     const QString inputId = isBatch ? m_files->fingerprint(file.path(), file.state) : QString();
     const auto leftover = m_leftovers.extract(file.path());
-    if (leftover && leftover.mapped().state == file.state) {
+    // A server that refused both the reading and the action may by now allow both.
+    const bool wasRefused = leftover && m_remote
+        && leftover.mapped().how == &m_settings.errorReading;
+    if (leftover && leftover.mapped().state == file.state && !wasRefused) {
         applyAction(file, *leftover.mapped().how, leftover.mapped().sourceMap);
     } else {
         const auto how = isBatch ? takeBatch(file, sourceMap, inputId) : takeWhole(file, sourceMap);
@@ -637,6 +640,10 @@ Result<const AfterProcessingAction *> FileReader::unreadable(const FoundFile &fi
 {
     if (m_files->isOutage(error))
         return error;
+    if (m_remote && error.code == ErrorCode::Busy) { // It may also be a lasting refusal.
+        failed(file, u"it is left for the next poll: "_s + error.message);
+        return nullptr;
+    }
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
         Log::info(logger, u"A file is left for the next poll"_s,
                   {{"channel", context().channelName()},
