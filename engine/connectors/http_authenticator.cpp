@@ -60,8 +60,10 @@ protected:
                 continue;
             // An unset variable must not leave its own name, or nothing, as the password.
             const QByteArray password = render(text, variables);
+            if (password.isEmpty() && text.hasReferences())
+                continue;
             const auto isUnset = [&password](const QByteArray &variable) {
-                return password.isEmpty() || password.contains("${" + variable);
+                return password.contains("${" + variable);
             };
             if (std::ranges::none_of(text.variables(), isUnset))
                 return password;

@@ -5,10 +5,12 @@
 import json, subprocess, sys
 import xml.etree.ElementTree as ET
 
-from harness import QUEUED, check, expect, main, until
+from harness import CHECKS, QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
 from curl import TEXT, Listener, curl
 from rig import reserve_port
+
+CHECKS.clear()      # Importing curl registered its checks.
 
 
 def nginx(box, *servers):
