@@ -32,7 +32,6 @@ QImage embeddedImage(const QUrl &url)
 HtmlDocument::HtmlDocument(const QString &html)
 {
     QFont font(u"Times New Roman"_s, 12);
-    font.setStyleHint(QFont::Serif);
     font.setHintingPreference(QFont::PreferNoHinting);
     setDefaultFont(font);
     setUndoRedoEnabled(false);
