@@ -82,7 +82,7 @@ def message_cannot_load_files_or_lose_text(box):
     for html in [f'<img src="{private}"/>', '<IMG SRC="http://127.0.0.1:1/"/>', f'<link rel="stylesheet" href="{private}"/>',
                  f'<style>@import "{private}";</style>', f'<table background="{private}"><tr><td>x</td></tr></table>',
                  f'<p style="background-image: url(\'{private}\')">x</p>', '<img src="data:image/png;base64,AAAA"/>',
-                 "CRP <5", "<style>p { display: none }</style>", '<input value="5"/>']:
+                 "CRP <5", "<table>stray<tr><td>x</td></tr></table>", "<style>p { display: none }</style>", '<input value="5"/>']:
         write(box, "pdf", html, "ERROR")
     assert not (box.folder / "out").exists()
     write(box, "pdf", "x")

@@ -116,6 +116,8 @@ public:
              token = m_reader.next()) {
             if (token == Token::Bad)
                 return m_reader.error();
+            if (token == Token::Text && isBetweenCells() && !m_reader.text().trimmed().isEmpty())
+                return m_reader.errorHere(u"Misplaced text"_s, u"a table needs it inside a cell"_s);
             if (token == Token::Text)
                 append(xmlTextEscaper.escaped(m_reader.text()));
             else if (token == Token::End)
@@ -129,6 +131,8 @@ public:
 private:
     using Token = XmlReader::Token;
     using Attributes = QMap<QByteArray, QByteArray>;
+
+    bool isBetweenCells() const { return !m_tables.isEmpty() && m_tables.last() == "table"; }
 
     void append(const QByteArray &html)
     {
@@ -194,6 +198,8 @@ private:
                     attributes.insert(key.toUtf8(), words.first().toUtf8().replace("px", ""));
             }
         }
+        if (name == "table" || name == "td" || name == "th" || name == "caption")
+            m_tables.append(name);
         append('<' + name);
         for (auto each = attributes.cbegin(); each != attributes.cend(); ++each)
             append(' ' + each.key() + "=\"" + xmlAttributeEscaper.escaped(each.value()) + '"');
@@ -202,6 +208,8 @@ private:
 
     void endElement(const QByteArray &name)
     {
+        if (m_tables.endsWith(name))
+            m_tables.removeLast();
         if (name != "br" && name != "hr" && name != "img")
             append("</" + name + '>');
     }
@@ -238,6 +246,7 @@ private:
     XmlReader m_reader;
     const LinkLoader &m_load;
     PrintableHtml &m_result;
+    QList<QByteArray> m_tables; // The open tables, cells and captions.
 };
 
 } // namespace
