@@ -15,6 +15,8 @@ port, password, certificate, *unsupported = sys.argv[1:]
 handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler
 handler.certfile, handler.tls_control_required, handler.tls_data_required = certificate, True, True
 handler.auth_failed_timeout = 0.01
+# pyftpdlib drops a data connection whose handshake precedes the command, as that of curl does.
+handlers.TLS_DTPHandler.readable = lambda self: self.receive or self._ssl_accepting or self._ssl_want_read
 handler.authorizer.add_user("me", password, "root", perm="elradfmw")
 for command in unsupported:
     del handler.proto_cmds[command]
