@@ -98,6 +98,19 @@ void bindSql(PropertyTree &properties, const QByteArray &key, const SqlTemplate 
         parameters.push_back({"string", {}, value.toText().toUtf8(), {}});
 }
 
+// Sent content keeps the variables that are resolved at the start. If the setting has become a
+// fixed value since, nothing would resolve them.
+void refreshStartVariables(PropertyTree &stored, const PropertyTree &configured,
+                           const std::vector<PropertySpec> &specs)
+{
+    for (const PropertySpec &spec : specs) {
+        PropertyTree *element = resolvesAtStart(spec) ? stored.find(spec.key) : nullptr;
+        const PropertyTree *current = element ? configured.find(spec.key) : nullptr;
+        if (current && *current != *element && hasVariable(writeProperties(*element)))
+            *element = *current;
+    }
+}
+
 QByteArray urlOrigin(const QByteArray &url)
 {
     const UrlLayout layout(url);
@@ -264,6 +277,8 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
                      "another protocol. Readdress the queue or restore the protocol."_s.arg(
                          addressOf(*properties))};
     }
+    if (sent.contains('$'))
+        refreshStartVariables(*properties, m_configured, m_type.properties);
     bool hasCredentials = false;
     for (const Setting &setting : m_settings) {
         PropertyTree *stored = properties->find(setting.spec.key);

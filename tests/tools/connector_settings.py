@@ -4,7 +4,7 @@
 import pathlib, socket, subprocess, sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
-from harness import check, expect, main
+from harness import QUEUED, check, expect, main
 from rig import reserve_port
 
 
@@ -39,6 +39,24 @@ def bad_values_name_the_setting(box):
         expect(run(box, "import", file)[0], 0)
         code, output = run(box, "deploy", "--channel", file.stem)
         assert code == 1 and all(text in output for text in texts), output
+
+
+@check
+def queued_message_survives_the_removal_of_a_variable(box):
+    port = reserve_port()
+
+    def sender(charset):
+        settings = QUEUED | {"host": f"http://127.0.0.1:{port}/", "content": "x", "charset": charset}
+        return box.channel("out", destination=("HTTP Sender", "HttpDispatcher", settings),
+                           settings={"deployScript": "globalMap.put('c', 'UTF-8');"})
+    box.serve(sender("${c}"))
+    box.send("out", b"x")
+    box.wait_for("out", queued=1)
+    box.serve(sender("ISO-8859-1"))
+    with socket.create_server(("127.0.0.1", port)) as peer:
+        peer.settimeout(60)
+        with peer.accept()[0] as connection:
+            assert b"charset=ISO-8859-1" in connection.recv(4096)
 
 
 @check
