@@ -108,16 +108,6 @@ private:
         });
         QVERIFY(edited.ok());
     }
-    void exportTo(const QString &path)
-    {
-        m_document->save();
-        QVERIFY(waitForIdle());
-        const auto xml = ui::test::await(
-            m_workspace->engine().channels().exportChannel(m_document->id()));
-        QFile file(path);
-        QVERIFY(xml.ok() && file.open(QIODevice::WriteOnly));
-        file.write(*xml);
-    }
     static void typeOver(QLineEdit *line, const QString &text)
     {
         line->setFocus();
@@ -490,7 +480,6 @@ private Q_SLOTS:
         QVERIFY(xml->contains("<town>Ghent</town>") && xml->contains("s3cret"));
     }
 
-    // Exports the channels to MILLRACE_EXPORT_DIR if that is set, so that they can be tried on OIE.
     void everyChoiceOfANewConnectorIsAccountedFor()
     {
         const ConnectorRegistry registry = builtinConnectors();
@@ -515,8 +504,6 @@ private Q_SLOTS:
                 const auto problems =
                     SettingSchema(type.otherSettings).properties(type.properties, made).check(made);
                 QVERIFY2(problems.empty(), qPrintable(name));
-                if (qEnvironmentVariableIsSet("MILLRACE_EXPORT_DIR"))
-                    exportTo(u"%1/%2.xml"_s.arg(qEnvironmentVariable("MILLRACE_EXPORT_DIR"), name));
             }
         }
     }

@@ -90,6 +90,7 @@ void ActionQuestionDialog::addOptions(QTreeWidgetItem *parent,
         const bool isFlat = !item->parent() && option.children.empty();
         const QString label = isFlat ? specText(option.label) : option.label;
         item->setText(0, option.label.isEmpty() ? option.value : label);
+        item->setSizeHint(0, {0, scaled(24, this)});
         item->setData(0, Qt::UserRole, option.value);
         if (m_kind == ActionQuestion::Kind::PickMany)
             item->setCheckState(0, Qt::Unchecked);

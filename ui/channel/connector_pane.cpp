@@ -315,7 +315,11 @@ void ConnectorPane::changeType(int row)
         Q_ASSERT(done.ok());
     };
     const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);
-    if (portSpec == type->properties.end() || connector->properties.find(listenerPortKey))
+    // A listener keeps its port, since the new type's default may be taken or need privileges.
+    const int currentPort = int(connector->properties.number(listenerPortKey, 0));
+    if (portSpec != type->properties.end() && currentPort > 0)
+        change(currentPort);
+    else if (portSpec == type->properties.end() || connector->properties.find(listenerPortKey))
         change(std::nullopt);
     else
         whenReady(this, m_channels.findFreePort(portSpec->defaultValue.toInt()), change);

@@ -161,7 +161,7 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     horizontalHeader()->setMinimumSectionSize(scaled(32, this));
     const std::pair<Column, double> widths[] = {
         {Column::Chain, 92},  {Column::On, 40},          {Column::Id, 44},
-        {Column::Name, 150},  {Column::Type, 124},       {Column::Queue, 92},
+        {Column::Name, 150},  {Column::Type, 152},       {Column::Queue, 92},
         {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 136}};
     for (const auto &[column, width] : widths)
         setColumnWidth(column, titledColumnWidth(width, horizontalHeader(), column));

@@ -128,7 +128,7 @@ void MoreLine::paintEvent(QPaintEvent *)
         const QRect rest(start, 0, width() - start, height());
         // Omit whole settings, because a label without its value reads as if it were on.
         QString shown = fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width());
-        if (shown != m_summary)
+        if (shown != m_summary && (shown.contains(u'·') || shown.section(u':', 1).size() < 5))
             shown = shown.first(shown.lastIndexOf(u'·') + 1) + u" …"_s;
         painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, shown);
     }

@@ -280,6 +280,8 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
         headers = {tr("Expression"), tr("Description")};
     m_table->setColumnCount(std::max(1, int(headers.size())));
     m_table->setHorizontalHeaderLabels(headers);
+    for (int at = 0; at < headers.size(); ++at) // Narrow columns elide their titles.
+        m_table->horizontalHeaderItem(at)->setToolTip(headers[at]);
     m_table->horizontalHeader()->setVisible(!headers.isEmpty());
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->horizontalHeader()->setHighlightSections(false);
