@@ -3,10 +3,9 @@
 
 #include "engine/base/literals.h"
 
-#include <QDateTime>
-#include <QLocale>
-
 #include <algorithm>
+#include <cstdio>
+#include <ctime>
 #include <new>
 
 namespace millrace {
@@ -37,12 +36,19 @@ bool isFramingHeader(const QByteArray &name)
     return lower == "content-length" || lower == "transfer-encoding" || lower == "connection";
 }
 
-// RFC 9110, section 5.6.7.
+// RFC 9110, section 5.6.7. QLocale is too slow for every response, and strftime() is localized.
 QByteArray currentHttpDate()
 {
-    return QLocale::c()
-        .toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy HH:mm:ss 'GMT'"_s)
-        .toLatin1();
+    static constexpr char days[] = "SunMonTueWedThuFriSat";
+    static constexpr char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    const std::time_t now = std::time(nullptr);
+    std::tm utc = {};
+    gmtime_r(&now, &utc);
+    char text[96];
+    std::snprintf(text, sizeof text, "%.3s, %02d %.3s %d %02d:%02d:%02d GMT",
+                  days + 3 * utc.tm_wday, utc.tm_mday, months + 3 * utc.tm_mon, 1900 + utc.tm_year,
+                  utc.tm_hour, utc.tm_min, utc.tm_sec);
+    return QByteArray(text);
 }
 
 } // namespace

@@ -164,6 +164,8 @@ QByteArray headerTextToUtf8(const QByteArray &text)
 Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type)
 {
     if (const QByteArray name = type.parameters.value("charset"); !name.isEmpty()) {
+        if (name.compare("UTF-8", Qt::CaseInsensitive) == 0) // Saves the lookup.
+            return body;
         const Result<Charset> charset = Charset::named(QString::fromLatin1(name));
         if (!charset)
             return Error{ErrorCode::Invalid, u"the content type names an unknown charset"_s};
