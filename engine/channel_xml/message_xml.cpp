@@ -128,6 +128,8 @@ void readExportedContents(const PropertyTree &tree, ConnectorMessage &row)
         return;
     if (Result<PropertyTree> settings = readXml(row.sent->data)) {
         maskSentSettings(*settings, settings->name);
+        if (settings->flag("useScript", false)) // A database script contains its login.
+            settings->set("query", credentialMask);
         row.sent->data = writeProperties(*settings);
     }
 }

@@ -138,6 +138,9 @@ std::vector<PropertySpec> effectiveSpecs(std::vector<PropertySpec> specs,
 
 bool resolvesAtStart(const PropertySpec &spec)
 {
+    // The names in a list of map variables are taken literally, even one like "${name}".
+    if (spec.kind == PropertyKind::TextList && spec.key.endsWith("Variables"))
+        return false;
     // OIE reads these as numbers, so it could not load a file that has a variable there.
     for (const char *parent : {"sourceConnectorProperties/", "destinationConnectorProperties/",
                                "pollConnectorProperties/"}) {

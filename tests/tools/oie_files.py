@@ -94,6 +94,7 @@ def old_settings_keep_their_meaning(w):
                            dispatcherReplyChannelId="replies", queuePollInterval=200)
     report = w.imports(old_channel("a", listener, sender, store_messages="false", synchronous="false", max_message_age=3))
     assert "no longer exist: queuePollInterval" in report and "a&b" not in report, report
+    assert "stored until they are sent" in report
     document = exported(w, "a")
     for path, value in {"responseVariable": "d1", "credentials/entry/string[2]": "a&b", "headers/entry/list/string": "text/xml",
                         "queueEnabled": "true", "messageStorageMode": "PRODUCTION", "removeContentOnCompletion": "true",
@@ -104,6 +105,13 @@ def old_settings_keep_their_meaning(w):
     w.imports(old_channel("b", old_connector("File Reader", pollingType="time", pollingTime="02:30 PM")))
     assert [exported(w, "b").findtext(".//polling" + name) for name in ("Type", "Hour")] == ["TIME", "14"]
     assert "can't be deployed" in w.imports(old_channel("c", old_connector("LLP Listener", useSsl=1)))
+
+
+def metadata_names_are_literal(w):
+    document = ET.fromstring(channel("lab"))
+    ET.SubElement(document.find(".//mapVariables"), "string").text = "${unset}"
+    with w.serve(ET.tostring(document, encoding="unicode")):
+        assert w.states()["lab"].upper() == "STARTED"
 
 
 def a_partial_import_fails(w):
@@ -184,7 +192,8 @@ def main():
     tally = Tally()
     for test in (a_version_2_backup_runs, every_version_2_connector_is_converted, old_settings_keep_their_meaning,
                  a_partial_import_fails, an_export_equals_the_import, single_templates_are_reviewed,
-                 a_properties_file_is_a_configuration_map, parts_go_into_a_channel, messages_are_imported):
+                 a_properties_file_is_a_configuration_map, parts_go_into_a_channel, messages_are_imported,
+                 metadata_names_are_literal):
         with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
             try:
                 test(Workspace(binary, pathlib.Path(top)))

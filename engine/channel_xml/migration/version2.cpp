@@ -287,6 +287,8 @@ void convertVersion2Channel(PropertyTree &channel, QStringList &notes)
     }
     channel.set("nextMetaDataId", QByteArray::number(next));
     copyStorage(old, channel);
+    if (channel.value("properties/messageStorageMode") == "PRODUCTION")
+        notes << u"messages are now stored until they are sent, because a destination queues."_s;
     old.finish(*channel.child("properties"), u"the channel"_s, notes);
     notes
         << u"the script API changed in version 3.0, so test the scripts before you rely on them."_s;

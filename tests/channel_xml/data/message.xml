@@ -35,6 +35,7 @@
         <status>SENT</status>
         <sent>
           <content>&lt;properties>&lt;host>http://ann:hunter2@lab.test/&lt;/host>&lt;password>hunter2&lt;/password>
+&lt;useScript>true&lt;/useScript>&lt;query>connect("hunter2")&lt;/query>
 &lt;headers>&lt;entry>&lt;string>Authorization&lt;/string>&lt;list>&lt;string>hunter2&lt;/string>&lt;/list>&lt;/entry>&lt;/headers>&lt;/properties></content>
         </sent>
         <response>
