@@ -169,6 +169,7 @@ def main():
         refuse(e)
     os.umask(0o022)
     binary = shutil.copy(a.millrace, scratch)     # where `nobody` can reach it
+    shutil.copy(pathlib.Path(a.millrace).with_name("millrace-render"), scratch)
     results = {}
     for file in sorted(f for f in a.folder.rglob("*.xml") if f.is_file()):
         xml = file.read_bytes()
