@@ -245,7 +245,7 @@ private Q_SLOTS:
         const auto one = readChannels(alertFile);
         QVERIFY(one);
         QCOMPARE(one->alerts.size(), size_t(1));
-        QCOMPARE(one->warnings.size(), 1); // of the mail
+        QCOMPARE(one->warnings, QStringList());
         const auto list = readChannels("<list>" + alertFile
                                        + QByteArray(alertFile).replace("a-1", "a-2") + "</list>");
         QVERIFY(list);
