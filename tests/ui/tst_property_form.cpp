@@ -424,7 +424,7 @@ private Q_SLOTS:
             return readyFuture(Result<ActionOutcome>(outcome));
         };
         ConnectorActionButton action(*m_document, m_id, type, {"plan", u"Plan"_s, {}, "note"}, run,
-                                     m_form);
+                                     m_area.get());
         auto *button = action.findChild<QPushButton *>();
         button->click();
         QVERIFY(waitForIdle());
