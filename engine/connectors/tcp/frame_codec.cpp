@@ -141,6 +141,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
     for (qsizetype at = findRestart(m_scanned, end); at >= 0; at = findRestart(0, end)) {
         const qsizetype dropped = at + m_format.start.size();
         m_buffer.remove(0, dropped);
+        m_scanned = 0;
         if (end >= 0)
             end -= dropped;
         ++m_abandonedCount;
