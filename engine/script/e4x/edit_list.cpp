@@ -45,7 +45,8 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first) const
         if (m_edits[i].start >= start && m_edits[i].end <= end)
             edits.push_back(&m_edits[i]);
     }
-    std::sort(edits.begin(), edits.end(), [](const Edit *a, const Edit *b) {
+    // A merge sort needs fewer comparisons, because the edits are almost in order.
+    std::stable_sort(edits.begin(), edits.end(), [](const Edit *a, const Edit *b) {
         if (a->start != b->start)
             return a->start < b->start;
         if (a->kind != b->kind)

@@ -161,6 +161,8 @@ Token Lexer::next(qsizetype position)
         token.end = punctuatorEnd(token.start);
     }
     token.text = m_source.sliced(token.start, token.end - token.start);
+    if (token.kind == TokenKind::Name || token.kind == TokenKind::Punctuator)
+        token.initial = c;
     return token;
 }
 

@@ -19,11 +19,13 @@ struct Token
     qsizetype end = 0;
     bool newlineBefore = false;
     QByteArrayView text;
+    char initial = 0; ///< The first byte of a name or punctuator. It decides most comparisons.
 
     bool is(const char *punctuatorOrName) const
     {
-        return (kind == TokenKind::Punctuator || kind == TokenKind::Name)
-            && *text.data() == *punctuatorOrName && text == QByteArrayView(punctuatorOrName);
+        return initial == *punctuatorOrName
+            && qstrncmp(text.data(), punctuatorOrName, size_t(text.size())) == 0
+            && qstrlen(punctuatorOrName) == size_t(text.size());
     }
 };
 

@@ -1547,9 +1547,9 @@ void ScriptParser::rewriteAddition(const Expression &left, const Token &operator
 {
     if (!mayMeetXml() || !left.mayBeXml || !right.mayBeXml)
         return;
-    m_edits.open(left.start, "__e4x.add(");
-    m_edits.replace(operatorToken.start, operatorToken.end, ",");
-    m_edits.close(right.end, ")");
+    m_edits.open(left.start, QByteArrayLiteral("__e4x.add("));
+    m_edits.replace(operatorToken.start, operatorToken.end, QByteArrayLiteral(","));
+    m_edits.close(right.end, QByteArrayLiteral(")"));
 }
 
 // Rewrites x += y to x = add(x, y), evaluating the object and key of a member only once.
