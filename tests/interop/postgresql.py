@@ -50,7 +50,7 @@ class Postgres(Database):
         return output(*self.client, statement)
 
     def disconnect_clients(self):
-        self.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE client_addr IS NOT NULL")
+        self.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE client_addr IS NOT NULL")
 
 
 class Odbc(Postgres):
