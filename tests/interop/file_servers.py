@@ -105,6 +105,8 @@ def reads_and_moves(box, server):
     box.serve(server.reader(fileFilter="*.txt", directoryRecursion=True, afterProcessingAction="MOVE",
                             moveToDirectory=server.prefix + "/done/new"))
     after = kept | {"done/new/a.txt": b"3", "done/new/empty.txt": b"", "done/new/" + ODD_NAME: b"2"}
+    # A scan is not atomic, so the last move must be over before the one that counts begins.
+    until(lambda: "in/sub/a.txt" not in server.names(), "the last file to be moved")
     until(lambda: server.names() == set(after), "the files to be moved")
     expect(server.files(), after)
     expect(received(box), ["1\r\n", "", "2", "3"])
@@ -113,7 +115,7 @@ def reads_and_moves(box, server):
 def waits_for_the_server_and_the_login(box, server):
     box.serve(server.writer(**server.wrong_login))
     box.send("writer", b"a=1")
-    stays_queued(box, "onnect")
+    stays_queued(box, "Error writing file")
     server.start()
     stays_queued(box, server.denial)
     ok, text = test_connection(box)
