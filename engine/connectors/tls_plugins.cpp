@@ -213,13 +213,11 @@ std::vector<PropertySpec> sslSettingsSpecs()
     };
 }
 
-// `store` is "keystore" or "truststore".
-CertificateSource sslSettingsStore(const PropertyTree &element, const QByteArray &store)
+// The arguments are the keys of one store's settings.
+CertificateSource sslSettingsStore(const PropertyTree &element, const QByteArray &managed,
+                                   const QByteArray &alias, const QByteArray &path,
+                                   const QByteArray &password)
 {
-    const QByteArray managed = store + "SettingFromSystem";
-    const QByteArray alias = store + "Uid";
-    const QByteArray path = store + "Path";
-    const QByteArray password = store + "Password";
     if (element.flag(managed, false))
         return {alias, element.trimmed(alias)};
     return {path, {}, element.trimmed(path), {.password = element.string(password)}};
@@ -228,10 +226,13 @@ CertificateSource sslSettingsStore(const PropertyTree &element, const QByteArray
 TlsRequest readSslSettings(const PropertyTree &element, TlsRole role)
 {
     TlsRequest request;
-    request.identity = sslSettingsStore(element, "keystore");
+    request.identity = sslSettingsStore(element, "keystoreSettingFromSystem", "keystoreUid",
+                                        "keystorePath", "keystorePassword");
     request.identity.access.keyPassword = element.string("certPassword");
     request.identity.access.entry = element.trimmed("certAlias");
-    request.trusted.push_back(sslSettingsStore(element, "truststore"));
+    request.trusted.push_back(sslSettingsStore(element, "truststoreSettingFromSystem",
+                                               "truststoreUid", "truststorePath",
+                                               "truststorePassword"));
 
     TlsConfig &config = request.config;
     config.trustsSystemAuthorities = request.trusted.front().isEmpty();

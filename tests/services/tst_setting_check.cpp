@@ -83,6 +83,19 @@ bool canApply(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
            });
 }
 
+// Such a setting need not be read, because the user learns that changing it does nothing.
+bool isReportedAsIneffective(const ConnectorType &type, const PropertySpec &spec)
+{
+    if (!type.overriddenSettings)
+        return false;
+    PropertyTree changed;
+    changed.set(spec.key, "12345");
+    const std::vector<SettingProblem> problems = type.overriddenSettings(changed);
+    return std::ranges::any_of(problems, [&spec](const SettingProblem &problem) {
+        return problem.path == spec.key && problem.text.contains(u"has no effect"_s);
+    });
+}
+
 } // namespace
 
 class TestSettingCheck : public QObject
@@ -213,8 +226,12 @@ void TestSettingCheck::everyDeclaredSettingIsRead()
         }
     };
     const ConnectorRegistry connectors = builtinConnectors();
-    for (const ConnectorType &type : connectors.all())
+    for (ConnectorType type : connectors.all()) {
+        std::erase_if(type.properties, [&type](const PropertySpec &each) {
+            return isReportedAsIneffective(type, each);
+        });
         collect(u"engine/connectors"_s, type);
+    }
     const DataTypeRegistry dataTypes;
     for (const DataTypeInfo &type : dataTypes.all())
         collect(u"engine/datatype"_s, type);

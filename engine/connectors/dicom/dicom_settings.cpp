@@ -360,7 +360,8 @@ Socket::Timeout readSeconds(const PropertyTree &properties, QByteArrayView key, 
     return std::chrono::seconds(std::clamp<qint64>(properties.number(key, defaultValue), 0, 86400));
 }
 
-Result<CertificateBundle> readDicomStore(const ConnectorContext &context, const QByteArray &key)
+Result<CertificateBundle> readDicomStore(const ConnectorContext &context, const QByteArray &key,
+                                         const QByteArray &passwordKey)
 {
     const PropertyTree &properties = context.config().properties;
     const QString name = properties.trimmed(key);
@@ -368,7 +369,7 @@ Result<CertificateBundle> readDicomStore(const ConnectorContext &context, const 
         return CertificateBundle();
     Result<CertificateBundle> bundle = readKeyStore(
         context.limits(), name.startsWith("file:"_L1) ? QUrl(name).toLocalFile() : name,
-        {properties.string(QByteArray(key + "PW")), properties.string("keyPW")});
+        {properties.string(passwordKey), properties.string("keyPW")});
     if (!bundle)
         return Error{bundle.error().code,
                      u"%1: %2"_s.arg(QString::fromLatin1(key), bundle.error().message)};
@@ -450,8 +451,8 @@ Result<SharedTls> loadDicomTls(const ConnectorContext &context, TlsRole role)
     if (isTlsEnabled(properties))
         return Error{ErrorCode::Invalid,
                      u"tls must be notls while the other TLS settings are enabled"_s};
-    const Result<CertificateBundle> identity = readDicomStore(context, "keyStore");
-    const Result<CertificateBundle> trust = readDicomStore(context, "trustStore");
+    const Result<CertificateBundle> identity = readDicomStore(context, "keyStore", "keyStorePW");
+    const Result<CertificateBundle> trust = readDicomStore(context, "trustStore", "trustStorePW");
     if (!identity || !trust)
         return identity ? trust.error() : identity.error();
     TlsConfig config;
