@@ -4,7 +4,4 @@ millrace_add_module_tests(connectors_tests
         millrace_connectors
 )
 
-# The Document Writer looks for its renderer next to the running program.
-file(CREATE_LINK "${PROJECT_BINARY_DIR}/app/millrace-render"
-    "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/millrace-render" SYMBOLIC)
 add_dependencies(connectors_tests millrace-render)

@@ -8,3 +8,5 @@ millrace_add_module(millrace_connector_document
         printable_html.cpp
         render_process.cpp
 )
+target_compile_definitions(millrace_connector_document PRIVATE
+    MILLRACE_BUILT_RENDERER="${PROJECT_BINARY_DIR}/app/millrace-render")

@@ -84,9 +84,11 @@ Result<QByteArray> findRenderer()
 {
     const QString path = QFileInfo(QFile::symLinkTarget(u"/proc/self/exe"_s)).path()
         + u"/millrace-render"_s;
-    if (!QFileInfo(path).isExecutable())
-        return Error{ErrorCode::NotFound, u"the program %1 is missing"_s.arg(path)};
-    return QFile::encodeName(path);
+    for (const QString &candidate : {path, QStringLiteral(MILLRACE_BUILT_RENDERER)}) {
+        if (QFileInfo(candidate).isExecutable())
+            return QFile::encodeName(candidate);
+    }
+    return Error{ErrorCode::NotFound, u"the program %1 is missing"_s.arg(path)};
 }
 
 Result<QByteArray> renderDocument(const PrintableHtml &document, DocumentFormat format,

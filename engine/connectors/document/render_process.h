@@ -15,7 +15,7 @@ namespace millrace {
 /// The formats that renderDocument() produces.
 enum class DocumentFormat { Pdf, Rtf };
 
-/// Returns the path of the program. Fails with NotFound unless it is next to the running one.
+/// Finds the program next to the running one or in the build folder, or fails with NotFound.
 Result<QByteArray> findRenderer();
 
 /// Converts `document`, and encrypts it unless `password` is empty. Fails with Invalid or Exhausted
