@@ -123,9 +123,7 @@ void TestSettingCheck::classifiesEdits_data()
     };
     const auto plugin = [&row](const QByteArray &name, const QByteArray &content,
                                const char *expected) {
-        row("<serverMode>",
-            "<pluginProperties><" + name + '>' + content + "</" + name + "></pluginProperties>",
-            expected);
+        row("</pluginProperties>", '<' + name + '>' + content + "</" + name + '>', expected);
     };
 
     const std::pair<QByteArray, QByteArray> tlsPlugins[] = {
@@ -145,6 +143,8 @@ void TestSettingCheck::classifiesEdits_data()
     plugin("a.Tunnel", "<keyStore>a.jks</keyStore>", "E");
     plugin("a.accesslog.AccessLog", "<author>me</author>", "W");
     plugin("a.Cluster", "<enabled>false</enabled>", "");
+    // Connectors read only the first list of plugins.
+    row("<serverMode>", "<pluginProperties><a.Cluster/></pluginProperties>", "E");
     row("<queueEnabled>", "<pluginProperties/>", "");
     row("<queueEnabled>", "<pluginProperties><a.Tls/></pluginProperties>", "E");
     row("<serverMode>", "<useTls>true</useTls>", "E");

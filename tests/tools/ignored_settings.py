@@ -5,7 +5,7 @@ import argparse, json, os, pathlib, socket, subprocess, sys, tempfile, threading
 
 from rig import Millrace, Tally, adt, load_channel, reserve_port
 
-PLUGIN = ("<pluginProperties><{0}><enabled>%s</enabled></{0}></pluginProperties>"
+PLUGIN = ("<{0}><enabled>%s</enabled></{0}></pluginProperties>"
           .format("com.mirth.connect.plugins.ssl.model.SSLConnectorPluginProperties"))
 
 
@@ -40,13 +40,13 @@ class Session:
 
 def check_channel_files(session):
     for old, new, exit_code, named in [
-            ("<serverMode>", PLUGIN % "true" + "<serverMode>", 1, "SSLConnectorPluginProperties"),
+            ("</pluginProperties>", PLUGIN % "true", 1, "SSLConnectorPluginProperties"),
             ("<queueEnabled>false", "<queueEnabled>yes", 1, "queueEnabled"),
             ("<serverMode>", "<turbo>1</turbo><serverMode>", 0, "turbo")]:
         imported, deployed = session.deploy(old, new)
         session.expect(f"import {named}", imported.returncode == 0 and named in imported.stderr, imported.stderr)
         session.expect(f"deploy {named}", deployed.returncode == exit_code and named in deployed.stderr, deployed.stderr)
-    _, deployed = session.deploy("<serverMode>", PLUGIN % "false" + "<serverMode>")
+    _, deployed = session.deploy("</pluginProperties>", PLUGIN % "false")
     session.expect("disabled plugin", (deployed.returncode, deployed.stdout, deployed.stderr) == (0, "", ""), deployed)
 
 
