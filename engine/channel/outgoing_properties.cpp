@@ -41,6 +41,13 @@ bool isCredentialEntry(const PropertyTree &entry)
     return entry.children.size() == 2 && isCredentialName(entry.children[0].text);
 }
 
+bool isAddressEntry(const PropertyTree &entry)
+{
+    const QByteArray name = entry.children.empty() ? QByteArray()
+                                                   : entry.children[0].text.trimmed().toLower();
+    return name == "to" || name == "cc" || name == "bcc" || name == "reply-to";
+}
+
 void maskTexts(PropertyTree &element)
 {
     if (!element.text.isEmpty())
@@ -211,6 +218,12 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         RenderedText rendered = each.text.trace(scope);
         if (const Result<void> checked = checkSetting(setting, rendered); !checked)
             return checked.error();
+        if (setting.target == TemplateTarget::Headers && !each.children.empty()
+            && isAddressEntry(root.children[each.children.front()])) {
+            const Setting addresses{setting.spec, TemplateTarget::MailAddresses};
+            if (const Result<void> checked = checkSetting(addresses, rendered); !checked)
+                return checked.error();
+        }
         element->text = std::move(rendered.text);
     }
     return root;

@@ -113,6 +113,16 @@ def unsafe_servers_get_nothing(box):
 
 
 @check
+def data_adds_no_recipient_through_a_header(box):
+    server = Server(box)
+    headers = ET.fromstring("<headers><entry><string>BCC</string><string>${message.rawData}@a.test</string></entry></headers>")
+    box.serve(sender(box, "out", server, headers=headers))
+    box.send("out", b"eve@b.test,lab")
+    box.send("out", b"lab")
+    expect([mail.recipients for mail in server.mails], [["ward@a.test", "lab@a.test"]])
+
+
+@check
 def connection_test_requires_the_login(box):
     box.serve(sender(box, "none", Server(box, auth_require_tls=True), **LOGIN),
               sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}))
