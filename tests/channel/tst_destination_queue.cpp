@@ -25,7 +25,8 @@ namespace {
 
 const QString queuedText = u"Message queued successfully"_s;
 
-// A peer that notes what it gets, and answers as the test says.
+// A peer that notes what it gets, and answers as the test says. Declare it before the harness,
+// whose queue threads use it until the harness is destroyed.
 class Peer
 {
 public:
@@ -199,8 +200,8 @@ private Q_SLOTS:
 
 void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     Waitable<bool> goOn = false;
     peer.answer = [&goOn](const OutgoingMessage &, std::stop_token stop) {
         goOn.waitFor(true, stop);
@@ -245,8 +246,8 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
 
 void TestDestinationQueue::onFailureTriesFirstAndDoesNotJumpTheQueue()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     h.addQueue(peer, {{"sendFirst", "true"}});
     QVERIFY(h.deploy());
     QCOMPARE(h.connectorMessage(h.process("1"), 1)->status, MessageStatus::Sent); // at once
@@ -270,8 +271,8 @@ void TestDestinationQueue::onFailureTriesFirstAndDoesNotJumpTheQueue()
 
 void TestDestinationQueue::afterADirectAttemptTheQueueWaits()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
         return peer.attempts().size() == 2 ? PipelineHarness::sent() : Peer::down();
     };
@@ -291,9 +292,9 @@ void TestDestinationQueue::afterADirectAttemptTheQueueWaits()
 
 void TestDestinationQueue::allDirectAttemptsAreStoredAtOnce()
 {
+    Peer peer;
     QueueHarness h;
     WatchedStore &store = h.watch();
-    Peer peer;
     peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
         return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down();
     };
@@ -309,8 +310,8 @@ void TestDestinationQueue::allDirectAttemptsAreStoredAtOnce()
 
 void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
         return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down();
     };
@@ -330,8 +331,8 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
 
 void TestDestinationQueue::anErrorIsNotQueued()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.answer = [](const OutgoingMessage &, std::stop_token) {
         return PipelineHarness::failed(MessageStatus::Error, u"no"_s);
     };
@@ -347,8 +348,8 @@ void TestDestinationQueue::anErrorIsNotQueued()
 void TestDestinationQueue::aQueuedMessageDoesNotStopTheChain()
 {
     for (const QByteArray sendFirst : {"false", "true"}) {
-        QueueHarness h;
         Peer peer;
+        QueueHarness h;
         peer.isUp = false;
         h.addQueue(peer, {{"sendFirst", sendFirst}, {"retryIntervalMillis", "3600000"}});
         h.addDestination(u"next"_s, [](const OutgoingMessage &, std::stop_token) {
@@ -366,8 +367,8 @@ void TestDestinationQueue::aQueuedMessageDoesNotStopTheChain()
 
 void TestDestinationQueue::sendsContentBuiltWhenQueued()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer);
     QVERIFY(h.deploy());
@@ -383,8 +384,8 @@ void TestDestinationQueue::sendsContentBuiltWhenQueued()
 
 void TestDestinationQueue::regeneratedTemplatesAreThoseOfNow()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"regenerateTemplate", "true"}});
     QVERIFY(h.deploy());
@@ -401,8 +402,8 @@ void TestDestinationQueue::regeneratedTemplatesAreThoseOfNow()
 
 void TestDestinationQueue::anotherTypeOfConnectorCannotSendIt()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer);
     QVERIFY(h.deploy());
@@ -423,8 +424,8 @@ void TestDestinationQueue::anotherTypeOfConnectorCannotSendIt()
 
 void TestDestinationQueue::cannotSendUntransformedMessage()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     h.addQueue(peer, {{"regenerateTemplate", "true"}, {"includeFilterTransformer", "true"}});
     h.config.destinations[0].transformer.steps = {PipelineHarness::script("throw 'not reached';")};
     QVERIFY(h.deploy());
@@ -444,8 +445,8 @@ void TestDestinationQueue::cannotSendUntransformedMessage()
 
 void TestDestinationQueue::filterAndTransformerRunAtEachAttempt()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
         return peer.attempts().size() < 3 ? Peer::down() : PipelineHarness::sent();
     };
@@ -466,8 +467,8 @@ void TestDestinationQueue::filterAndTransformerRunAtEachAttempt()
 
 void TestDestinationQueue::aFilterMayRejectOnARetry()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"regenerateTemplate", "true"}, {"includeFilterTransformer", "true"}});
     h.config.destinations[0].filter.rules = {
@@ -493,8 +494,8 @@ void TestDestinationQueue::aFilterMayRejectOnARetry()
 
 void TestDestinationQueue::clearsErrorOfEarlierAttempt()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer);
     QVERIFY(h.deploy());
@@ -514,9 +515,9 @@ void TestDestinationQueue::clearsErrorOfEarlierAttempt()
 
 void TestDestinationQueue::pendingIsCommittedBeforeTheResponseTransformer()
 {
+    Peer peer;
     QueueHarness h;
     WatchedStore &store = h.watch();
-    Peer peer;
     h.addQueue(peer);
     h.config.destinations[0].responseTransformer->steps = {
         PipelineHarness::script("channelMap.put('done', 'yes');")};
@@ -532,8 +533,8 @@ void TestDestinationQueue::pendingIsCommittedBeforeTheResponseTransformer()
 
 void TestDestinationQueue::aResponseTransformerMayQueue()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     h.addQueue(peer, {{"sendFirst", "true"}});
     h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script(
         "var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); if (n < 4) "
@@ -548,8 +549,8 @@ void TestDestinationQueue::aResponseTransformerMayQueue()
 
 void TestDestinationQueue::doesNotRetryDeletedMessage()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
     QVERIFY(h.deploy());
@@ -581,11 +582,11 @@ void TestDestinationQueue::doesNotRetryDeletedMessage()
 
 void TestDestinationQueue::retriesAfterStoreFailure()
 {
+    Peer peer;
     QueueHarness h;
     WatchedStore &store = h.watch();
     store.fails = Transaction::Queued;
     store.left = 2;
-    Peer peer;
     h.addQueue(peer);
     QVERIFY(h.deploy());
     h.process("1");
@@ -601,11 +602,11 @@ void TestDestinationQueue::retriesAfterStoreFailure()
 void TestDestinationQueue::doesNotResendPendingAfterFailure()
 {
     for (const char *rotate : {"false", "true"}) {
+        Peer peer;
         QueueHarness h;
         WatchedStore &store = h.watch();
         store.fails = Transaction::Queued;
         store.left = 2;
-        Peer peer;
         h.addQueue(peer, {{"rotate", rotate}});
         h.config.destinations[0].responseTransformer->steps = {
             PipelineHarness::script("channelMap.put('done', 'yes');")};
@@ -623,8 +624,8 @@ void TestDestinationQueue::doesNotResendPendingAfterFailure()
 
 void TestDestinationQueue::theHeadBlocksWithoutRotation()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.answer = [&peer](const OutgoingMessage &m, std::stop_token) {
         return m.message->messageId == 1 && !peer.isUp ? Peer::down() : PipelineHarness::sent();
     };
@@ -643,8 +644,8 @@ void TestDestinationQueue::theHeadBlocksWithoutRotation()
 
 void TestDestinationQueue::rotationSkipsFailuresAndWaitsAfterEachPass()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     Waitable<bool> goOn = false;
     peer.answer = [&goOn](const OutgoingMessage &m, std::stop_token stop) {
         goOn.waitFor(true, stop);
@@ -664,8 +665,8 @@ void TestDestinationQueue::rotationSkipsFailuresAndWaitsAfterEachPass()
 
 void TestDestinationQueue::messageBeyondTheBufferIsSent()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"queueBufferSize", "3"}});
     QVERIFY(h.deploy());
@@ -683,8 +684,8 @@ void TestDestinationQueue::messageBeyondTheBufferIsSent()
 
 void TestDestinationQueue::stopWakesAThreadThatWaits()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
     QVERIFY(h.deploy());
@@ -699,8 +700,8 @@ void TestDestinationQueue::stopWakesAThreadThatWaits()
 
 void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
 
     peer.answer = [&](const OutgoingMessage &, std::stop_token stop) {
         waitForStop(stop);
@@ -719,8 +720,8 @@ void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
 
 void TestDestinationQueue::keepsSendingWhilePaused()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer);
     QVERIFY(h.deploy());
@@ -733,8 +734,8 @@ void TestDestinationQueue::keepsSendingWhilePaused()
 
 void TestDestinationQueue::restartResumesInOrder()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer, {{"sendFirst", "true"}});
     QVERIFY(h.deploy());
@@ -753,8 +754,8 @@ void TestDestinationQueue::restartResumesInOrder()
 
 void TestDestinationQueue::aDestinationStopsAndStartsAlone()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     h.addQueue(peer, {{"sendFirst", "true"}});
     QVERIFY(h.deploy());
     QVERIFY(h.channel().stopConnector(1));
@@ -788,8 +789,8 @@ void TestDestinationQueue::withoutAQueueADestinationDoesNotStopAlone()
 
 void TestDestinationQueue::backlogOfASwitchedOffQueueStays()
 {
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     peer.isUp = false;
     h.addQueue(peer);
     QVERIFY(h.deploy());
@@ -834,8 +835,8 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
 {
     QFETCH(QByteArray, rotate);
     constexpr int keys = 200, perKey = 50, senders = 8;
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     std::atomic<unsigned> calls = 0;
     peer.answer = [&calls](const OutgoingMessage &, std::stop_token) {
         const unsigned call = ++calls;
@@ -910,9 +911,9 @@ void TestDestinationQueue::removesContentOnCompletion()
     QFETCH(bool, onlyFiltered);
     QFETCH(bool, attachments);
     QFETCH(QByteArray, outcome);
+    Peer first, second;
     QueueHarness h;
     WatchedStore &store = h.watch();
-    Peer first, second;
     first.isUp = false;
     second.answer = [&](const OutgoingMessage &, std::stop_token) {
         return outcome == "error" ? PipelineHarness::failed(MessageStatus::Error, u"no"_s)
@@ -962,8 +963,8 @@ void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused()
 {
     QFETCH(int, mode);
     QFETCH(bool, allowed);
-    QueueHarness h;
     Peer peer;
+    QueueHarness h;
     h.addQueue(peer);
     h.config.storageMode = StorageMode(mode);
     const auto deployed = h.deploy();
