@@ -3634,6 +3634,30 @@
         <source>Tells the service which operation is meant.</source>
         <translation>Teilt dem Dienst mit, welche Operation gemeint ist.</translation>
     </message>
+    <message>
+        <source>MySQL</source>
+        <translation>MySQL</translation>
+    </message>
+    <message>
+        <source>Oracle</source>
+        <translation>Oracle</translation>
+    </message>
+    <message>
+        <source>PostgreSQL</source>
+        <translation>PostgreSQL</translation>
+    </message>
+    <message>
+        <source>SQL Server (jTDS)</source>
+        <translation>SQL Server (jTDS)</translation>
+    </message>
+    <message>
+        <source>Microsoft SQL Server</source>
+        <translation>Microsoft SQL Server</translation>
+    </message>
+    <message>
+        <source>SQLite</source>
+        <translation>SQLite</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>

@@ -18,24 +18,28 @@ namespace {
 struct DriverChoice
 {
     const char *className;
-    const char *label;
+    QString label;
     const char *urlTemplate;
 };
 
-constexpr DriverChoice driverChoices[] = {
-    {"com.mysql.cj.jdbc.Driver", "MySQL", "jdbc:mysql://host:port/dbname"},
-    {"oracle.jdbc.driver.OracleDriver", "Oracle", "jdbc:oracle:thin:@host:port:dbname"},
-    {"org.postgresql.Driver", "PostgreSQL", "jdbc:postgresql://host:port/dbname"},
-    {"net.sourceforge.jtds.jdbc.Driver", "SQL Server (jTDS)",
-     "jdbc:jtds:sqlserver://host:port/dbname"},
-    {"com.microsoft.sqlserver.jdbc.SQLServerDriver", "Microsoft SQL Server",
-     "jdbc:sqlserver://host:port;databaseName=dbname"},
-    {"org.sqlite.JDBC", "SQLite", "jdbc:sqlite:dbfile.db"},
-};
+std::vector<DriverChoice> driverChoices()
+{
+    return {
+        {"com.mysql.cj.jdbc.Driver", SpecText::tr("MySQL"), "jdbc:mysql://host:port/dbname"},
+        {"oracle.jdbc.driver.OracleDriver", SpecText::tr("Oracle"),
+         "jdbc:oracle:thin:@host:port:dbname"},
+        {"org.postgresql.Driver", SpecText::tr("PostgreSQL"), "jdbc:postgresql://host:port/dbname"},
+        {"net.sourceforge.jtds.jdbc.Driver", SpecText::tr("SQL Server (jTDS)"),
+         "jdbc:jtds:sqlserver://host:port/dbname"},
+        {"com.microsoft.sqlserver.jdbc.SQLServerDriver", SpecText::tr("Microsoft SQL Server"),
+         "jdbc:sqlserver://host:port;databaseName=dbname"},
+        {"org.sqlite.JDBC", SpecText::tr("SQLite"), "jdbc:sqlite:dbfile.db"},
+    };
+}
 
 Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
 {
-    for (const DriverChoice &driver : driverChoices) {
+    for (const DriverChoice &driver : driverChoices()) {
         if (request.properties.value("driver").trimmed() == driver.className)
             return ActionOutcome{.changes = {SettingChange{"url", driver.urlTemplate}}};
     }
@@ -93,8 +97,8 @@ std::vector<ExternalResource> databaseResources(const PropertyTree &properties)
 std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
 {
     std::vector<PropertyChoice> drivers;
-    for (const DriverChoice &driver : driverChoices)
-        drivers.push_back({driver.className, QString::fromLatin1(driver.label)});
+    for (const DriverChoice &driver : driverChoices())
+        drivers.push_back({driver.className, driver.label});
     return {
         {.key = "driver",
          .defaultValue = "Please Select One",
