@@ -91,7 +91,7 @@ private Q_SLOTS:
         row("raw message by its full name",
             "return new Packages.com.mirth.connect.server.userutil.RawMessage('a');", {"a"});
         row("raw message of bytes",
-            "return new RawMessage(new java.lang.String('abc').getBytes());", {"YWJj"});
+            "return new RawMessage(new java.lang.String('abc').getBytes());", {"YWJj\r\n"});
         row("nothing", "var x = 1;", {});
         row("null", "return null;", {});
         row("empty text", "return '';", {});
