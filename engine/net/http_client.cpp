@@ -57,8 +57,9 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
         transfer.set(CURLOPT_SSL_VERIFYPEER, 0L);
         transfer.set(CURLOPT_SSL_VERIFYHOST, 0L);
     }
+    // Adding an empty line enables cookies. CURLOPT_COOKIEFILE leaks on reset in libcurl 7.88.
     if (request.keepsCookies)
-        transfer.set(CURLOPT_COOKIEFILE, ""); // Enables cookies without reading a file.
+        transfer.set(CURLOPT_COOKIELIST, "");
     const QByteArray &method = request.method;
     if (method == "HEAD") {
         transfer.set(CURLOPT_NOBODY, 1L);
