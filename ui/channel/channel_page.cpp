@@ -288,9 +288,9 @@ void ChannelPage::importConnector(const QString &fileName)
     const auto adopt = [&added](PropertyTree &document) { document = added->document; };
     if (const auto edited = m_document->edit(tr("Import connector"), adopt); !edited)
         return fail(edited.error().message);
-    const QStringList path = added->connector == sourceMetaDataId
-        ? QStringList{sourceTab}
-        : QStringList{destinationsTab, QString::number(added->connector)};
+    QStringList path{sourceTab};
+    if (added->connector != sourceMetaDataId)
+        path = QStringList{destinationsTab, QString::number(added->connector)};
     goTo({u"channel"_s, m_document->id(), path});
     m_bar->show(MessageBar::Kind::Info,
                 added->replaces ? tr("The source connector was replaced.") : tr("Imported."),
