@@ -43,6 +43,8 @@ public:
             // libcurl would prefer Kerberos, which does not use the password.
             m_transfer.setText(CURLOPT_LOGIN_OPTIONS,
                                "AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM");
+            m_transfer.set(CURLOPT_PREREQFUNCTION, &requireLogin);
+            m_transfer.set(CURLOPT_PREREQDATA, this);
         }
         if (!server.localAddress.host.isEmpty())
             m_transfer.setText(CURLOPT_INTERFACE, "host!" + server.localAddress.host.toUtf8());
@@ -81,8 +83,6 @@ public:
         return perform(cancellation);
     }
 
-    bool hasLoggedIn() const { return m_hasLoggedIn; }
-
 private:
     Result<void> perform(const Cancellation &cancellation)
     {
@@ -95,10 +95,20 @@ private:
         const Result<void> done = m_transfer.perform(cancellation);
         if (!done && cancellation.token.stop_requested())
             return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
+        if (m_isLoginMissing)
+            return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
         if (done || m_refusal.isEmpty())
             return done;
         return Error{done.error().code,
                      u"%1 (the server replied: %2)"_s.arg(done.error().message, m_refusal)};
+    }
+
+    // libcurl continues without a login if the server offers none.
+    static int requireLogin(void *self, char *, char *, int, int)
+    {
+        auto &dialog = *static_cast<SmtpDialog *>(self);
+        dialog.m_isLoginMissing = !dialog.m_hasLoggedIn;
+        return dialog.m_isLoginMissing ? CURL_PREREQFUNC_ABORT : CURL_PREREQFUNC_OK;
     }
 
     static int onSocket(void *self, curl_socket_t socket, curlsocktype)
@@ -140,6 +150,7 @@ private:
     QByteArrayView m_unsent;
     QString m_refusal;
     bool m_hasLoggedIn = false;
+    bool m_isLoginMissing = false;
     CurlSession m_session;
     CurlTransfer m_transfer;
 };
@@ -193,11 +204,7 @@ Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
 
 Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation)
 {
-    SmtpDialog dialog(server);
-    const Result<void> checked = dialog.check(cancellation);
-    if (checked && !server.user.isEmpty() && !dialog.hasLoggedIn())
-        return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
-    return checked;
+    return SmtpDialog(server).check(cancellation);
 }
 
 Mail testMail(const QString &from, const QString &to)

@@ -123,6 +123,16 @@ def data_adds_no_recipient_through_a_header(box):
 
 
 @check
+def a_server_without_login_gets_nothing(box):
+    server = Server(box, auth_require_tls=True)
+    box.serve(sender(box, "out", server, queueEnabled=True, sendFirst=True, **LOGIN))
+    box.send("out", b"text")
+    result = box.engine.messages("out")[0]["connectorMessages"][1]
+    expect((result["status"], server.mails), ("QUEUED", []))
+    assert "offers no login" in result["content"]["response"]["statusMessage"], result
+
+
+@check
 def connection_test_requires_the_login(box):
     box.serve(sender(box, "none", Server(box, auth_require_tls=True), **LOGIN),
               sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}))
