@@ -76,7 +76,7 @@ struct HttpParser::Data
 
 HttpParser::HttpParser(qint64 maxHeadBytes) : d(std::make_unique<Data>())
 {
-    // Beast's own header limit starts anew with each piece of input.
+    // Beast's own header limit restarts with each piece of input.
     d->headBytesLeft = std::min(maxHeadBytes, maxHeadBytesLimit);
     d->parser.header_limit(std::numeric_limits<std::uint32_t>::max());
     d->parser.body_limit(std::numeric_limits<std::uint64_t>::max());
@@ -127,10 +127,10 @@ Result<bool, HttpRefusal> HttpParser::parseHead(QByteArrayView &input, HttpReque
 
 Result<qsizetype> HttpParser::parseBody(QByteArrayView &input, char *buffer, qsizetype size)
 {
-    auto &room = d->parser.get().body();
-    room.data = buffer;
-    room.size = size_t(size);
-    while (!isDone() && !input.isEmpty() && room.size > 0) {
+    auto &output = d->parser.get().body();
+    output.data = buffer;
+    output.size = size_t(size);
+    while (!isDone() && !input.isEmpty() && output.size > 0) {
         const qsizetype available = input.size();
         const boost::beast::error_code error = d->put(input, maxChunkMetadataBytes);
         if (error == http::error::need_more && input.size() == available) {
@@ -141,7 +141,7 @@ Result<qsizetype> HttpParser::parseBody(QByteArrayView &input, char *buffer, qsi
         if (error && error != http::error::need_more && error != http::error::need_buffer)
             return malformedRequest(error.message());
     }
-    return size - qsizetype(room.size);
+    return size - qsizetype(output.size);
 }
 
 bool HttpParser::isDone() const

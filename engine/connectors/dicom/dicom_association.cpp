@@ -157,13 +157,13 @@ Result<void> DicomAssociation::sendPart(quint8 contextId, Part part, QByteArrayV
 {
     const quint32 pduBytes = m_peerPduBytes == 0 ? m_limits.sentPduBytes
                                                  : std::min(m_peerPduBytes, m_limits.sentPduBytes);
-    const qsizetype room = (qsizetype(pduBytes) - fragmentHeaderBytes) / 2 * 2; // Must be even.
-    if (room <= 0)
+    const qsizetype capacity = (qsizetype(pduBytes) - fragmentHeaderBytes) / 2 * 2; // Must be even.
+    if (capacity <= 0)
         return peerSent(u"a maximum PDU length that is too small"_s);
     do {
         if (part == Part::Data && m_stop.isRaised())
             return errorOf(SocketOutcome::Stopped, {});
-        const QByteArrayView fragment = bytes.first(std::min(room, bytes.size()));
+        const QByteArrayView fragment = bytes.first(std::min(capacity, bytes.size()));
         bytes = bytes.sliced(fragment.size());
         QByteArray body = pduNumber(quint32(fragment.size() + 2));
         body += char(contextId);

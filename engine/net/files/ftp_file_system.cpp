@@ -33,8 +33,8 @@ struct FtpExchange
     QByteArrayView unsent = {};
 
     QByteArray received = {};
-    QHash<QByteArray, QByteArray> replies = {}; // The last line for each verb.
-    QByteArray verb = {};
+    QHash<QByteArray, QByteArray> replies = {}; // The last line for each command.
+    QByteArray lastCommand = {};
     CurlTransfer *transfer = nullptr;
 
     int status(const char *command) const { return replies.value(command).left(3).toInt(); }
@@ -67,9 +67,9 @@ struct FtpExchange
         self.transfer->runGuarded([&] {
             const QByteArray line(data, qsizetype(size));
             if (type == CURLINFO_HEADER_OUT)
-                self.verb = line.left(4).trimmed();
+                self.lastCommand = line.left(4).trimmed();
             else
-                self.replies.insert(self.verb, line);
+                self.replies.insert(self.lastCommand, line);
         });
         return 0;
     }
