@@ -14,11 +14,15 @@ foreach(name delimited dicom hl7 json ncpdp x12)
 endforeach()
 add_fuzzer(xml millrace_datatype PkgConfig::libxml2)
 add_fuzzer(channel millrace_channel_xml)
+add_fuzzer(http millrace_net)
 add_fuzzer(rewriter millrace_script)
 # Tracing every comparison of tokens would use up the time limit on linear work.
 target_compile_options(millrace_script PRIVATE -fno-sanitize-coverage=trace-cmp)
 add_fuzzer(template millrace_template)
 
-# Linking the connector would build most of the engine.
+# Linking a connector would build most of the engine.
+add_fuzzer(association)
+target_sources(fuzz_association PRIVATE
+    "${PROJECT_SOURCE_DIR}/engine/connectors/dicom/associate_pdu.cpp")
 add_fuzzer(mllp)
 target_sources(fuzz_mllp PRIVATE "${PROJECT_SOURCE_DIR}/engine/connectors/tcp/frame_codec.cpp")

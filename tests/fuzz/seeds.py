@@ -64,8 +64,31 @@ def dicom():
     ]
 
 
+def association():
+    def item(kind, value):
+        return struct.pack(">BxH", kind, len(value)) + value
+
+    head = struct.pack(">Hxx16s16s32x", 1, b"CALLED", b"CALLING") + item(0x10, b"1.2.840.10008.3.1.1.1")
+    context = item(0x20, b"\1\0\0\0" + item(0x30, b"1.2.840.10008.1.1") + item(0x40, b"1.2.840.10008.1.2"))
+    user = item(0x51, bytes(4)) + item(0x54, b"\0\0031.2\0\1") + item(0x58, b"\2\1\0\1a\0\1b")
+    return [head + context + item(0x50, user), head + context * 1_900]
+
+
+def http():
+    post = b"POST /a%20b?c=d HTTP/1.1\r\nHost: h\r\n"
+    chunked = post + b"Transfer-Encoding: chunked\r\n\r\n"
+    part = b"--b\r\nContent-Transfer-Encoding: %s\r\n\r\n%s\r\n"
+    return [
+        post + b"Content-Length: 2\r\n\r\nab", post + numbered(b"h%x: v\r\n", 6_000) + b"\r\n",
+        chunked + b"2;x=y\r\nab\r\n0\r\nT: v\r\n\r\n", chunked + b"1\r\na\r\n" * 15_000,
+        part % (b"base64", b"QQ==") + part % (b"quoted-printable", b"=41=\r\n") + b"--b--",
+        b"--b\n\n\n" * 9_000 + b"--b--",
+    ]
+
+
 SEEDS = {
-    "channel": lambda: samples("*/channel.xml") + hostile_xml() + [
+    "association": association,
+    "channel": lambda: samples("*/channel.xml") + samples("old_channel_*/channel.xml") + hostile_xml() + [
         b"<channel version='4.5.2'><id>a</id><name>a</name><sourceConnector/><destinationConnectors>"
         + b"<connector/>" * 2_000 + b"</destinationConnectors></channel>",
         b"<list>" + b"<channel/>" * 9_000 + b"</list>",
@@ -86,6 +109,7 @@ SEEDS = {
         b"<HL7Message><MSH.1>" + LONG + b"</MSH.1>" + b"<A><A.9999/></A>" * 3_000 + b"</HL7Message>",
         hostile_xml()[0],
     ],
+    "http": http,
     "json": lambda: samples("*/messages/*.json") + [
         b'{"a":{"i":1},"b":{"a":[{"l":"2"},{"o":{"c":{"b":"QQ=="}}}]}}',
         b"[" * 100_000,
