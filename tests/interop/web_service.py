@@ -185,6 +185,18 @@ def sender_retries_only_what_can_succeed(box):
 
 
 @check
+def login_pages_do_not_accept_one_way_calls(box):
+    service, page = Service(box), "<!DOCTYPE html><title>Sign in</title>"
+    box.serve(sender(box, "out", service.url + "/wsdl", oneWay=True))
+    moved = (302, {"Location": "/login"}, "")
+    for soap, login, status in [(moved, page, "ERROR"), (moved, '{"error": "sign in"}', "ERROR"), ((200, {}, page), "", "ERROR"),
+                                (moved, envelope(""), "SENT"), ((202, {}, ""), "", "SENT"), ((200, {}, "OK"), "", "SENT")]:
+        service.routes |= {"/soap": soap, "/login": (200, {}, login)}
+        box.send("out", b"x")
+        expect((soap, login, last_result(box, "out")["status"]), (soap, login, status))
+
+
+@check
 def imports_get_no_files_or_passwords(box):
     service, other = Service(box), Service(box)
     other.routes["/wsdl"] = (401, {"WWW-Authenticate": 'Basic realm="r"'}, "")

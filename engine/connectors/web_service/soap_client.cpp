@@ -22,6 +22,18 @@ bool isSameSoapServer(const QUrl &from, const QUrl &to)
             || (from.scheme() == to.scheme() && from.port(defaultPort) == to.port(defaultPort)));
 }
 
+// A login page, for example, answers any request in this way.
+bool isSuccessWithoutSoap(const HttpResponse &response)
+{
+    return response.statusCode / 100 == 2 && !response.body.trimmed().isEmpty()
+        && !SoapEnvelope::read({response.headers, response.body});
+}
+
+QString displayedSoapUrl(const QUrl &url)
+{
+    return url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);
+}
+
 } // namespace
 
 SoapClient::SoapClient(const PropertyTree &settings, const ConnectorLimits &limits,
@@ -89,16 +101,22 @@ Result<HttpResponse> SoapClient::post(HttpClient &http, const WsdlPort &port,
     // HttpClient would follow 301 and 302 with a GET, which drops the message.
     for (int redirects = 0;; ++redirects) {
         Result<HttpResponse> response = http.send(request, {.token = m_stop});
-        if (!response || redirects == maxSoapRedirects || !hasHeader(response->headers, "Location")
-            || !QList<int>{301, 302, 307, 308}.contains(response->statusCode))
+        if (!response)
             return response;
         const QUrl from = QUrl::fromEncoded(request.url);
+        if (redirects > 0 && isSuccessWithoutSoap(*response))
+            return Error{ErrorCode::Io,
+                         u"the service redirects to %1, which does not respond with SOAP"_s.arg(
+                             displayedSoapUrl(from))};
+        if (redirects == maxSoapRedirects || !hasHeader(response->headers, "Location")
+            || !QList<int>{301, 302, 307, 308}.contains(response->statusCode))
+            return response;
         const QUrl to = from.resolved(
             QUrl::fromEncoded(headerValue(response->headers, "Location")));
         if (!isSameSoapServer(from, to))
             return Error{ErrorCode::Io,
                          u"the service redirects to another server, %1; set the Location URI"_s.arg(
-                             to.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery))};
+                             displayedSoapUrl(to))};
         request.url = to.toEncoded();
     }
 }
