@@ -480,6 +480,35 @@ private Q_SLOTS:
         QCOMPARE(send().status, MessageStatus::Queued);
     }
 
+    void contentForAMovedUrlIsNotSent_data()
+    {
+        QTest::addColumn<QByteArray>("statusLine");
+        QTest::addColumn<QByteArray>("location");
+        QTest::addColumn<bool>("isSent");
+        const auto row = [](const char *name, const char *line, const char *location, bool isSent) {
+            QTest::newRow(name) << QByteArray(line) << QByteArray(location) << isSent;
+        };
+        row("301", "301 Moved Permanently", "/new?token=secret", false);
+        row("307", "307 Temporary Redirect", "/new", false);
+        row("308", "308 Permanent Redirect", "/new", false);
+        row("302 to a final slash", "302 Found", "/in/", false);
+        row("302 to HTTPS", "302 Found", "https://127.0.0.1/in", false);
+        row("302 to the same page", "302 Found", "/in?saved", true);
+        row("302 to a result", "302 Found", "/in/42", true);
+    }
+    void contentForAMovedUrlIsNotSent()
+    {
+        QFETCH(const QByteArray, statusLine);
+        QFETCH(const QByteArray, location);
+        QFETCH(const bool, isSent);
+        HttpPeer peer(HttpPeer::always(HttpPeer::reply(statusLine, {"Location: " + location}, {})));
+        use(peer.url("/in"));
+        const Response response = send("content");
+        QCOMPARE(response.status, isSent ? MessageStatus::Sent : MessageStatus::Queued);
+        QCOMPARE(response.statusMessage.contains(u"redirects"), !isSent);
+        QVERIFY(!response.error.contains(u"secret"));
+    }
+
     void credentialHeadersStayWithTheirServer()
     {
         HttpPeer other(HttpPeer::always(ok));

@@ -12,6 +12,8 @@
 #include "engine/model/multi_map.h"
 #include "engine/net/mime.h"
 
+#include <QUrl>
+
 #include <algorithm>
 
 namespace millrace {
@@ -295,6 +297,24 @@ Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
     return testUrlConnection(properties.value("host"), *tls, request.stop);
 }
 
+// Returns where `response` says that a request for `url` must be sent instead. 302 is also how
+// forms confirm a request, so it counts only if it names the same path at another address.
+std::optional<QUrl> movedTo(const QByteArray &url, const HttpResponse &response)
+{
+    if (!QList<int>{301, 302, 307, 308}.contains(response.statusCode))
+        return std::nullopt;
+    const QUrl from = QUrl::fromEncoded(url);
+    const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
+    const auto segments = [](const QUrl &each) {
+        return each.path().split(u'/', Qt::SkipEmptyParts);
+    };
+    const bool isSameAddress = from.matches(
+        to, QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment);
+    if (response.statusCode == 302 && (isSameAddress || segments(from) != segments(to)))
+        return std::nullopt;
+    return to;
+}
+
 } // namespace
 
 ConnectorType HttpSender::descriptor()
@@ -385,7 +405,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     request->tls = m_tls;
     context().connectionChanged(ConnectionState::Sending, endpoint());
     std::unique_ptr<HttpClient> client = m_clients.take();
-    Result<HttpResponse> answer = client->send(std::move(*request), {.token = stop});
+    Result<HttpResponse> answer = client->send(*request, {.token = stop});
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
     if (!answer && answer.error().code == ErrorCode::Stopped)
         return failure(MessageStatus::Queued, u"the channel was halted"_s);
@@ -396,7 +416,14 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
         for (const char *name : {"Content-Encoding", "Content-Length", "Content-MD5"})
             removeHeader(answer->headers, name);
     }
-    return responseOf(*answer, message);
+    Response response = responseOf(*answer, message);
+    if (const std::optional<QUrl> target = movedTo(request->url, *answer)) {
+        response.status = MessageStatus::Queued;
+        response.statusMessage = u"The server redirects the request to %1. Change the URL."_s.arg(
+            target->toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
+        response.error = u"HTTP Sender error\nERROR MESSAGE: "_s + response.statusMessage;
+    }
+    return response;
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const

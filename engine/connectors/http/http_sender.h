@@ -11,8 +11,9 @@
 namespace millrace {
 
 /// The HTTP Sender destination. Sends one request per message, following redirects and answering
-/// authentication challenges. A status below 400 is SENT. Other statuses, connection failures and
-/// oversized responses are QUEUED; a request that cannot be built is ERROR.
+/// authentication challenges. A status below 400 is SENT, unless it says that the URL has moved.
+/// Other statuses, connection failures and oversized responses are QUEUED; a request that cannot be
+/// built is ERROR.
 ///
 /// send() is thread-safe. Connections and cookies are kept between sends.
 class HttpSender : public DestinationConnector
