@@ -120,7 +120,10 @@ Result<bool, HttpRefusal> HttpParser::parseHead(QByteArrayView &input, HttpReque
     // Otherwise an empty message would be acknowledged, and its body read as the next request.
     const bool expectsBody = head.method == "POST" || head.method == "PUT"
         || head.method == "PATCH";
-    if (expectsBody && isDone() && !contentLength() && !input.trimmed().isEmpty())
+    // The body may arrive later than the head. HTTP/1.0 requires a length (RFC 1945, section 8.3).
+    const bool hasBody = !input.trimmed().isEmpty() || message.count(http::field::content_type) > 0
+        || message.version() == 10;
+    if (expectsBody && isDone() && !contentLength() && hasBody)
         return HttpRefusal(411, malformedRequest("the body has no Content-Length"));
     return true;
 }
