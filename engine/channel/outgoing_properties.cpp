@@ -118,6 +118,17 @@ void refreshStartVariables(PropertyTree &stored, const PropertyTree &configured,
     }
 }
 
+// The current credentials must be sent in the way that is configured for them now.
+void refreshLoginOptions(PropertyTree &stored, const PropertyTree &configured,
+                         const std::vector<PropertySpec> &specs)
+{
+    for (const PropertySpec &spec : specs) {
+        const bool isOption = spec.kind == PropertyKind::Flag || spec.kind == PropertyKind::Choice;
+        if (spec.group == PropertyGroup::Authentication && isOption && configured.find(spec.key))
+            stored.set(spec.key, configured.value(spec.key));
+    }
+}
+
 QByteArray urlOrigin(const QByteArray &url)
 {
     const UrlLayout layout(url);
@@ -292,6 +303,7 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
     }
     if (sent.contains('$'))
         refreshStartVariables(*properties, m_configured, m_type.properties);
+    refreshLoginOptions(*properties, m_configured, m_type.properties);
     bool hasCredentials = false;
     for (const Setting &setting : m_settings) {
         PropertyTree *stored = properties->find(setting.spec.key);

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl python3-aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
-import asyncio, email, email.policy, json, logging, sys, threading, warnings
+import asyncio, email, email.policy, json, logging, sys, threading, types, warnings
 import xml.etree.ElementTree as ET
 
 from aiosmtpd.controller import Controller
@@ -19,8 +19,8 @@ LOGIN = {"authentication": True, "username": "ann", "password": PASSWORD}
 class Server:
     """Collects logins and mails. It never confirms a mail with the subject "stall"."""
 
-    def __init__(self, box, **options):
-        self.port, self.mails, self.logins, self.stalls = reserve_port(), [], [], threading.Event()
+    def __init__(self, box, port=None, **options):
+        self.port, self.mails, self.logins, self.stalls = port or reserve_port(), [], [], threading.Event()
         controller = Controller(self, hostname="127.0.0.1", port=self.port, server_hostname="peer", ready_timeout=60,
                                 authenticator=self.login, **{"auth_require_tls": False} | options)
         controller.start()
@@ -130,6 +130,17 @@ def a_server_without_login_gets_nothing(box):
     result = box.engine.messages("out")[0]["connectorMessages"][1]
     expect((result["status"], server.mails), ("QUEUED", []))
     assert "offers no login" in result["content"]["response"]["statusMessage"], result
+
+
+@check
+def queued_mail_uses_a_login_that_was_added_later(box):
+    port = reserve_port()
+    box.serve(sender(box, "out", types.SimpleNamespace(port=port), **QUEUED))
+    box.send("out", b"text")
+    box.serve(sender(box, "out", types.SimpleNamespace(port=port), **QUEUED, **LOGIN))
+    server = Server(box, port)
+    box.wait_for("out", sent=1)
+    expect(server.logins, [PASSWORD])
 
 
 @check

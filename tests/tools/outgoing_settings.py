@@ -122,6 +122,13 @@ class OutgoingSettings(unittest.TestCase):
         self.assertEqual(base64.b64decode(headers["Authorization"].split()[1]), b"me:marked-new")
         self.assertNotIn("marked-", self.stored() + self.engine.cli("status", "--data-dir", str(self.engine.data)))
 
+    def test_queue_uses_authentication_that_was_turned_on_later(self):
+        self.deploy("HTTP Sender", content="${id}", host=f"http://127.0.0.1:{self.peer}/${{id}}?token=marked-new")
+        self.send(b"1")
+        self.deploy_with_password(self.peer, "marked-new")
+        _, headers, _ = self.serve(self.peer).get(timeout=30)
+        self.assertEqual(headers["Authorization"], "Basic " + base64.b64encode(b"me:marked-new").decode())
+
     def test_queue_with_credentials_waits_until_readdressed(self):
         self.deploy_with_password(self.peer, "marked-old")
         self.send(b"1", b"2")

@@ -73,7 +73,8 @@ std::vector<PropertySpec> mailServerSpecs()
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
          .label = SpecText::tr("Use authentication"),
-         .help = SpecText::tr("Logs in to the mail server.")},
+         .help = SpecText::tr("Logs in to the mail server."),
+         .group = PropertyGroup::Authentication},
         {.key = "username",
          .kind = PropertyKind::Text,
          .defaultValue = "",
@@ -82,6 +83,7 @@ std::vector<PropertySpec> mailServerSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "authentication",
          .shownWhenValues = {"true"},
+         .group = PropertyGroup::Authentication,
          .target = TemplateTarget::UserName},
         {.key = "password",
          .kind = PropertyKind::Password,
@@ -90,7 +92,8 @@ std::vector<PropertySpec> mailServerSpecs()
          .help = SpecText::tr("The password for authentication."),
          .use = PropertyUse::Template,
          .shownWhenKey = "authentication",
-         .shownWhenValues = {"true"}},
+         .shownWhenValues = {"true"},
+         .group = PropertyGroup::Authentication},
     };
 }
 
