@@ -20,6 +20,14 @@ constexpr char unreadDocument[] = "unreadDocument";
 // An attribute of a bundled library that lists the channels it was enabled for on its own server.
 // The list has no effect here, but an export restores it.
 constexpr char importedChannels[] = "importedFor";
+// Likewise marks a library whose Include New Channels was on in the file, until it is on here.
+constexpr char importedForNewChannels[] = "importedForNewChannels";
+
+bool removeAttribute(PropertyTree &tree, QByteArrayView name)
+{
+    return std::erase_if(tree.attributes, [name](const auto &pair) { return pair.first == name; })
+        > 0;
+}
 
 PropertyTree versionedElement(const QByteArray &name)
 {
@@ -69,18 +77,20 @@ void rememberImportedChannels(PropertyTree &library)
     for (const PropertyTree &id : childrenOf(library, "enabledChannelIds"))
         ids += id.text.trimmed().toPercentEncoding() + ' ';
     setAttribute(library, importedChannels, ids);
+    if (library.flag("includeNewChannels", false))
+        setAttribute(library, importedForNewChannels, "true");
 }
 
 PropertyTree writeBundledLibrary(const CodeTemplateLibrary &library)
 {
     PropertyTree tree = writeCodeTemplateLibrary(library);
     const QByteArrayList imported = tree.attribute(importedChannels).split(' ');
-    if (std::erase_if(tree.attributes,
-                      [](const auto &pair) { return pair.first == importedChannels; })
-        == 0)
+    if (!removeAttribute(tree, importedChannels))
         return tree;
+    if (removeAttribute(tree, importedForNewChannels))
+        tree.set("includeNewChannels", "true");
     std::set<ChannelId> ids = library.enabledChannels;
-    if (library.includeNewChannels) // Then only exceptions need to be listed.
+    if (tree.flag("includeNewChannels", false)) // Then only exceptions need to be listed.
         std::erase_if(ids,
                       [&](const ChannelId &id) { return !library.disabledChannels.contains(id); });
     std::vector<ChannelId> order;
@@ -321,6 +331,8 @@ PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library)
         || library.document.name.isEmpty())
         tree.set("description", library.description.toUtf8());
     tree.set("includeNewChannels", library.includeNewChannels ? "true" : "false");
+    if (library.includeNewChannels)
+        removeAttribute(tree, importedForNewChannels);
     writeIds(tree, "enabledChannelIds", library.enabledChannels);
     writeIds(tree, "disabledChannelIds", library.disabledChannels);
     PropertyTree &templates = emptied(tree, "codeTemplates");

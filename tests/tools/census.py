@@ -111,7 +111,7 @@ def differences(a, b, path=""):
 def examine(engine, xml):
     """What stands against each stage: [] where it passed, None where it was not reached."""
     (engine.home / "channel.xml").write_bytes(xml)
-    done, _, said = engine.cli("import", "--accept", "all", "channel.xml")
+    done, _, said = engine.cli("import", "channel.xml")
     channels = channels_in(xml)
     names = [c.findtext("name", "").strip() for c in channels]
     exports = [channels_in(engine.cli("export", "--channel", name)[1]) for name in names] if done else []

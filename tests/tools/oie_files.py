@@ -129,7 +129,9 @@ def an_export_equals_the_import(w):
     tag = (f"<channelTags><channelTag><id>t</id><name>t</name><channelIds>{strings('z', 'b')}</channelIds>"
            f"<backgroundColor>{color}</backgroundColor></channelTag></channelTags>")
     # The library names b, but a's file must not give code to b.
-    for name, export in {"a": f"<metadata/>{library}<dependentIds/><channelTags/>", "b": tag}.items():
+    # The import holds back Include New Channels, but the export must have it.
+    everywhere = library.replace(">false<", ">true<").replace(">l<", ">m<")
+    for name, export in {"a": f"<metadata/>{library}<dependentIds/><channelTags/>", "b": tag, "c": f"<metadata/>{everywhere}"}.items():
         text = channel(name, export=export)
         w.imports(text)
         assert ET.canonicalize(w.run("export", "--channel", name).stdout, strip_text=True) == ET.canonicalize(text, strip_text=True)
