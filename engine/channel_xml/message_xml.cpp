@@ -14,6 +14,12 @@ namespace millrace {
 
 namespace {
 
+// OIE omits the status of a response that a script created without one.
+bool hasUnknownStatus(const PropertyTree &response)
+{
+    return response.child("status") && !statusFromName(response.trimmed("status"));
+}
+
 Response exportedResponse(const PropertyTree &tree)
 {
     Response response;
@@ -43,7 +49,7 @@ Value exportedValue(const PropertyTree &tree)
         return Value(QByteArray::fromBase64(tree.text));
     if (type == "gregorian-calendar")
         return Value(DateValue{tree.number("time", 0)});
-    if (type == "response")
+    if (type == "response" && !hasUnknownStatus(tree))
         return Value(exportedResponse(tree));
     if (type.endsWith("map"))
         return Value(exportedMembers(tree.children));
@@ -94,7 +100,7 @@ void maskSentSettings(PropertyTree &tree, const QByteArray &name)
         maskSentSettings(child, tree.name == "list" ? name : child.name);
 }
 
-void readExportedContents(const PropertyTree &tree, ConnectorMessage &row)
+Result<void> readExportedContents(const PropertyTree &tree, ConnectorMessage &row)
 {
     const auto content = [&tree](const char *name) -> std::optional<Content> {
         const PropertyTree *part = tree.child(name);
@@ -102,15 +108,17 @@ void readExportedContents(const PropertyTree &tree, ConnectorMessage &row)
             return std::nullopt;
         return Content{part->value("content"), part->trimmed("dataType")};
     };
-    const auto response = [&content](const char *name,
-                                     QString &dataType) -> std::optional<Response> {
+    bool isStatusUnknown = false;
+    const auto response = [&](const char *name, QString &dataType) -> std::optional<Response> {
         const std::optional<Content> stored = content(name);
         if (!stored)
             return std::nullopt;
         dataType = stored->dataType;
         if (const auto parsed = readXml(stored->data);
-            parsed && parsed->name == "response" && parsed->child("message"))
+            parsed && parsed->name == "response" && parsed->child("message")) {
+            isStatusUnknown = isStatusUnknown || hasUnknownStatus(*parsed);
             return exportedResponse(*parsed);
+        }
         Response plain;
         plain.message = stored->data;
         return plain;
@@ -123,15 +131,18 @@ void readExportedContents(const PropertyTree &tree, ConnectorMessage &row)
     row.responseTransformed = content("responseTransformed");
     row.response = response("response", row.responseDataType);
     row.processedResponse = response("processedResponse", row.processedResponseDataType);
+    if (isStatusUnknown)
+        return invalid(u"a response of connector %1 has an unknown status"_s.arg(row.metaDataId));
     row.sent = content("sent");
     if (!row.sent)
-        return;
+        return {};
     if (Result<PropertyTree> settings = readXml(row.sent->data)) {
         maskSentSettings(*settings, settings->name);
         if (settings->flag("useScript", false)) // A database script contains its login.
             settings->set("query", credentialMask);
         row.sent->data = writeProperties(*settings);
     }
+    return {};
 }
 
 Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
@@ -154,7 +165,8 @@ Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
     row.receivedDate = tree.number("receivedDate/time", 0);
     row.sendDate = tree.number("sendDate/time", 0);
     row.responseDate = tree.number("responseDate/time", 0);
-    readExportedContents(tree, row);
+    if (const Result<void> read = readExportedContents(tree, row); !read)
+        return read.error();
     row.sourceMap = exportedMap(tree, "sourceMapContent/content");
     row.connectorMap = exportedMap(tree, "connectorMapContent/content");
     row.channelMap = exportedMap(tree, "channelMapContent/content");

@@ -178,6 +178,8 @@ def messages_are_imported(w):
     with w.serve(channel("lab")) as engine:
         said = w.run("import-messages", "--channel", "lab", w.file("\ufeff" + message + message[:300] + "\n" + encrypted + message), code=1).stdout
         assert f"line {len(message.splitlines()) + 1}:" in said and "encrypted" in said, said
+        odd = message.replace("&lt;status>SENT", "&lt;status>LOST")
+        assert "unknown status" in w.run("import-messages", "--channel", "lab", w.file(odd), code=1).stdout
         first, second = engine.messages("lab")
     source, destination = first["connectorMessages"]
     assert second["importId"] == 41 and [a["size"] for a in first["attachments"]] == [3]
