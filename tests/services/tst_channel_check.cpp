@@ -259,6 +259,10 @@ void TestChannelCheck::finds_data()
         {"Warning Pruning - Summary exportData/metadata/pruningSettings/pruneContentDays:0",
          "Warning Pruning - Summary exportData/metadata/pruningSettings/archiveEnabled:0"},
         "schedule is off");
+    row("a negative pruning period",
+        setting("exportData/metadata/pruningSettings/pruneMetaDataDays", "-1"),
+        {"Warning Setting - Summary exportData/metadata/pruningSettings/pruneMetaDataDays:0"},
+        "turns pruning off");
     row(
         "appending through a temporary file",
         [](PropertyTree &c) {

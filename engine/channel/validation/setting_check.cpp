@@ -132,6 +132,21 @@ std::vector<SettingProblem> attachmentSettingProblems(const ChannelConfig &chann
     return schema.check(settings);
 }
 
+std::vector<SettingProblem> channelSettingProblems(const ChannelConfig &channel)
+{
+    std::vector<SettingProblem> problems = channelSchema().check(channel.document);
+    for (SettingProblem &problem : problems) {
+        // Files that were written by hand use -1 for "never".
+        if (problem.path.contains("pruningSettings/") && problem.path.endsWith("Days")
+            && channel.document.number(problem.path, 0) < 0) {
+            problem.severity = ProblemSeverity::Warning;
+            problem.text =
+                u"a negative period turns pruning off. OIE prunes all messages instead."_s;
+        }
+    }
+    return problems;
+}
+
 class SettingReport
 {
 public:
@@ -238,7 +253,7 @@ std::vector<ChannelProblem> checkChannelSettings(const ChannelConfig &channel,
                                                  const DataTypeRegistry &dataTypes)
 {
     SettingReport report;
-    report.add(channelSchema().check(channel.document), {{}, ProblemPart::Summary}, u"Channel"_s);
+    report.add(channelSettingProblems(channel), {{}, ProblemPart::Summary}, u"Channel"_s);
     report.add(attachmentSettingProblems(channel), {{}, ProblemPart::Attachments},
                u"Attachment handler"_s);
     if (const PropertyTree *source = channel.document.child("sourceConnector"))
