@@ -8,6 +8,7 @@
 
 #include <QDateTime>
 #include <QDir>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 
 #include <fcntl.h>
@@ -342,7 +343,7 @@ private Q_SLOTS:
         ::close(fd);
         readOnce({"checkFileAge=false", "afterProcessingAction=MOVE",
                   "moveToDirectory=" + path("done").toUtf8()});
-        QCOMPARE(m_received->messages().size(), 1u);
+        QCOMPARE(m_received->names(), QByteArrayList{"odd\u00ff.txt"});
         QCOMPARE(::access((path("done/").toUtf8() + "odd\xff.txt").constData(), F_OK), 0);
     }
 
@@ -621,6 +622,18 @@ private Q_SLOTS:
         reader.stop();
         QCOMPARE(m_received->names(), QByteArrayList{"00000.txt"});
         QCOMPARE(QDir(path("in")).entryList(QDir::Files).size(), count - 1);
+    }
+
+    void aFileThatCannotBeExamined()
+    {
+        write("in/a.txt", "x");
+        QVERIFY(QFile::setPermissions(path("in"), QFileDevice::ReadOwner));
+        const auto restore = qScopeGuard(
+            [this] { ::chmod(path("in").toUtf8().constData(), 0700); });
+        if (QFile::exists(path("in/a.txt")))
+            QSKIP("this user may read everything");
+        start({"fileSizeMinimum=1"});
+        QVERIFY(m_host->waitFor(ConnectionState::Failure, path("in/a.txt") + u": it is listed"_s));
     }
 
     void folderCreatedLater()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the File Reader and File Writer must do with every kind of file server."""
-import json, pathlib, subprocess
+import json, os, pathlib, subprocess
 import xml.etree.ElementTree as ET
 
 from harness import FAST_POLLING, QUEUED, TESTS, check, expect, until
@@ -8,6 +8,7 @@ from rig import reserve_port
 
 PASSWORD = "marked-s3cret"
 ODD_NAME = "ä b+c%41#;&.txt"
+LATIN_NAMES = [os.fsdecode(b"M\xf6ller"), os.fsdecode(b"M\xfcller")]
 NAME_STEP = "$c('name', String(msg).split('=')[0]);"
 
 
@@ -110,6 +111,33 @@ def reads_and_moves(box, server):
     until(lambda: server.names() == set(after), "the files to be moved")
     expect(server.files(), after)
     expect(received(box), ["1\r\n", "", "2", "3"])
+
+
+def reads_names_that_are_not_utf8(box, server):
+    server.start()
+    for name in LATIN_NAMES:
+        server.put("in/" + name, [b"a"])
+    box.serve(server.reader(afterProcessingAction="MOVE", moveToDirectory=server.prefix + "/done",
+                            moveToFileName="${originalFilename}"))
+    until(lambda: server.names() == {"done/Möller", "done/Müller"}, "the files to be moved")
+    expect(received(box), ["a", "a"])
+
+
+def reports_a_name_that_the_server_garbles(box, server):
+    def failures():
+        return (box.data / "serve.log").read_text().count("A file failed")
+
+    server.start()
+    server.put("in/" + LATIN_NAMES[0], [b"lost"])
+    server.put("in/folder/other", [b"no"])
+    box.serve(server.reader(fileSizeMinimum=1))
+    until(failures, "the file to be reported")
+    for name in "a", "b":   # Two more polls.
+        server.put(name, [name.encode()])
+        (server.root / name).rename(server.root / "in" / name)
+        until(lambda: "in/" + name not in server.names(), "the other file to be deleted")
+    expect((failures(), received(box)), (1, ["a", "b"]))
+    expect(server.names(), {"in/" + LATIN_NAMES[0], "in/folder/other"})
 
 
 def waits_for_the_server_and_the_login(box, server):

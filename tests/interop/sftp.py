@@ -67,6 +67,6 @@ def reads_a_file_after_a_passing_denial(box, server):
 
 files.check_server(AsyncSsh, [*files.COMMON, files.trusts_host_keys_only_when_told, files.loses_no_file_when_killed,
                               files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers,
-                              reads_a_file_after_a_passing_denial])
+                              reads_a_file_after_a_passing_denial, files.reads_names_that_are_not_utf8])
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17, kills=2))

@@ -48,7 +48,7 @@ class Apache(files.FileServer):
         return self.box.peer(["apache2", "-X", "-d", folder, "-f", "apache.conf"], self.port)
 
 
-files.check_server(Apache, [*files.COMMON, files.an_outage_is_no_reading_error])
+files.check_server(Apache, [*files.COMMON, files.an_outage_is_no_reading_error, files.reads_names_that_are_not_utf8])
 if __name__ == "__main__":
     if os.getuid() == 0:
         os.umask(0)     # Apache then runs as another user, who must be able to write.

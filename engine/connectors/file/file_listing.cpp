@@ -53,6 +53,14 @@ void sortFiles(std::vector<FoundFile> &files, FileOrder order)
 
 } // namespace
 
+QString fileNameText(const QByteArray &path)
+{
+    QStringList names;
+    for (const QByteArray &name : path.split('/'))
+        names.append(name.isValidUtf8() ? QString::fromUtf8(name) : QString::fromLatin1(name));
+    return names.join(u'/');
+}
+
 Result<NameFilter> NameFilter::wildcards(const QString &text)
 {
     QStringList patterns;
@@ -74,7 +82,7 @@ Result<NameFilter> NameFilter::expression(const QString &text)
 bool NameFilter::matches(const QByteArray &name) const
 {
     // If matching fails, the file is left alone.
-    const Result<bool> result = m_pattern.matches(QString::fromUtf8(name));
+    const Result<bool> result = m_pattern.matches(fileNameText(name));
     return result && *result;
 }
 
@@ -113,7 +121,8 @@ Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArra
                     && seen.insert(fileSystem.folderIdentity(file.path())).second)
                     folders.push_back(file.path());
             } else if (!(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))
-                       && filter.matches(entry.name) && options.ready.passes(file.state, now)) {
+                       && filter.matches(entry.name)
+                       && (!entry.hasState || options.ready.passes(file.state, now))) {
                 files.push_back(std::move(file));
             }
         }

@@ -20,6 +20,10 @@ struct FoundFile
     QByteArray path() const { return joinPath(folder, name); }
 };
 
+/// Decodes a name or path. A name that is not UTF-8 is read as ISO 8859-1, because replacement
+/// characters would make different names equal.
+QString fileNameText(const QByteArray &path);
+
 /// Matches file names against the File Reader's filter. Immutable.
 class NameFilter
 {

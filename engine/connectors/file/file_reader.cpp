@@ -11,7 +11,6 @@
 #include "engine/net/files/remote_file_system.h"
 
 #include <QDateTime>
-#include <QFile>
 #include <QScopeGuard>
 #include <QUuid>
 
@@ -476,7 +475,11 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     forgetLeftoversBut(*files);
     // A mere stop must not come between a message and its move, or the file would be read again.
     m_files->setStopToken(context().haltToken());
-    return processAll(*files, stop);
+    m_missing.clear();
+    if (const Result<void> processed = processAll(*files, stop); !processed)
+        return processed;
+    m_files->setStopToken(stop);
+    return reportUnreachable();
 }
 
 Result<QByteArray> FileReader::openFolder()
@@ -509,6 +512,8 @@ Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index
             return entry.error();
         if (!entry && entry.error().code != ErrorCode::NotFound)
             failed(file, entry.error().message);
+        else if (!entry)
+            m_missing.insert(file.path());
         if (entry && !entry->isFolder && m_settings.listing.ready.passes(entry->state, now())) {
             file.state = entry->state;
             file.variables.insert(entry->variables);
@@ -516,6 +521,39 @@ Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index
         }
     }
     return index;
+}
+
+// A missing file was usually taken by another reader. If it is still listed, it is there but will
+// never be read, for example because the server lists it under another name than it has.
+Result<void> FileReader::reportUnreachable()
+{
+    std::erase_if(m_unreachable, [this](const auto &path) { return !m_missing.contains(path); });
+    std::set<QByteArray> folders;
+    for (const QByteArray &path : m_missing) {
+        if (!m_unreachable.contains(path))
+            folders.insert(parentPath(path));
+    }
+    for (const QByteArray &folder : folders) {
+        const Result<std::vector<FileEntry>> entries = m_files->list(folder);
+        if (!entries && entries.error().code == ErrorCode::NotFound)
+            continue;
+        if (!entries)
+            return entries.error();
+        for (const FileEntry &entry : *entries) {
+            const FoundFile file{folder, entry.name, entry.state};
+            if (!m_missing.contains(file.path()))
+                continue;
+            // A sender may have used the name again since.
+            const Result<FileEntry> found = m_files->entryAt(file.path());
+            if (!found && found.error().code == ErrorCode::NotFound
+                && m_unreachable.insert(file.path()).second) {
+                failed(file,
+                       u"it is listed, but cannot be opened under that name; check its "
+                       "permissions and the encoding of its name"_s);
+            }
+        }
+    }
+    return {};
 }
 
 Result<void> FileReader::checkPath(const QByteArray &path) const
@@ -534,8 +572,8 @@ Result<void> FileReader::processAll(std::vector<FoundFile> &files, const std::st
         const FoundFile file = std::move(files[*next]);
         next = nextReady(files, *next + 1);
         const QByteArray directory = m_remote ? m_remote->shown(file.folder) : file.folder;
-        ValueMap sourceMap = {{u"originalFilename"_s, QString::fromUtf8(file.name)},
-                              {u"fileDirectory"_s, QString::fromUtf8(directory)},
+        ValueMap sourceMap = {{u"originalFilename"_s, fileNameText(file.name)},
+                              {u"fileDirectory"_s, fileNameText(directory)},
                               {u"fileSize"_s, file.state.size},
                               {u"fileLastModified"_s, file.state.modifiedMillis()},
                               {u"pollId"_s, pollId},
@@ -627,7 +665,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     if (result->messageId == 0)
         Log::warning(logger, u"A file contained no message"_s,
                      {{"channel", context().channelName()},
-                      Log::confidential("file", QFile::decodeName(file.path()))});
+                      Log::confidential("file", fileNameText(file.path()))});
     // One bad message is no reason to delete a file that would otherwise be kept.
     if (hasErrorResponse && m_settings.errorResponse
         && m_settings.errorResponse->action == FileAction::Move)
@@ -648,7 +686,7 @@ Result<const AfterProcessingAction *> FileReader::unreadable(const FoundFile &fi
         Log::info(logger, u"A file is left for the next poll"_s,
                   {{"channel", context().channelName()},
                    Log::confidential("reason", error.message),
-                   Log::confidential("file", QFile::decodeName(file.path()))});
+                   Log::confidential("file", fileNameText(file.path()))});
         return nullptr;
     }
     failed(file, error.message);
@@ -669,7 +707,7 @@ Result<QByteArray> FileReader::read(const FoundFile &file) const
     const QByteArray path = file.path();
     if (file.state.size > largestMessage)
         return Error{ErrorCode::Invalid,
-                     u"%1 has %2 bytes, too many for one message"_s.arg(QFile::decodeName(path))
+                     u"%1 has %2 bytes, too many for one message"_s.arg(fileNameText(path))
                          .arg(file.state.size)};
     return m_files->read(path, file.state);
 }
@@ -682,9 +720,9 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     const QByteArray path = file.path();
     const Result<FileEntry> current = m_files->entryAt(path);
     if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {
-        Log::info(logger, u"A file was changed after it was read, and is left for the next poll"_s,
-                  {{"channel", context().channelName()},
-                   Log::confidential("file", QFile::decodeName(path))});
+        Log::info(
+            logger, u"A file was changed after it was read, and is left for the next poll"_s,
+            {{"channel", context().channelName()}, Log::confidential("file", fileNameText(path))});
         return;
     }
     Result<void> done;
@@ -727,11 +765,11 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     // Retrying cannot help, and a file that stays is delivered again after a restart.
     Log::warning(logger, u"The move-to name of a file is too long or not allowed"_s,
                  {{"channel", context().channelName()},
-                  Log::confidential("file", QFile::decodeName(file.path()))});
+                  Log::confidential("file", fileNameText(file.path()))});
     if (target.folder == file.folder) // The filter might match a substitute name.
         return name ? Error{ErrorCode::Invalid, u"the name is too long"_s} : name.error();
     constexpr qsizetype keptCharacters = 64;
-    target.name = QString::fromUtf8(file.name).left(keptCharacters).toUtf8() + '.'
+    target.name = fileNameText(file.name).left(keptCharacters).toUtf8() + '.'
         + QUuid::createUuid().toByteArray(QUuid::Id128);
     return m_files->move(file.path(), target.path());
 }
@@ -754,10 +792,10 @@ void FileReader::failed(const FoundFile &file, const QString &why)
                {{"channel", context().channelName()},
                 cause,
                 Log::confidential("reason", why),
-                Log::confidential("file", QFile::decodeName(file.path()))});
+                Log::confidential("file", fileNameText(file.path()))});
     context().connectionChanged(ConnectionState::Failure,
-                                QFile::decodeName(file.path()) + u": "_s + why);
-    context().reportSourceError(QFile::decodeName(file.path()) + u": "_s + why);
+                                fileNameText(file.path()) + u": "_s + why);
+    context().reportSourceError(fileNameText(file.path()) + u": "_s + why);
 }
 
 } // namespace millrace

@@ -8,6 +8,7 @@
 #include "engine/text/charset.h"
 
 #include <map>
+#include <set>
 
 namespace millrace {
 
@@ -78,6 +79,7 @@ private:
     Result<QByteArray> openFolder();
     Result<void> processAll(std::vector<FoundFile> &files, const std::stop_token &stop);
     Result<size_t> nextReady(std::vector<FoundFile> &files, size_t index);
+    Result<void> reportUnreachable();
     Result<void> checkPath(const QByteArray &path) const;
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
@@ -101,6 +103,8 @@ private:
     std::unique_ptr<FileSystem> m_files; ///< Set only during a poll.
     std::optional<RemoteLocation> m_remote; ///< Of the current poll, unless it is local.
     std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.
+    std::set<QByteArray> m_missing; ///< The paths that the current poll listed but did not find.
+    std::set<QByteArray> m_unreachable; ///< The missing paths that have been reported.
 };
 
 } // namespace millrace

@@ -10,6 +10,7 @@
 #include <cerrno>
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 
 namespace millrace {
@@ -48,7 +49,7 @@ private:
 
 } // namespace
 
-// Entries that disappear meanwhile are skipped.
+// Special files and broken links are skipped.
 Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
 {
     const std::unique_ptr<DIR, int (*)(DIR *)> directory(opendir(folder.constData()), closedir);
@@ -61,10 +62,16 @@ Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
             return Error{ErrorCode::Stopped, u"the channel is stopping"_s};
         const QByteArray name = found->d_name;
         struct stat status = {};
-        if (name != "." && name != ".."
-            && fstatat(dirfd(directory.get()), found->d_name, &status, 0) == 0
-            && isFileOrFolder(status))
+        const auto examine = [&](int flags) {
+            return fstatat(dirfd(directory.get()), found->d_name, &status, flags) == 0;
+        };
+        if (name == "." || name == "..")
+            continue;
+        if (examine(0) && isFileOrFolder(status))
             entries.push_back({name, S_ISDIR(status.st_mode), stateFrom(status)});
+        else if (!examine(AT_SYMLINK_NOFOLLOW))
+            entries.push_back(
+                {.name = name, .isFolder = found->d_type == DT_DIR, .hasState = false});
         errno = 0;
     }
     if (errno != 0)

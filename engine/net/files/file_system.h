@@ -29,6 +29,7 @@ struct FileEntry
     bool isFolder = false;
     FileState state = {};
     ValueMap variables = {}; ///< What the protocol adds to the source map.
+    bool hasState = true; ///< False if a listing has the name, but the file cannot be examined.
 };
 
 /// The files of this computer or of a server. Paths are separated by slashes. Calls block. Use an

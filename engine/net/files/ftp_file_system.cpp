@@ -181,9 +181,13 @@ private:
         Result<FileEntry> entry = entryAt(joinPath(folder, name));
         if (entry)
             entry->name = name;
-        else if (!isOutage(entry.error()))
-            return FileEntry{.name = name, .isFolder = entry.error().code == ErrorCode::NotFound};
-        return entry;
+        if (entry || isOutage(entry.error()))
+            return entry;
+        FtpExchange exchange{.commands = {"*CWD " + joinPath(folder, name)}};
+        if (const Result<void> done = perform(exchange); !done && isOutage(done.error()))
+            return done.error();
+        return FileEntry{
+            .name = name, .isFolder = exchange.status("CWD") / 100 == 2, .hasState = false};
     }
 
     Result<QByteArray> download(const QByteArray &path, FileRange range) override
