@@ -113,6 +113,25 @@ def reads_and_moves(box, server):
     expect(received(box), ["1\r\n", "", "2", "3"])
 
 
+def keeps_spaces_in_names(box, server):
+    server.start()
+    names = ["a", "a ", " a", "a\u00a0"]
+    box.serve(server.writer(), server.writer("folder", host=f"{server.host}{server.prefix}/out/${{name}}", outputPattern="x"))
+    for name in names:
+        box.send("writer", f"{name}=".encode())
+    box.wait_for("writer", sent=len(names))
+    box.send("folder", b"b =")
+    box.wait_for("folder", error=1)
+    expect(server.files(), {"out/" + name: f"{name}=".encode() for name in names})
+    folder = server.host + server.prefix
+    box.serve(server.reader(host=folder + "/out", afterProcessingAction="MOVE", moveToDirectory=server.prefix + "/in",
+                            moveToFileName="${originalFilename}"))
+    until(lambda: server.names() == {"in/" + name for name in names}, "the files to be moved")
+    box.serve(server.reader())
+    until(lambda: not server.names(), "the files to be deleted")
+    expect(sorted(received(box)), sorted(2 * [name + "=" for name in names]))
+
+
 def reads_names_that_are_not_utf8(box, server):
     server.start()
     for name in LATIN_NAMES:
@@ -270,7 +289,8 @@ class SshServer(FileServer):
         return subprocess.check_output(["ssh-keygen", "-lf", self.box.folder / "host.pub"], text=True).split()[1]
 
 
-COMMON = [writes_in_every_mode, reads_and_moves, waits_for_the_server_and_the_login, reads_a_large_batch]
+COMMON = [writes_in_every_mode, reads_and_moves, keeps_spaces_in_names, waits_for_the_server_and_the_login,
+          reads_a_large_batch]
 
 
 def check_server(kind, scenarios):

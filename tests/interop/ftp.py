@@ -77,7 +77,8 @@ def requires_a_valid_certificate(box, server):
 
 files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
                          files.reports_a_name_that_the_server_garbles])
-files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.reports_a_name_that_the_server_garbles])
+files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
+                                          files.reports_a_name_that_the_server_garbles])
 files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17))

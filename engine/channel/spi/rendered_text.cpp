@@ -67,7 +67,7 @@ QByteArrayList touchedSegments(QByteArray path, const DataSpans &spans)
     return touched;
 }
 
-// Connectors trim their settings, including Unicode spaces.
+// Connectors trim most settings, including Unicode spaces, and some servers trim names.
 QString trimmedSegment(const QByteArray &segment)
 {
     return QString::fromUtf8(segment).trimmed();
@@ -86,6 +86,18 @@ Result<void> checkPathData(const QByteArray &path, const DataSpans &spans)
             return dataError("makes a name too long");
     }
     return {};
+}
+
+Result<void> checkFolderData(const QByteArray &path, const DataSpans &spans)
+{
+    for (const RenderedText::Span &span : spans) {
+        const QString value = QString::fromUtf8(clipped(path, span, 0, path.size()));
+        // Without the space, it would be another folder.
+        if (!value.isEmpty() && value.back().isSpace()
+            && trimmedSegment(path.sliced(span.end)).isEmpty())
+            return dataError("ends the directory with a space");
+    }
+    return checkPathData(path, spans);
 }
 
 Result<void> checkFileNameData(const QByteArray &path, const DataSpans &spans)
@@ -132,7 +144,7 @@ Result<void> checkRemoteFolderData(const QByteArray &text, const DataSpans &span
         && !QUrl(u"//"_s + trimmedSegment(server)).isValid())
         return dataError("does not give a valid host and port");
     const Result<void> checked = checkHostData(text, spans, 0, server.size());
-    return checked ? checkPathData(text, spans) : checked;
+    return checked ? checkFolderData(text, spans) : checked;
 }
 
 Result<void> checkUrlSpan(const QByteArray &url, const UrlLayout &layout, RenderedText::Span span)
@@ -223,7 +235,7 @@ Result<void> RenderedText::check(TemplateTarget target) const
     if (text.size() > maxSettingBytes)
         return dataError("is too long");
     if (target == Target::Folder)
-        return checkPathData(text, confinedSpans(*this));
+        return checkFolderData(text, confinedSpans(*this));
     if (target == Target::FileName)
         return checkFileNameData(text, data);
 

@@ -44,7 +44,7 @@ QString documentPath(const PropertyTree &settings)
     QString folder = settings.trimmed("host");
     if (!folder.isEmpty() && !folder.endsWith(u'/'))
         folder += u'/';
-    return folder + settings.trimmed("outputPattern");
+    return folder + settings.string("outputPattern");
 }
 
 std::optional<QString> positiveLength(const QByteArray &text)
@@ -308,9 +308,9 @@ Result<void> DocumentWriter::writeFile(const PropertyTree &settings,
                                        const QByteArray &document) const
 {
     const QString folder = settings.trimmed("host");
-    const QString name = settings.trimmed("outputPattern");
+    const QString name = settings.string("outputPattern");
     const QString path = documentPath(settings);
-    if (folder.isEmpty() || name.isEmpty())
+    if (folder.isEmpty() || name.trimmed().isEmpty())
         return Error{ErrorCode::Invalid, u"the directory or the file name is empty"_s};
     if (const Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
         !allowed)

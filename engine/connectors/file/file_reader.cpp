@@ -748,7 +748,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         return folder.error();
     FoundFile target = file;
     if (!folder->trimmed().isEmpty()) {
-        Result<QByteArray> resolved = withoutSlash(folder->trimmed());
+        Result<QByteArray> resolved = withoutSlash(*folder);
         if (m_remote)
             resolved = m_remote->resolve(file.folder, *resolved);
         if (!resolved)
@@ -756,7 +756,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         target.folder = *resolved;
     }
     if (name && !name->trimmed().isEmpty())
-        target.name = name->trimmed();
+        target.name = *name;
     if (const Result<void> allowed = checkPath(target.path()); !allowed)
         return allowed;
     if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)

@@ -279,8 +279,8 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
 {
     const QString transport = u"File Writer"_s;
     const QString folder = message.properties->string("host").trimmed();
-    const QString name = message.properties->string("outputPattern").trimmed();
-    if (folder.isEmpty() || name.isEmpty())
+    const QString name = message.properties->string("outputPattern");
+    if (folder.isEmpty() || name.trimmed().isEmpty())
         return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
                            folder.isEmpty() ? u"host (the folder) is empty"_s
                                             : u"outputPattern (the file name) is empty"_s);
@@ -333,7 +333,7 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
                                        message.durability);
     if (written)
         return {};
-    const bool isFinal = isUnusableName(settings.trimmed("host"), settings.trimmed("outputPattern"),
+    const bool isFinal = isUnusableName(settings.trimmed("host"), settings.string("outputPattern"),
                                         u".tmp"_s);
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }

@@ -61,7 +61,7 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
     const auto location = RemoteLocation::from(m_context, *message.properties, m_tls);
     if (!location)
         return Error{ErrorCode::Io, location.error().message};
-    const QByteArray name = message.properties->trimmed("outputPattern").toUtf8();
+    const QByteArray name = message.properties->value("outputPattern");
     const QByteArray path = joinPath(location->folder, name);
     std::unique_ptr<RemoteFileSystem> files = take(location->server);
     if (const Result<void> valid = files->checkPath(path); !valid)
