@@ -9,7 +9,7 @@ from harness import expect, main
 from certificates import Authority, tls_plugin
 
 SERVER = """
-import sys
+import pathlib, sys
 from pyftpdlib import handlers, servers
 port, password, certificate, *unsupported = sys.argv[1:]
 handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler
@@ -20,6 +20,22 @@ handlers.TLS_DTPHandler.readable = lambda self: self.receive or self._ssl_accept
 handler.authorizer.add_user("me", password, "root", perm="elradfmw")
 for command in unsupported:
     del handler.proto_cmds[command]
+def refusable(command, original):
+    def answer(self, path):
+        file = pathlib.Path(command)
+        if not file.exists():
+            return original(self, path)
+        if file.read_text().startswith("226"):
+            self.push_dtp_data(b"", cmd=command)
+            respond = self.respond
+            def replace(reply, **options):
+                respond(file.read_text() if reply.startswith("226") else reply, **options)
+            self.respond = replace
+        else:
+            self.respond(file.read_text())
+    return answer
+for command in "MLSD", "NLST", "LIST":    # A file with the name of the command holds its reply.
+    setattr(handler, "ftp_" + command, refusable(command, getattr(handler, "ftp_" + command)))
 servers.FTPServer(("127.0.0.1", int(port)), handler).serve_forever()
 """
 
@@ -60,6 +76,27 @@ def sends_only_the_configured_commands(box, server):
     assert (server.root / "made").is_dir()
 
 
+def tells_a_refused_listing_from_an_empty_one(box, server):
+    def can_list(reply, *commands):
+        for command in commands:
+            (box.folder / command).write_text(reply)
+        ok, text = files.test_connection(box)
+        assert ok or "cannot list the directory" in text, text
+        for command in commands:
+            (box.folder / command).unlink()
+        return ok
+
+    server.start()
+    box.serve(server.writer())
+    (server.root / "out/folder").mkdir(parents=True)
+    for reply in "550 Denied.", "450 Denied.", "226 Transfer done (but failed to open directory).":
+        assert not can_list(reply, "MLSD", "NLST", "LIST"), reply
+    for reply in "550 No files found.", "450 No files found.":
+        assert can_list(reply, "MLSD", "NLST"), reply
+    server.put("out/a", [b""])
+    assert not can_list("550 Denied.", "MLSD", "NLST")
+
+
 def requires_a_valid_certificate(box, server):
     good = server.certificate
     box.serve(server.writer())
@@ -76,7 +113,7 @@ def requires_a_valid_certificate(box, server):
 
 
 files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
-                         files.reports_a_name_that_the_server_garbles])
+                         files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one])
 files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
                                           files.reports_a_name_that_the_server_garbles])
 files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])

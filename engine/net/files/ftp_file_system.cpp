@@ -123,7 +123,7 @@ private:
         Result<QByteArrayList> lines = listing(folder, "MLSD");
         const bool hasFacts = lines || lines.error().code != ErrorCode::Invalid;
         if (!hasFacts)
-            lines = listing(folder, "NLST");
+            lines = names(folder);
         if (!lines)
             return lines.error();
         std::vector<FileEntry> entries;
@@ -137,6 +137,24 @@ private:
         return entries;
     }
 
+    // Some servers refuse NLST for a folder without files, but they do answer LIST.
+    Result<QByteArrayList> names(const QByteArray &folder)
+    {
+        Result<QByteArrayList> found = listing(folder, "NLST");
+        if (found || found.error().code != ErrorCode::Invalid)
+            return found;
+        const Result<QByteArrayList> lines = listing(folder, "LIST");
+        if (!lines)
+            return lines;
+        const auto isFile = [](const QByteArray &line) {
+            return !line.startsWith("total ") && !line.startsWith("dr") && !line.contains("<DIR>");
+        };
+        if (std::ranges::any_of(*lines, isFile))
+            return found;
+        return QByteArrayList();
+    }
+
+    // Fails with Invalid if the server refuses.
     Result<QByteArrayList> listing(const QByteArray &folder, const char *command)
     {
         FtpExchange exchange{.path = joinPath(folder, {}),
@@ -151,8 +169,12 @@ private:
             return Error{ErrorCode::Exhausted, u"the listing is too large"_s};
         if (exchange.status("CWD") == 550)
             return Error{ErrorCode::NotFound, u"it does not exist or is not accessible"_s};
-        if (!done && exchange.status("NLST") != 550) // Some servers report an empty folder so.
+        if (!done)
             return done.error();
+        // libcurl takes 450 for an empty folder, and vsftpd reports a refusal with 226.
+        if (exchange.status(command) == 450
+            || exchange.answer(command).contains("failed to open directory"))
+            return Error{ErrorCode::Invalid, u"the server refused to list it"_s};
         QByteArrayList lines = exchange.received.replace("\r\n", "\n").split('\n');
         lines.removeAll(QByteArray());
         return lines;
