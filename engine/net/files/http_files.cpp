@@ -40,6 +40,18 @@ Result<QByteArray> downloadRange(HttpRequest request, FileRange range, const Htt
     return bytes;
 }
 
+bool isWebPage(const HttpResponse &response)
+{
+    const QByteArray start = response.body.left(1024).trimmed().toLower();
+    return headerValue(response.headers, "Content-Type").toLower().contains("html")
+        || start.startsWith("<!doctype html") || start.startsWith("<html");
+}
+
+Error webPageError()
+{
+    return {ErrorCode::Io, u"the server answered with a web page, which may be a login page"_s};
+}
+
 Result<std::vector<XmlRecord>> xmlRecords(const QByteArray &document, QStringView name)
 {
     std::vector<XmlRecord> records;

@@ -18,6 +18,12 @@ using HttpFetch = std::function<Result<HttpResponse>(HttpRequest)>;
 /// Implements RemoteFileSystem::download() with a GET request.
 Result<QByteArray> downloadRange(HttpRequest request, FileRange range, const HttpFetch &fetch);
 
+/// Returns whether `response` is declared as HTML or starts like it. Gateways answer any request
+/// with their login page and status 200.
+bool isWebPage(const HttpResponse &response);
+/// Returns the outage to report if such a page takes the place of the server's answer.
+Error webPageError();
+
 /// The texts of the descendants of an element, by local name.
 using XmlRecord = QMap<QByteArray, QByteArray>;
 /// Returns the elements of `document` with the local name `name`. Fails with Io if it is malformed.

@@ -27,6 +27,20 @@ void addS3Variable(ValueMap &map, const char *name, const QByteArray &text)
         map.insert(QString::fromLatin1(name), QString::fromUtf8(text));
 }
 
+// Objects may contain HTML, and some compatible servers declare their own answers so.
+bool isForeignPage(const HttpResponse &response)
+{
+    static const QRegularExpression digest(u"\\A[0-9a-fA-F]{32}"_s);
+    const QByteArray tag = plainEntityTag(headerValue(response.headers, "ETag"));
+    const auto isOfS3 = [](const auto &header) {
+        const QByteArray name = header.first.toLower();
+        return name == "x-amz-request-id" || name == "x-amzn-requestid";
+    };
+    return response.statusCode != 204 && isWebPage(response)
+        && !QString::fromLatin1(tag).contains(digest)
+        && std::ranges::none_of(response.headers, isOfS3);
+}
+
 class S3FileSystem final : public RemoteFileSystem
 {
 public:
@@ -217,8 +231,10 @@ private:
                 return done.error();
         }
         Result<HttpResponse> response = m_client.send(request, {.token = stopToken()});
-        if (!response || response->statusCode / 100 == 2)
+        if (!response)
             return response;
+        if (response->statusCode / 100 == 2)
+            return isForeignPage(*response) ? Result<HttpResponse>(webPageError()) : response;
         const int status = response->statusCode;
         const Result<XmlRecord> details = xmlRecord(response->body, u"Error");
         const QByteArray code = details ? details->value("Code").left(64) : QByteArray();

@@ -49,8 +49,24 @@ private:
 
     Result<QByteArray> download(const QByteArray &path, FileRange range) override
     {
-        return downloadRange(requestFor("GET", path), range,
-                             [this](const HttpRequest &request) { return send(request); });
+        const auto fetch = [&](const HttpRequest &request) -> Result<HttpResponse> {
+            Result<HttpResponse> response = send(request);
+            if (response && isWebPage(*response) && !describesFile(response->headers, path))
+                return webPageError();
+            return response;
+        };
+        return downloadRange(requestFor("GET", path), range, fetch);
+    }
+
+    // Tells a file that contains HTML from a page that was sent in its place.
+    bool describesFile(const HttpHeaders &headers, const QByteArray &path)
+    {
+        const Result<FileEntry> entry = entryAt(path);
+        const QByteArray tag = plainEntityTag(headerValue(headers, "ETag"));
+        const qint64 time = modifiedAt(serverTime(headerValue(headers, "Last-Modified")));
+        return entry
+            && ((!tag.isEmpty() && tag == entry->state.identity)
+                || (time != 0 && time == entry->state.modified));
     }
 
     Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
@@ -140,6 +156,10 @@ private:
             return response;
         const int status = response->statusCode;
         const bool reads = request.method == "GET" || request.method == "PROPFIND";
+        // Servers do describe a created file in HTML, and may declare an empty body so.
+        if (status / 100 == 2 && status != 201 && status != 207 && request.method != "GET"
+            && !response->body.isEmpty() && isWebPage(*response))
+            return webPageError();
         if (status / 100 == 2 && (reads || status != 207)) // For a change, 207 lists failures.
             return response;
         const QString text = u"the server answered %1 with HTTP status %2"_s
