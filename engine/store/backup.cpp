@@ -20,6 +20,7 @@ namespace {
 // Not the name that a workspace uses, because opening a backup as one would change it.
 constexpr QLatin1String backupFileName{"millrace-backup.db"};
 constexpr QLatin1String manifestName{"SHA256SUMS"};
+constexpr QLatin1String hostKeysName{"known_hosts"};
 
 // Copies all rows between two databases of either kind, from one snapshot into one transaction.
 class DatabaseCopier
@@ -198,9 +199,10 @@ Result<qint64> copyDatabaseToFile(const QString &from, const QString &path,
 Result<void> copyKeyFiles(const QDir &from, const QDir &to)
 {
     for (const QLatin1String name :
-         {KeyLocation::defaultFileName, KeyLocation::keyringMarkerName}) {
+         {KeyLocation::defaultFileName, KeyLocation::keyringMarkerName, hostKeysName}) {
         QFile file(from.filePath(name));
-        if (!file.exists() || !file.symLinkTarget().isEmpty()) // A linked key is kept elsewhere.
+        const bool isKeptElsewhere = name != hostKeysName && !file.symLinkTarget().isEmpty();
+        if (!file.exists() || isKeptElsewhere)
             continue;
         if (!file.open(QIODevice::ReadOnly))
             return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
@@ -215,11 +217,17 @@ Result<void> copyKeyFiles(const QDir &from, const QDir &to)
 // Uses the format of sha256sum. The key file is left out, so that it can be stored elsewhere.
 Result<QByteArray> manifestOf(const QDir &backup)
 {
-    QFile file(backup.filePath(backupFileName));
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file))
-        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
-    return QByteArray(hash.result().toHex() + "  " + backupFileName.data() + '\n');
+    QByteArray manifest;
+    for (const QLatin1String name : {backupFileName, hostKeysName}) {
+        QFile file(backup.filePath(name));
+        if (name == hostKeysName && !file.exists())
+            continue;
+        QCryptographicHash hash(QCryptographicHash::Sha256);
+        if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file))
+            return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+        manifest += hash.result().toHex() + "  " + name.data() + '\n';
+    }
+    return manifest;
 }
 
 Result<void> verifyBackup(const QDir &backup)
@@ -232,7 +240,7 @@ Result<void> verifyBackup(const QDir &backup)
     const Result<QByteArray> manifest = manifestOf(backup);
     if (!manifest)
         return manifest.error();
-    if (file.read(manifest->size()) != *manifest)
+    if (file.read(manifest->size() + 1) != *manifest)
         return Error{ErrorCode::Corrupt,
                      u"The backup %1 is damaged: its checksum does not match"_s.arg(backup.path())};
     return {};
@@ -254,7 +262,8 @@ Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
     const Result<qint64> messages = keys ? fill() : Result<qint64>(keys.error());
     if (messages)
         return BackupReport{*messages, to.exists(KeyLocation::defaultFileName)};
-    for (const QString &name : to.entryList({u"millrace*"_s, u"database"_s}, QDir::Files))
+    for (const QString &name :
+         to.entryList({u"millrace*"_s, u"database"_s, QString(hostKeysName)}, QDir::Files))
         QFile::remove(to.filePath(name));
     return messages.error();
 }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-asyncssh openssh-client
 """Tests the file connectors against AsyncSSH, with a password."""
-import sys
+import subprocess, sys
 
 import file_servers as files
 from harness import expect, main, until
@@ -65,8 +65,31 @@ def reads_a_file_after_a_passing_denial(box, server):
     expect(files.received(box), ["a"])
 
 
+def a_restored_workspace_knows_the_host_key(box, server):
+    def millrace(command, data):
+        return subprocess.run([box.options.millrace, command, "--data-dir", data, box.folder / "backup"],
+                              capture_output=True, text=True, timeout=120)
+
+    process = server.start()
+    box.serve(server.writer())
+    box.send("writer", b"a=1")
+    box.wait_for("writer", sent=1)
+    expect(millrace("backup", box.data).returncode, 0)
+    box.stop_peer(process)
+    server.new_key("host")
+    server.start()
+    box.data = box.folder / "restored"
+    expect(millrace("restore", box.data).returncode, 0)
+    box.serve(server.writer())
+    box.send("writer", b"b=2")
+    files.stays_queued(box, "has changed")
+    (box.folder / "backup/known_hosts").unlink()
+    assert "damaged" in millrace("restore", box.folder / "refused").stderr
+
+
 files.check_server(AsyncSsh, [*files.COMMON, files.trusts_host_keys_only_when_told, files.loses_no_file_when_killed,
                               files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers,
-                              reads_a_file_after_a_passing_denial, files.reads_names_that_are_not_utf8])
+                              reads_a_file_after_a_passing_denial, files.reads_names_that_are_not_utf8,
+                              a_restored_workspace_knows_the_host_key])
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17, kills=2))
