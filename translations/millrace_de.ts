@@ -2399,6 +2399,18 @@
         <translation>Die Größe der P-DATA-TF-Pakete. Werte über 1024 sind Bytes.</translation>
     </message>
     <message>
+        <source>0 lets the system choose. Values above 1024 are bytes.</source>
+        <translation>Bei 0 entscheidet das System. Werte über 1024 sind Bytes.</translation>
+    </message>
+    <message>
+        <source>How long to wait for the peer to close the connection.</source>
+        <translation>Wie lange darauf gewartet wird, dass die Gegenstelle die Verbindung schließt.</translation>
+    </message>
+    <message>
+        <source>Sends a command and its data in the same P-DATA-TF packet.</source>
+        <translation>Sendet einen Befehl und seine Daten im selben P-DATA-TF-Paket.</translation>
+    </message>
+    <message>
         <source>Application entity</source>
         <translation>Application Entity</translation>
     </message>

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: dcmtk openssl
+# packages: dcmtk iproute2 openssl
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
 import base64, json, random, re, socket, subprocess, sys
 
@@ -129,6 +129,36 @@ def listener_confirms_only_what_it_stored(box):
             wire.read(stream)
             expect(wire.value_of(wire.read(stream)[1], 0x900), b"\x10\x01")
         expect(len(box.engine.messages("c")), count)
+
+
+@check
+def packs_a_command_with_its_data(box):
+    server, (target, stored) = box.enter_context(socket.create_server(("127.0.0.1", 0))), archive(box, "--max-pdu", 4096)
+    server.settimeout(60)
+    box.serve(box.channel("c", destination=sender(target, pdv1=True)),
+              box.channel("wire", destination=sender(server.getsockname()[1], pdv1=True, sndpdulen=2, sendFirst=False)))
+    for channel in "c", "wire":
+        box.send(channel, base64.b64encode(IMAGE))
+    expect(data_set(stored.read_bytes()), IMAGE)
+    with server.accept()[0] as peer, peer.makefile("rb") as stream:
+        wire.read(stream)
+        peer.sendall(wire.acceptance(1))
+        body = wire.read(stream)[1]
+    data = body[4 + int.from_bytes(body[:4], "big") + 6:]
+    assert len(body) == 2048 and data and IMAGE.startswith(data), body
+
+
+@check
+def socket_settings(box):
+    port = reserve_port()
+    box.serve(box.channel("c", listener(port, soCloseDelay=600000, sorcvbuf=48, sosndbuf=40000)))
+    peer = connect(box, port)
+    peer.sendall(2 * wire.request())
+    with peer.makefile("rb") as stream:
+        expect([wire.read(stream)[0] for _ in range(2)], [wire.ACCEPT, wire.ABORT])
+    peer.sendall(bytes(16 << 20))   # A closed socket would reset the connection.
+    memory = tool("ss", "-tmn", "state", "connected", f"sport = :{port}")
+    assert f"rb{2 * 48 * 1024}," in memory and "tb80000," in memory, memory     # Linux doubles the sizes.
 
 
 @check

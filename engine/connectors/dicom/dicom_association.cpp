@@ -4,7 +4,11 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
 
+#include <QDeadlineTimer>
+
 #include <algorithm>
+
+#include <sys/socket.h>
 
 namespace millrace {
 
@@ -44,13 +48,35 @@ Error peerSent(const QString &what)
 DicomAssociation::DicomAssociation(Socket socket, const DicomLimits &limits, const StopSignal &stop)
     : m_socket(std::move(socket)), m_limits(limits), m_stop(stop),
       m_buffer(64 << 10, Qt::Uninitialized)
-{}
+{
+    const auto setBufferSize = [this](int option, int bytes) {
+        if (bytes > 0)
+            setsockopt(m_socket.descriptor(), SOL_SOCKET, option, &bytes, sizeof bytes);
+    };
+    setBufferSize(SO_SNDBUF, limits.sendBufferBytes);
+    setBufferSize(SO_RCVBUF, limits.receiveBufferBytes);
+}
 
 DicomAssociation::~DicomAssociation()
 {
     if (m_state == State::Open)
         (void)writePdu(PduType::Abort, QByteArray(4, '\0'));
     m_socket.finishSending();
+    if (m_state == State::Open || m_state == State::Rejected)
+        awaitClose();
+}
+
+// Closing a socket that still receives data resets it, and the peer may then miss the last PDU.
+void DicomAssociation::awaitClose()
+{
+    const QDeadlineTimer deadline(m_limits.closeDelay);
+    QByteArrayView discarded;
+    for (;;) {
+        const Socket::Timeout left(deadline.remainingTime());
+        if (left.count() <= 0
+            || m_socket.receive(m_buffer, discarded, left, m_stop) != SocketOutcome::Done)
+            return;
+    }
 }
 
 Result<void> DicomAssociation::open(AssociatePdu proposal)
@@ -127,7 +153,7 @@ Error DicomAssociation::reject(quint16 sourceAndReason)
 {
     constexpr quint16 permanently = 1;
     (void)writePdu(PduType::AssociateReject, pduNumber(permanently) + pduNumber(sourceAndReason));
-    m_state = State::Ended;
+    m_state = State::Rejected;
     return rejectionError(sourceAndReason);
 }
 
@@ -149,27 +175,35 @@ Result<void> DicomAssociation::send(const DimseMessage &message)
     const Result<QByteArray> command = message.encodedCommand();
     if (!command)
         return Error{ErrorCode::Io, command.error().message};
-    const Result<void> sent = sendPart(message.contextId, Part::Command, *command);
-    return sent && message.data ? sendPart(message.contextId, Part::Data, *message.data) : sent;
+    QByteArray body;
+    Result<void> sent = addPart(body, message.contextId, Part::Command, *command);
+    if (sent && message.data)
+        sent = addPart(body, message.contextId, Part::Data, *message.data);
+    return sent ? writePdu(PduType::Data, body) : sent;
 }
 
-Result<void> DicomAssociation::sendPart(quint8 contextId, Part part, QByteArrayView bytes)
+Result<void> DicomAssociation::addPart(QByteArray &body, quint8 contextId, Part part,
+                                       QByteArrayView bytes)
 {
     const quint32 pduBytes = m_peerPduBytes == 0 ? m_limits.sentPduBytes
                                                  : std::min(m_peerPduBytes, m_limits.sentPduBytes);
-    const qsizetype capacity = (qsizetype(pduBytes) - fragmentHeaderBytes) / 2 * 2; // Must be even.
+    // The length of a fragment must be even.
+    const qsizetype capacity = (qsizetype(pduBytes) - fragmentHeaderBytes) / 2 * 2;
     if (capacity <= 0)
         return peerSent(u"a maximum PDU length that is too small"_s);
     do {
         if (part == Part::Data && m_stop.isRaised())
             return errorOf(SocketOutcome::Stopped, {});
-        const QByteArrayView fragment = bytes.first(std::min(capacity, bytes.size()));
+        if (!body.isEmpty() && (!m_limits.packsFragments || body.size() >= capacity)) {
+            if (const Result<void> sent = writePdu(PduType::Data, std::exchange(body, {})); !sent)
+                return sent;
+        }
+        const QByteArrayView fragment = bytes.first(std::min(capacity - body.size(), bytes.size()));
         bytes = bytes.sliced(fragment.size());
-        QByteArray body = pduNumber(quint32(fragment.size() + 2));
+        body += pduNumber(quint32(fragment.size() + 2));
         body += char(contextId);
         body += char(int(part) | (bytes.isEmpty() ? lastFragmentFlag : 0));
-        if (const Result<void> sent = writePdu(PduType::Data, body.append(fragment)); !sent)
-            return sent;
+        body.append(fragment);
     } while (!bytes.isEmpty());
     return {};
 }

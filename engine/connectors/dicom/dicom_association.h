@@ -18,6 +18,10 @@ struct DicomLimits
     Socket::Timeout associateTimeout{0};
     Socket::Timeout messageTimeout{0}; ///< For each period of inactivity.
     Socket::Timeout releaseTimeout{0};
+    Socket::Timeout closeDelay{0}; ///< How long the peer gets to read an abort or a rejection.
+    int sendBufferBytes = 0; ///< Of the socket. 0 leaves it to the system.
+    int receiveBufferBytes = 0;
+    bool packsFragments = false; ///< Whether a command and its data set may share a PDU.
     quint32 sentPduBytes = 16 << 10;
     quint32 receivedPduBytes = 16 << 10;
     qint64 maxDataBytes = 0; ///< For a received data set.
@@ -78,7 +82,9 @@ private:
     Result<void> fill(qsizetype size, Socket::Timeout timeout);
     Result<Pdu> readPdu(Socket::Timeout timeout);
     Result<void> writePdu(PduType type, const QByteArray &body);
-    Result<void> sendPart(quint8 contextId, Part part, QByteArrayView bytes);
+    /// Adds to the P-DATA-TF in `body`, and sends it whenever it is full. The rest stays there.
+    Result<void> addPart(QByteArray &body, quint8 contextId, Part part, QByteArrayView bytes);
+    void awaitClose();
     /// A `contextId` of 0 is set to that of the first fragment.
     Result<QByteArray> receivePart(quint8 &contextId, Part part, qint64 maxBytes);
     Result<void> readFragments();
@@ -92,7 +98,7 @@ private:
     AssociatePdu m_acceptance;
     quint32 m_peerPduBytes = 0;
     quint16 m_lastMessageId = 0;
-    enum class State { Open, Released, Ended } m_state = State::Open;
+    enum class State { Open, Released, Rejected, Ended } m_state = State::Open;
     QByteArray m_buffer;
     QByteArray m_input; ///< Received, but not yet taken as a PDU.
     QByteArray m_fragments; ///< The current P-DATA-TF, which is read up to m_fragmentOffset.

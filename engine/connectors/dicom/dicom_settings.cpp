@@ -8,6 +8,7 @@
 #include <QUrl>
 
 #include <algorithm>
+#include <climits>
 
 namespace millrace {
 
@@ -39,6 +40,36 @@ PropertySpec pduLengthSpec(const char *key, const QString &label)
             .rank = PropertyRank::Rare};
 }
 
+PropertySpec socketBufferSpec(const char *key, const QString &label)
+{
+    return {.key = key,
+            .kind = PropertyKind::Number,
+            .defaultValue = "0",
+            .label = label,
+            .help = SpecText::tr("0 lets the system choose. Values above 1024 are bytes."),
+            .rank = PropertyRank::Rare};
+}
+
+PropertySpec closeDelaySpec()
+{
+    return {.key = "soCloseDelay",
+            .kind = PropertyKind::Number,
+            .defaultValue = "50",
+            .label = SpecText::tr("Socket close delay after A-ABORT (ms)"),
+            .help = SpecText::tr("How long to wait for the peer to close the connection."),
+            .rank = PropertyRank::Rare};
+}
+
+PropertySpec packingSpec()
+{
+    return {.key = "pdv1",
+            .kind = PropertyKind::Flag,
+            .defaultValue = "false",
+            .label = SpecText::tr("Pack PDV"),
+            .help = SpecText::tr("Sends a command and its data in the same P-DATA-TF packet."),
+            .rank = PropertyRank::Rare};
+}
+
 std::vector<PropertySpec> dicomListenerSpecs()
 {
     return {
@@ -62,8 +93,7 @@ std::vector<PropertySpec> dicomListenerSpecs()
          .defaultValue = "",
          .label = {},
          .help = {}},
-        unusedDicomSpec("soCloseDelay", PropertyKind::Number, "50",
-                        SpecText::tr("Socket close delay after A-ABORT (ms)")),
+        closeDelaySpec(),
         unusedDicomSpec("releaseTo", PropertyKind::Number, "5",
                         SpecText::tr("A-RELEASE-RP timeout (s)")),
         {.key = "requestTo",
@@ -88,7 +118,7 @@ std::vector<PropertySpec> dicomListenerSpecs()
          .label = SpecText::tr("DIMSE-RSP delay"),
          .help = SpecText::tr("Milliseconds to wait before confirming an object."),
          .rank = PropertyRank::Rare},
-        unusedDicomSpec("pdv1", PropertyKind::Flag, "false", SpecText::tr("Pack PDV")),
+        packingSpec(),
         pduLengthSpec("sndpdulen", SpecText::tr("Max PDU length sent (KB)")),
         pduLengthSpec("rcvpdulen", SpecText::tr("Max PDU length received (KB)")),
         unusedDicomSpec("async", PropertyKind::Number, "0", SpecText::tr("Max async operations")),
@@ -115,10 +145,8 @@ std::vector<PropertySpec> dicomListenerSpecs()
          .help = SpecText::tr("Rejects compressed transfer syntaxes."),
          .shownWhenKey = "defts",
          .shownWhenValues = {"false"}},
-        unusedDicomSpec("sorcvbuf", PropertyKind::Number, "0",
-                        SpecText::tr("Receive socket buffer size (KB)")),
-        unusedDicomSpec("sosndbuf", PropertyKind::Number, "0",
-                        SpecText::tr("Send socket buffer size (KB)")),
+        socketBufferSpec("sorcvbuf", SpecText::tr("Receive socket buffer size (KB)")),
+        socketBufferSpec("sosndbuf", SpecText::tr("Send socket buffer size (KB)")),
         unusedDicomSpec("tcpDelay", PropertyKind::Flag, "true", SpecText::tr("TCP delay")),
     };
 }
@@ -217,7 +245,7 @@ std::vector<PropertySpec> dicomSenderSpecs()
          .help = SpecText::tr("The password for authentication."),
          .use = PropertyUse::Template,
          .group = PropertyGroup::Authentication},
-        unusedDicomSpec("pdv1", PropertyKind::Flag, "false", SpecText::tr("Pack PDV")),
+        packingSpec(),
         pduLengthSpec("rcvpdulen", SpecText::tr("Max PDU length received (KB)")),
         unusedDicomSpec("reaper", PropertyKind::Number, "10",
                         SpecText::tr("DIMSE-RSP interval period (s)")),
@@ -236,12 +264,9 @@ std::vector<PropertySpec> dicomSenderSpecs()
         unusedDicomSpec("shutdownDelay", PropertyKind::Number, "1000",
                         SpecText::tr("Shutdown delay (ms)")),
         pduLengthSpec("sndpdulen", SpecText::tr("Max PDU length sent (KB)")),
-        unusedDicomSpec("soCloseDelay", PropertyKind::Number, "50",
-                        SpecText::tr("Socket close delay after A-ABORT (ms)")),
-        unusedDicomSpec("sorcvbuf", PropertyKind::Number, "0",
-                        SpecText::tr("Receive socket buffer size (KB)")),
-        unusedDicomSpec("sosndbuf", PropertyKind::Number, "0",
-                        SpecText::tr("Send socket buffer size (KB)")),
+        closeDelaySpec(),
+        socketBufferSpec("sorcvbuf", SpecText::tr("Receive socket buffer size (KB)")),
+        socketBufferSpec("sosndbuf", SpecText::tr("Send socket buffer size (KB)")),
         {.key = "stgcmt",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -339,12 +364,16 @@ std::vector<PropertySpec> dicomKeyStoreSpecs()
 }
 
 // OIE's form asks for kilobytes, but its server takes a changed value as bytes.
+int readDicomSize(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue)
+{
+    const qint64 value = std::clamp<qint64>(properties.number(key, defaultValue), 0, INT_MAX);
+    return int(value <= 1024 ? value * 1024 : value);
+}
+
 quint32 readPduLength(const PropertyTree &properties, QByteArrayView key)
 {
-    const qint64 value = properties.number(key, 16);
-    if (value <= 0 || value > DicomLimits::maxPduBytes)
-        return DicomLimits::maxPduBytes;
-    return quint32(value <= 1024 ? value * 1024 : value);
+    const auto bytes = quint32(readDicomSize(properties, key, 16));
+    return bytes == 0 ? DicomLimits::maxPduBytes : std::min(bytes, DicomLimits::maxPduBytes);
 }
 
 // In OIE, these defaults are seconds and all other values are milliseconds.
@@ -416,6 +445,11 @@ DicomLimits readDicomLimits(const PropertyTree &properties, const ConnectorLimit
     DicomLimits result;
     result.sentPduBytes = readPduLength(properties, "sndpdulen");
     result.receivedPduBytes = readPduLength(properties, "rcvpdulen");
+    result.sendBufferBytes = readDicomSize(properties, "sosndbuf", 0);
+    result.receiveBufferBytes = readDicomSize(properties, "sorcvbuf", 0);
+    result.packsFragments = properties.flag("pdv1", false);
+    result.closeDelay = Socket::Timeout(
+        std::clamp<qint64>(properties.number("soCloseDelay", 50), 0, INT_MAX));
     if (mode == ConnectorMode::Source) {
         result.associateTimeout = readListenerTimeout(properties, "requestTo", 5);
         result.messageTimeout = readListenerTimeout(properties, "idleTo", 60);
