@@ -6,6 +6,8 @@
 #include "engine/text/deflate.h"
 #include "engine/xml/xml_encoding.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <cctype>
 
@@ -174,6 +176,14 @@ Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentTy
     if (type.mimeType.endsWith("json") || type.mimeType.endsWith("xml"))
         return structuredTextToUtf8(body);
     return QString::fromLatin1(body.constData(), body.size()).toUtf8();
+}
+
+bool startsLikeHtml(const QByteArray &body)
+{
+    static const QRegularExpression html(
+        uR"(\A\x{FEFF}?(?>\s+|<\?xml.*?>|<!--.*?-->)*<(?:!doctype\s+)?html\b)"_s,
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
+    return html.match(QString::fromUtf8(body.left(4096))).hasMatch();
 }
 
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes)

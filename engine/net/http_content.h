@@ -60,6 +60,9 @@ QByteArray headerTextToUtf8(const QByteArray &text);
 /// XML is detected, and other text is ISO-8859-1. Fails with Invalid for an unknown charset.
 Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type);
 
+/// Returns whether `body` begins with an HTML document, whatever its declared type.
+bool startsLikeHtml(const QByteArray &body);
+
 /// Decompresses all of `data`. Fails with Invalid, or with Exhausted beyond `maxBytes`.
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes);
 /// Returns whether the `headers` of a request allow a response that is compressed with gzip.

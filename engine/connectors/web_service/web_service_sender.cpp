@@ -11,6 +11,7 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/connectors/web_service/web_service_actions.h"
 #include "engine/model/credentials.h"
+#include "engine/net/http_content.h"
 #include "engine/text/deflate.h"
 
 namespace millrace {
@@ -298,13 +299,6 @@ Response invocationFailure(MessageStatus status, const QString &detail)
     return sendFailure(status, u"Web Service Sender"_s, u"Error invoking web service"_s, detail);
 }
 
-// The content type does not tell, because some servers label every response as HTML.
-bool isWebPage(const QByteArray &body)
-{
-    const QByteArray start = body.left(1024).toLower();
-    return start.contains("<html") || start.contains("<!doctype html");
-}
-
 Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
 {
     const Result<SoapEnvelope> envelope = SoapEnvelope::read({answer.headers, answer.body});
@@ -314,7 +308,7 @@ Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
         response.message = fault->toXml();
     } else if (answer.statusCode / 100 != 2) {
         response = invocationFailure(MessageStatus::Queued, QString::fromUtf8(answer.statusLine));
-    } else if (!envelope && isWebPage(answer.body)) {
+    } else if (!envelope && startsLikeHtml(answer.body)) {
         response = invocationFailure(MessageStatus::Queued,
                                      u"the response is not SOAP but a web page"_s);
     } else if (settings.flag("oneWay", false)) {

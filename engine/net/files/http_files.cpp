@@ -2,6 +2,7 @@
 #include "engine/net/files/http_files.h"
 
 #include "engine/base/literals.h"
+#include "engine/net/http_content.h"
 
 #include <QDateTime>
 #include <QXmlStreamReader>
@@ -42,9 +43,8 @@ Result<QByteArray> downloadRange(HttpRequest request, FileRange range, const Htt
 
 bool isWebPage(const HttpResponse &response)
 {
-    const QByteArray start = response.body.left(1024).trimmed().toLower();
     return headerValue(response.headers, "Content-Type").toLower().contains("html")
-        || start.startsWith("<!doctype html") || start.startsWith("<html");
+        || startsLikeHtml(response.body);
 }
 
 Error webPageError()
