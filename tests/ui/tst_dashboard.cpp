@@ -67,6 +67,7 @@ private Q_SLOTS:
     void severalAreDeployedAtOnce();
     void reportsQueuedMessages();
     void columnsAreChosenAndKept();
+    void namesGetTheSpaceFirst();
     void sortIsFrozenUnderThePointer();
 
 private:
@@ -623,6 +624,34 @@ void tst_Dashboard::columnsAreChosenAndKept()
     m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
     QVERIFY(!m_page->view()->isColumnHidden(DashboardModel::Revision));
     QVERIFY(m_page->view()->isColumnHidden(DashboardModel::Filtered));
+}
+
+void tst_Dashboard::namesGetTheSpaceFirst()
+{
+    import(u"Admissions to Laboratory"_s, freePort());
+    QTreeView *view = m_page->view();
+    const auto resize = [this](int width) {
+        m_page->resize(width, 500);
+        QVERIFY(waitForIdle());
+    };
+    resize(1600);
+    const int endpoint = view->columnWidth(DashboardModel::Endpoint);
+    const int needed = static_cast<QAbstractItemView *>(view)->sizeHintForColumn(
+        DashboardModel::Name);
+    QCOMPARE(view->header()->length(), view->viewport()->width());
+
+    const int others = view->header()->length() - view->columnWidth(DashboardModel::Name);
+    resize(others + 80);
+    QVERIFY(view->columnWidth(DashboardModel::Name) >= needed);
+    QVERIFY(view->columnWidth(DashboardModel::Endpoint) < endpoint);
+    QCOMPARE(view->header()->length(), view->viewport()->width());
+
+    // The narrowed widths are not saved.
+    m_page.reset();
+    m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
+    m_page->show();
+    resize(1600);
+    QCOMPARE(m_page->view()->columnWidth(DashboardModel::Endpoint), endpoint);
 }
 
 void tst_Dashboard::sortIsFrozenUnderThePointer()

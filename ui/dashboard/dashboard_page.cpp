@@ -91,6 +91,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     connect(m_period, &SegmentedSwitch::currentChanged, this,
             [this](int period) { m_model->setPeriod(DashboardModel::Period(period)); });
     connect(&channels, &ChannelList::listChanged, this, [this] {
+        m_view->fitColumns();
         showEmptyState();
         showProblem();
         showStorageProblem();

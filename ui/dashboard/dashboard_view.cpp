@@ -13,12 +13,35 @@
 #include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QScopedValueRollback>
 
 namespace millrace::ui {
 
 namespace {
 
 const QString headerKey = u"dashboard/header2"_s; // Increment when the columns change.
+constexpr double minNameWidth = 160; // The view scrolls rather than go below this.
+constexpr double maxNameClaim = 400; // Longer names take no more from other columns.
+
+int defaultColumnWidth(const QHeaderView *header, int column)
+{
+    constexpr double widths[] = {240, 136, 216, 84, 76, 76, 84, 72, 130, 84, 76, 128};
+    return titledColumnWidth(widths[column], header, column);
+}
+
+// The end of an endpoint, such as a port or file name, is what tells it from the others.
+class EndpointDelegate : public TextDelegate
+{
+public:
+    using TextDelegate::TextDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        TextDelegate::initStyleOption(option, index);
+        option->textElideMode = Qt::ElideMiddle;
+    }
+};
 
 } // namespace
 
@@ -124,6 +147,7 @@ DashboardView::DashboardView(QWidget *parent) : QTreeView(parent)
     for (int column = DashboardModel::Received; column <= DashboardModel::Errors; ++column)
         setItemDelegateForColumn(column, count);
     setItemDelegateForColumn(DashboardModel::State, new StateDelegate(this));
+    setItemDelegateForColumn(DashboardModel::Endpoint, new EndpointDelegate(this));
     setItemDelegateForColumn(DashboardModel::LastMinutes, new SparklineDelegate(this));
     connect(count, &CountDelegate::activated, this, &DashboardView::cellActivated);
     connect(name, &ChannelNameDelegate::tagClicked, this, &DashboardView::tagClicked);
@@ -143,13 +167,22 @@ void DashboardView::setUpColumns()
     header()->setSectionsMovable(true);
     header()->setFirstSectionMovable(false);
     header()->setMinimumSectionSize(scaled(48, this));
-    constexpr double widths[] = {240, 136, 216, 84, 76, 76, 84, 72, 130, 84, 76, 128};
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
-        header()->resizeSection(column, titledColumnWidth(widths[column], header(), column));
+        header()->resizeSection(column, defaultColumnWidth(header(), column));
     setColumnHidden(DashboardModel::Revision, true);
     setColumnHidden(DashboardModel::Deployed, true);
-    header()->setSectionResizeMode(DashboardModel::Name, QHeaderView::Stretch);
     restoreHeader(header(), headerKey);
+    header()->setSectionResizeMode(DashboardModel::Name, QHeaderView::Fixed);
+    header()->setResizeContentsPrecision(200);
+    for (int column = 0; column < DashboardModel::ColumnCount; ++column)
+        m_preferredWidths[size_t(column)] = columnWidth(column);
+    m_isSetUp = true;
+    connect(header(), &QHeaderView::sectionResized, this, [this](int column, int before, int now) {
+        // Hiding and showing a column are reported as changes to and from 0.
+        int &preferred = m_preferredWidths[size_t(column)];
+        if (!m_isResizing && now > 0 && (before > 0 || preferred == 0))
+            preferred = now;
+    });
     header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header(), &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
         QMenu menu;
@@ -158,9 +191,53 @@ void DashboardView::setUpColumns()
     });
 }
 
-void DashboardView::saveColumns() const
+void DashboardView::saveColumns()
 {
+    resizeColumns(m_preferredWidths);
     saveHeader(header(), headerKey);
+}
+
+void DashboardView::fitColumns()
+{
+    if (!m_isSetUp || m_isResizing)
+        return;
+    auto widths = m_preferredWidths;
+    int &name = widths[DashboardModel::Name];
+    name = viewport()->width();
+    for (int column = DashboardModel::Name + 1; column < DashboardModel::ColumnCount; ++column)
+        name -= isColumnHidden(column) ? 0 : widths[size_t(column)];
+    const int least = scaled(minNameWidth, this);
+    const int wanted = std::clamp(sizeHintForColumn(DashboardModel::Name), least,
+                                  scaled(maxNameClaim, this));
+    constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::LastMinutes, 48},
+                                                      {DashboardModel::Endpoint, 116}};
+    for (const auto &[column, leastWidth] : leastWidths) {
+        // The user's width is kept. A default width may be off a little after a change of scale.
+        if (isColumnHidden(column)
+            || std::abs(widths[size_t(column)] - defaultColumnWidth(header(), column)) > 4)
+            continue;
+        const int spare = widths[size_t(column)] - titledColumnWidth(leastWidth, header(), column);
+        const int taken = std::max(0, std::min(wanted - name, spare));
+        widths[size_t(column)] -= taken;
+        name += taken;
+    }
+    name = std::max(name, least);
+    resizeColumns(widths);
+}
+
+void DashboardView::resizeColumns(const std::array<int, DashboardModel::ColumnCount> &widths)
+{
+    const QScopedValueRollback resizing(m_isResizing, true);
+    for (int column = 0; column < DashboardModel::ColumnCount; ++column) {
+        if (widths[size_t(column)] > 0)
+            header()->resizeSection(column, widths[size_t(column)]);
+    }
+}
+
+void DashboardView::updateGeometries()
+{
+    QTreeView::updateGeometries();
+    fitColumns();
 }
 
 void DashboardView::fillColumnsMenu(QMenu *menu)

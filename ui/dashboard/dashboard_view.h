@@ -8,6 +8,8 @@
 #include <QSortFilterProxyModel>
 #include <QTreeView>
 
+#include <array>
+
 class QMenu;
 
 namespace millrace::ui {
@@ -65,8 +67,11 @@ public:
 
     /// Applies the default or saved column layout. Call this after setting the model.
     void setUpColumns();
-    /// Saves the column layout in QSettings.
-    void saveColumns() const;
+    /// Returns to the preferred widths and saves the column layout in QSettings.
+    void saveColumns();
+    /// Gives the name column the remaining width. If names need more, narrows the activity and
+    /// endpoint columns. Call this when names have changed.
+    void fitColumns();
     /// Adds a checkable action for each column but the first.
     void fillColumnsMenu(QMenu *menu);
 
@@ -84,6 +89,15 @@ protected:
                  const QModelIndex &index) const override;
     void keyPressEvent(QKeyEvent *event) override;
     bool viewportEvent(QEvent *event) override;
+    void updateGeometries() override;
+
+private:
+    void resizeColumns(const std::array<int, DashboardModel::ColumnCount> &widths);
+
+    /// The default or user-chosen widths. That of the name column is unused.
+    std::array<int, DashboardModel::ColumnCount> m_preferredWidths{};
+    bool m_isSetUp = false;
+    bool m_isResizing = false;
 };
 
 } // namespace millrace::ui
