@@ -3670,6 +3670,14 @@
         <source>SQLite</source>
         <translation>SQLite</translation>
     </message>
+    <message>
+        <source>Post-process script</source>
+        <translation>Skript zur Nachbearbeitung</translation>
+    </message>
+    <message>
+        <source>Run post-process script</source>
+        <translation>Nachbearbeitung</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -9983,14 +9991,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanal- und Nachrichtendateien lassen sich auch irgendwo in dieses Fenster ziehen.</translation>
     </message>
     <message>
-        <source>Open the example</source>
-        <translation>Beispiel öffnen</translation>
-    </message>
-    <message>
-        <source>Starts a local admissions channel with five sample messages.</source>
-        <translation>Ein Aufnahmekanal auf diesem Rechner, der sofort läuft, mit fünf Nachrichten zum Lesen.</translation>
-    </message>
-    <message>
         <source>New channel from a template</source>
         <translation>Neuer Kanal aus einer Vorlage</translation>
     </message>
@@ -10145,6 +10145,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>A channel with this name already exists.</source>
         <translation>Einen Kanal dieses Namens gibt es schon. Bitte einen anderen wählen.</translation>
+    </message>
+    <message>
+        <source>Open an example</source>
+        <translation>Beispiel öffnen</translation>
+    </message>
+    <message>
+        <source>Starts a local channel and sends it five sample messages.</source>
+        <translation>Startet einen lokalen Kanal und sendet ihm fünf Beispielnachrichten.</translation>
+    </message>
+    <message>
+        <source>Example %1</source>
+        <translation>Beispiel %1</translation>
+    </message>
+    <message>
+        <source>Admissions</source>
+        <translation>Aufnahmen</translation>
+    </message>
+    <message>
+        <source>HL7 to FHIR JSON over HTTP</source>
+        <translation>HL7 zu FHIR-JSON über HTTP</translation>
+    </message>
+    <message>
+        <source>HL7 into a database</source>
+        <translation>HL7 in eine Datenbank</translation>
     </message>
 </context>
 <context>

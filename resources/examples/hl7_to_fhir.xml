@@ -1,5 +1,5 @@
 <channel version="4.5.2">
-  <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d03</id>
+  <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d02</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>HL7 to FHIR</name>
   <description>Answers an HL7 v2 message with a FHIR Patient resource. POST the message to this channel's port as text/plain.</description>

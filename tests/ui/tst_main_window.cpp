@@ -63,6 +63,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void exampleWithOneClick();
+    void allExamplesRunTogether();
     void templateByKeyboard();
     void reportsDuplicateNameAtField();
     void sendingToAnotherChannelResetsState();
@@ -265,6 +266,28 @@ void tst_MainWindow::exampleWithOneClick()
     click(find<QAbstractButton>("startExample"));
     QVERIFY(pages->current()->findChild<QTreeView *>(u"dashboardTree"_s));
     QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 5);
+}
+
+void tst_MainWindow::allExamplesRunTogether()
+{
+    for (const char *button : {"example0", "example1", "example2"}) {
+        action(u"Start page"_s)->trigger();
+        click(find<QAbstractButton>(button));
+        QVERIFY(waitForIdle());
+    }
+    const std::pair<Example, QString> names[] = {{Example::Admissions, u"ADT example"_s},
+                                                 {Example::Fhir, u"HL7 to FHIR"_s},
+                                                 {Example::Database, u"HL7 to Database"_s}};
+    for (const auto &[example, name] : names) {
+        const ChannelSnapshot *running = channel(name);
+        QVERIFY2(running, qPrintable(name));
+        QCOMPARE(running->id, exampleChannelId(example));
+        QCOMPARE(running->state, ChannelState::Started);
+        QCOMPARE(running->statistics.current.received, 5);
+        QCOMPARE(running->statistics.current.error, 0);
+        QVERIFY(running->statistics.current.sent >= 5);
+    }
+    QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/millrace-example.db"_s));
 }
 
 void tst_MainWindow::templateByKeyboard()

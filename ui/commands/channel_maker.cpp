@@ -27,11 +27,13 @@ ChannelMaker::ChannelMaker(ChannelService &channelService, DeploymentService &de
       m_channels(channels)
 {}
 
-void ChannelMaker::makeExample()
+void ChannelMaker::makeExample(Example example, const QString &folder)
 {
-    if (const ChannelSnapshot *example = m_channels.find(exampleChannelId())) {
-        const ChannelId id = example->id;
-        const bool isDeployed = example->state != ChannelState::Undeployed;
+    if (!createFolder(folder))
+        return;
+    if (const ChannelSnapshot *existing = m_channels.find(exampleChannelId(example))) {
+        const ChannelId id = existing->id;
+        const bool isDeployed = existing->state != ChannelState::Undeployed;
         Q_EMIT made(id);
         if (!isDeployed)
             whenReviewed(m_deploymentService, {id}, this, [this, id] { deploy(id, {}); });
@@ -42,17 +44,25 @@ void ChannelMaker::makeExample()
         if (messages.size() < exampleMessageCount)
             messages.push_back(sample.content);
     }
-    whenReady(this, m_channelService.findFreePort(examplePort),
-              [this, messages](int port) { make(exampleChannel(port), messages); });
+    whenReady(this, m_channelService.findFreePort(defaultPortOf(example)),
+              [this, example, folder, messages](int port) {
+                  make(exampleChannel(port, example, folder), messages);
+              });
+}
+
+bool ChannelMaker::createFolder(const QString &folder)
+{
+    if (folder.isEmpty() || QDir().mkpath(folder))
+        return true;
+    Q_EMIT failed(tr("The channel was not created."),
+                  tr("The folder %1 can't be created.").arg(folder));
+    return false;
 }
 
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
-    if (!values.folder.isEmpty() && !QDir().mkpath(values.folder)) {
-        Q_EMIT failed(tr("The channel was not created."),
-                      tr("The folder %1 can't be created.").arg(values.folder));
+    if (!createFolder(values.folder))
         return;
-    }
     const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
     Result<ChannelConfig> channel = authoring::readChannelFile(fillTemplate(chosen, values));
     if (!channel) {

@@ -12,9 +12,10 @@
 
 namespace millrace::ui {
 
+enum class Example;
 struct TemplateValues;
 
-/// Creates channels from the example, a template or another channel.
+/// Creates channels from an example, a template or another channel.
 ///
 /// All operations are asynchronous and report errors through failed(). A channel that fails to
 /// deploy remains stored. UI thread only.
@@ -28,9 +29,10 @@ public:
                  MessageService &messageService, ConfigurationService &configurationService,
                  const ChannelList &channels, QObject *parent = nullptr);
 
-    /// Creates and deploys the example channel and sends it sample messages. An existing example is
-    /// only deployed, since the user may have changed it.
-    void makeExample();
+    /// Creates and deploys an example channel and sends it sample messages. An existing example is
+    /// only deployed, since the user may have changed it. `folder` is created for its output
+    /// unless it is empty.
+    void makeExample(Example example, const QString &folder);
     /// Creates a channel and deploys it unless the template is blank. `templateIndex` must be a
     /// valid index into channelTemplates().
     void makeFromTemplate(int templateIndex, const TemplateValues &values);
@@ -53,6 +55,7 @@ Q_SIGNALS:
     void failed(const QString &lead, const QString &reason);
 
 private:
+    bool createFolder(const QString &folder); ///< Emits failed() if it returns false.
     void storeCopy(const Result<QByteArray> &file);
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages);

@@ -32,6 +32,27 @@ void fill(QByteArray &xml, const char *placeholder, const QString &value)
     xml.replace(QByteArray("{{") + placeholder + "}}", value.toHtmlEscaped().toUtf8());
 }
 
+struct ExampleFile
+{
+    QString resource;
+    QString id;
+    int port;
+};
+
+ExampleFile fileOf(Example example)
+{
+    switch (example) {
+    case Example::Fhir:
+        return {u":/examples/hl7_to_fhir.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d02"_s, 8090};
+    case Example::Database:
+        return {u":/examples/hl7_to_database.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d03"_s,
+                6663};
+    case Example::Admissions: break;
+    }
+    return {u":/examples/adt_example.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01"_s,
+            examplePort};
+}
+
 } // namespace
 
 std::vector<ChannelTemplate> channelTemplates()
@@ -59,16 +80,29 @@ QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateVa
     return xml;
 }
 
-QString exampleChannelId()
+int defaultPortOf(Example example)
 {
-    return u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01"_s;
+    return fileOf(example).port;
 }
 
-QByteArray exampleChannel(int port)
+QString exampleChannelId(Example example)
 {
-    return readResource(u":/examples/adt_example.xml"_s)
-        .replace(QByteArrayLiteral("<port>6661</port>"),
-                 "<port>" + QByteArray::number(port) + "</port>");
+    return fileOf(example).id;
+}
+
+QByteArray exampleChannel(int port, Example example, const QString &folder)
+{
+    const auto portElement = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
+    QByteArray xml = readResource(fileOf(example).resource);
+    xml.replace(portElement(defaultPortOf(example)), portElement(port));
+    if (!folder.isEmpty()) {
+        QString literal = folder;
+        literal.replace(u'\\', uR"(\\)"_s).replace(u'\'', uR"(\')"_s);
+        xml.replace("your home folder", folder.toHtmlEscaped().toUtf8());
+        xml.replace("java.lang.System.getProperty('user.home')",
+                    u"'%1'"_s.arg(literal.toHtmlEscaped()).toUtf8());
+    }
+    return xml;
 }
 
 std::vector<SampleMessage> sampleMessages()

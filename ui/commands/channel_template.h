@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// The built-in channel templates and the example channel. They are compiled-in resources, so a
+/// The built-in channel templates and the example channels. They are compiled-in resources, so a
 /// missing one is a programming error and asserts. UI thread only.
 
 #include <QByteArray>
@@ -37,13 +37,20 @@ struct TemplateValues
 /// Returns a channel file with a new ID. `values` are escaped but not validated.
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values);
 
-/// The example channel's default port.
-constexpr int examplePort = 6661;
-QString exampleChannelId();
-/// Returns the example's channel file, set to listen on `port`.
-QByteArray exampleChannel(int port);
+/// The channels that run without any setup.
+enum class Example { Admissions, Fhir, Database };
 
-/// An HL7 v2 message for the example channel.
+/// The default port of the admissions example and of the templates.
+constexpr int examplePort = 6661;
+/// Returns the port in the example's file.
+int defaultPortOf(Example example);
+QString exampleChannelId(Example example = Example::Admissions);
+/// Returns the example's channel file, set to listen on `port`. Example::Database keeps its file in
+/// `folder`, or in the home folder if that is empty.
+QByteArray exampleChannel(int port, Example example = Example::Admissions,
+                          const QString &folder = {});
+
+/// An HL7 v2 message for the examples.
 struct SampleMessage
 {
     QString name; ///< The file name.

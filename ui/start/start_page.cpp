@@ -70,7 +70,7 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     column->setMaximumWidth(scaled(columnWidth, this));
     column->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     auto *outer = new QHBoxLayout(page);
-    outer->setContentsMargins(scaled(24, this), scaled(40, this), scaled(24, this),
+    outer->setContentsMargins(scaled(24, this), scaled(20, this), scaled(24, this),
                               scaled(24, this));
     outer->addStretch(1);
     outer->addWidget(column, 1000, Qt::AlignTop);
@@ -126,8 +126,9 @@ QWidget *StartPage::makeChoices()
         layout->addWidget(choice);
         return choice;
     };
-    m_example = add("startExample", u"star"_s, tr("Open the example"),
-                    tr("Starts a local admissions channel with five sample messages."), {});
+    m_example = add("startExample", u"star"_s, tr("Open an example"),
+                    tr("Starts a local channel and sends it five sample messages."), {});
+    m_example->extra()->addLayout(makeExampleButtons());
     m_template = add("startTemplate", u"plus"_s, tr("New channel from a template"),
                      tr("Deploy a ready-made channel from a template, or start with a blank one."),
                      tr("Ctrl+N"));
@@ -153,12 +154,39 @@ QWidget *StartPage::makeChoices()
     m_template->extra()->addLayout(buttons);
     m_template->extra()->addWidget(makeNameForm());
 
-    connect(m_example, &StartChoice::clicked, this, &StartPage::exampleRequested);
+    connect(m_example, &StartChoice::clicked, this,
+            [this] { Q_EMIT exampleRequested(Example::Admissions, {}); });
     connect(m_template, &StartChoice::clicked, this,
             [this] { m_templateButtons.first()->setFocus(Qt::TabFocusReason); });
     connect(import, &StartChoice::clicked, this, &StartPage::importRequested);
     connect(open, &StartChoice::clicked, this, &StartPage::workspaceRequested);
     return box;
+}
+
+QBoxLayout *StartPage::makeExampleButtons()
+{
+    auto *buttons = new QHBoxLayout;
+    buttons->setSpacing(scaled(8, this));
+    const auto add = [&](Example example, const QString &title, const QString &folder) {
+        auto *button = new QPushButton(title, m_example);
+        button->setObjectName(u"example%1"_s.arg(int(example)));
+        button->setAccessibleName(tr("Example %1").arg(title));
+        button->setAutoDefault(true);
+        button->setCursor(Qt::ArrowCursor);
+        connect(button, &QPushButton::clicked, this,
+                [this, example, folder] { Q_EMIT exampleRequested(example, folder); });
+        buttons->addWidget(button);
+    };
+    add(Example::Admissions, tr("Admissions"), {});
+    add(Example::Fhir, tr("HL7 to FHIR JSON over HTTP"), {});
+    add(Example::Database, tr("HL7 into a database"), outputFolder());
+    buttons->addStretch();
+    return buttons;
+}
+
+QString StartPage::outputFolder() const
+{
+    return QDir(m_folder).filePath(u"out"_s);
 }
 
 QWidget *StartPage::makeNameForm()
@@ -323,7 +351,7 @@ void StartPage::askForName(int templateIndex)
     for (int number = 2; taken(name); ++number)
         name = u"%1 %2"_s.arg(chosen.defaultName).arg(number);
     m_port = chosen.listens ? m_channels.findFreePort(examplePort) : readyFuture(0);
-    m_values.folder = chosen.writesFiles ? QDir(m_folder).filePath(u"out"_s) : QString();
+    m_values.folder = chosen.writesFiles ? outputFolder() : QString();
     m_formText->clear();
     whenReady(this, m_port, [this, chosen, templateIndex](int port) {
         if (templateIndex != m_templateIndex)

@@ -15,7 +15,7 @@ namespace millrace::ui {
 class ErrorLine;
 class StartChoice;
 
-/// The page "start", shown for an empty workspace. It offers the example, channel templates, import
+/// The page "start", shown for an empty workspace. It offers examples, channel templates, import
 /// and switching workspaces, and emits a signal for the user's choice. An invalid channel name is
 /// reported below its field.
 ///
@@ -38,7 +38,8 @@ public:
     QString iconName() const override;
 
 Q_SIGNALS:
-    void exampleRequested();
+    /// `folder` is for the files that the example writes, or empty if it writes none.
+    void exampleRequested(millrace::ui::Example example, const QString &folder);
     void channelRequested(int templateIndex, const millrace::ui::TemplateValues &values);
     void importRequested();
     void workspaceRequested();
@@ -50,6 +51,8 @@ protected:
 private:
     void askForName(int templateIndex);
     QWidget *makeChoices();
+    QBoxLayout *makeExampleButtons();
+    QString outputFolder() const;
     QWidget *makeNameForm();
     QBoxLayout *makeFacts();
     void refresh();
