@@ -10,6 +10,7 @@ millrace_add_module(millrace_authoring
         millrace_connectors
     SOURCES
         channel_parts.cpp
+        connector_forms.cpp
         connector_types.cpp
         data_types.cpp
         documents.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the channel editor's tabs, forms, destinations, saving and deployment.
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -123,6 +124,33 @@ private:
         line->selectAll();
         QTest::keyClicks(line, text);
     }
+    // Gives the source or the first destination the type `name`, and shows its form.
+    MetaDataId showConnector(const QString &name)
+    {
+        const ConnectorTypeInfo &type = *std::ranges::find(authoring::connectorTypes(), name,
+                                                           &ConnectorTypeInfo::transportName);
+        const bool isSource = type.mode == ConnectorMode::Source;
+        const MetaDataId id = isSource ? sourceMetaDataId : channel().destinations[0].metaDataId;
+        edit([&](PropertyTree &tree) { setConnectorType(tree, id, type, nullptr); });
+        openTab(isSource ? u"Source"_s : u"Destinations"_s);
+        return id;
+    }
+    // `settings` has the form "key=value key=value".
+    void configure(MetaDataId id, const QString &settings)
+    {
+        edit([&](PropertyTree &tree) {
+            for (const QString &setting : settings.split(u' ', Qt::SkipEmptyParts)) {
+                connectorElement(tree, id)
+                    ->child("properties")
+                    ->set(setting.section(u'=', 0, 0).toUtf8(), setting.section(u'=', 1).toUtf8());
+            }
+        });
+    }
+    void edit(const std::function<void(PropertyTree &)> &change)
+    {
+        QVERIFY(document()->edit(u"Test"_s, change).ok());
+        QVERIFY(waitForIdle());
+    }
     void shoot(const QString &name)
     {
         const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
@@ -207,6 +235,87 @@ private Q_SLOTS:
         QVERIFY(strip->widget()->sizeHint().width() > strip->viewport()->width());
         QVERIFY(strip->horizontalScrollBar()->isVisible());
         QVERIFY(fits());
+    }
+
+    void fieldsWithoutEffectAreHidden_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QString>("key");
+        QTest::addColumn<QString>("hiding");
+        QTest::addColumn<QString>("showing"); // Applied on top of `hiding`.
+        const QString plugin =
+            u"pluginProperties/com.mirth.connect.plugins.ssl.model.SSLConnectorPluginProperties/"_s;
+        const auto row = [&](const char *type, const char *key, const char *hiding,
+                             const char *showing) {
+            const auto expanded = [&](const char *text) {
+                return QString::fromLatin1(text)
+                    .replace(u"tls/"_s, plugin)
+                    .replace(u"queue/"_s, u"destinationConnectorProperties/"_s);
+            };
+            QTest::addRow("%s: %s, %s", type, key, showing)
+                << QString::fromLatin1(type) << expanded(key) << expanded(hiding)
+                << expanded(showing);
+        };
+        row("File Reader", "tls/enabled", "", "scheme=FTP");
+        row("File Writer", "tls/enabled", "scheme=SFTP", "tls/enabled=true");
+        row("File Writer", "tls/enabled", "scheme=WEBDAV secure=false", "secure=true");
+        row("File Writer", "tls/implicitFTPS", "scheme=S3 tls/enabled=true", "scheme=FTP");
+        row("File Writer", "username", "scheme=S3", "anonymous=false");
+        row("File Writer", "password", "scheme=SFTP schemeProperties/passwordAuth=false",
+            "schemeProperties/passwordAuth=true");
+        row("File Writer", "maxIdleTime", "scheme=FTP keepConnectionOpen=false",
+            "keepConnectionOpen=true");
+        row("File Writer", "charsetEncoding", "binary=true", "binary=false");
+        row("File Reader", "errorMoveToDirectory", "", "errorReadingAction=MOVE");
+        row("File Reader", "errorMoveToFileName", "", "errorResponseAction=MOVE");
+        row("TCP Listener", "listenerConnectorProperties/port", "serverMode=false",
+            "overrideLocalBinding=true");
+        row("TCP Listener", "listenerConnectorProperties/port", "serverMode=false",
+            "listenerConnectorProperties/port=99999"); // An error must be correctable.
+        row("TCP Listener", "tls/hostnameVerificationEnabled", "tls/enabled=true",
+            "serverMode=false");
+        row("TCP Sender", "tls/clientAuthentication", "tls/enabled=true", "serverMode=true");
+        row("TCP Sender", "localAddress", "", "serverMode=true");
+        row("TCP Sender", "queue/validateResponse", "ignoreResponse=true", "ignoreResponse=false");
+        row("HTTP Listener", "tls/trustedCertificates/trustCACerts", "tls/enabled=true",
+            "tls/clientAuthentication=REQUIRED");
+        row("HTTP Sender", "dataTypeBinary", "method=get", "method=put");
+        row("Database Reader", "tls/enabled", "useScript=true", "useScript=false");
+        row("Database Writer", "tls/enabled", "url=jdbc:sqlite:a", "url=jdbc:postgresql://a/b");
+        row("DICOM Sender", "trustStore", "", "tls=aes");
+        row("Document Writer", "encrypt", "documentType=rtf", "encrypt=true");
+        row("SMTP Sender", "queue/retryCount", "queue/queueEnabled=true", "queue/sendFirst=true");
+        row("SMTP Sender", "queue/threadAssignmentVariable", "queue/queueEnabled=true",
+            "queue/threadCount=2");
+    }
+
+    void fieldsWithoutEffectAreHidden()
+    {
+        QFETCH(QString, type);
+        QFETCH(QString, key);
+        QFETCH(QString, hiding);
+        QFETCH(QString, showing);
+        const MetaDataId id = showConnector(type);
+        configure(id, hiding);
+        QVERIFY(!child<ConnectorPane>({})->goTo(key.toUtf8()));
+        configure(id, showing);
+        QVERIFY(child<ConnectorPane>({})->goTo(key.toUtf8()));
+    }
+
+    void databaseScriptsGetTheScriptEditor()
+    {
+        const auto expectScript = [this](const QString &key, const QString &label) {
+            const QWidget *editor = child<QWidget>(u"field.properties/"_s + key);
+            QVERIFY(editor && editor->findChild<CodeArea *>());
+            QCOMPARE(editor->accessibleName(), label);
+        };
+        const MetaDataId writer = showConnector(u"Database Writer"_s);
+        QCOMPARE(child<QWidget>(u"field.properties/query"_s)->accessibleName(), u"SQL"_s);
+        configure(writer, u"useScript=true"_s);
+        expectScript(u"query"_s, u"JavaScript"_s);
+        configure(showConnector(u"Database Reader"_s), u"useScript=true updateMode=3"_s);
+        expectScript(u"select"_s, u"JavaScript"_s);
+        expectScript(u"update"_s, u"Post-process script"_s);
     }
 
     void aFieldIsEditedUndoneAndSaved()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/connector_pane.h"
 
+#include "engine/authoring/connector_forms.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/property_values.h"
@@ -223,7 +224,8 @@ void ConnectorPane::rebuild()
     m_rawSettings->setVisible(!isKnown);
     m_scroll->setVisible(isKnown || connector->isSource());
 
-    m_specs = isKnown ? editableSpecs(*type, connector->properties) : std::vector<PropertySpec>();
+    m_specs = isKnown ? authoring::formSpecs(*type, connector->properties)
+                      : std::vector<PropertySpec>();
     std::vector<FormGroup> groups = formGroups(m_specs);
     for (FormGroup &group : groups) {
         for (PropertySpec &spec : group.specs)
@@ -241,6 +243,11 @@ void ConnectorPane::rebuild()
         if (const DataTypeDescription *dataType = findDataType(m_dataTypes,
                                                                element.trimmed(dataTypeKey)))
             setDataType(*element.child("transformer"), DataSide::Inbound, *dataType);
+    });
+    m_form->setApplies([type](const PropertyTree &element, const PropertySpec &spec) {
+        const PropertyTree *properties = element.child("properties");
+        return !type || !properties || !spec.key.startsWith(propertiesPrefix)
+            || authoring::settingApplies(*type, spec.key.mid(propertiesPrefix.size()), *properties);
     });
     m_form->show(
         groups, [id = m_id](PropertyTree &document) { return connectorElement(document, id); },

@@ -155,6 +155,7 @@ void PropertyForm::setExternalProblems(std::map<QByteArray, QString> sentences)
         if (!row->field()->editor()->hasFocus()) // The focused field is checked on leaving.
             check(*row);
     }
+    updateVisibility();
 }
 
 void PropertyForm::refresh()
@@ -166,12 +167,24 @@ void PropertyForm::refresh()
         return;
     for (FormRow *row : m_rows) {
         row->field()->read(*tree);
-        row->setWanted(isShown(row->spec(), m_specs, *tree));
         // Undo and redo change values, so validate them again.
         if (row != m_edited && !row->field()->editor()->hasFocus())
             check(*row);
         else if (row != m_edited)
             row->setProblem({});
+    }
+    updateVisibility();
+}
+
+void PropertyForm::updateVisibility()
+{
+    const PropertyTree *tree = properties();
+    if (!tree)
+        return;
+    for (FormRow *row : m_rows) {
+        const bool isNeeded = !m_applies || row->hasProblem() || row->field()->editor()->hasFocus()
+            || m_applies(*tree, row->spec());
+        row->setWanted(isNeeded && isShown(row->spec(), m_specs, *tree));
     }
     for (FormSection *section : m_sections) {
         section->refresh(*tree);

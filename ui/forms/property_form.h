@@ -54,6 +54,10 @@ public:
     /// Updates dependent properties in the same undo step as a field's edit.
     using AfterEdit = std::function<void(PropertyTree &properties, const PropertySpec &spec)>;
     void setAfterEdit(AfterEdit afterEdit) { m_afterEdit = std::move(afterEdit); }
+    /// Returns whether a setting has an effect with the given values.
+    using Applies = std::function<bool(const PropertyTree &properties, const PropertySpec &spec)>;
+    /// Hides the fields that do not apply, unless they have an error or the focus.
+    void setApplies(Applies applies) { m_applies = std::move(applies); }
     /// Sets error messages by property key, shown at fields that pass the form's own validation.
     void setExternalProblems(std::map<QByteArray, QString> sentences);
     /// Puts the fields after `before`, which must be focusable, in the tab order.
@@ -73,6 +77,7 @@ private:
     void commitEdit(FormRow &row); ///< Applies the user's edit to the document.
     void check(FormRow &row); ///< Updates the row's error message.
     void refresh(); ///< Reloads the fields from the document.
+    void updateVisibility();
     void arrange();
     void chain();
     int labelWidth(FormColumn column) const;
@@ -81,6 +86,7 @@ private:
     const ChannelList &m_channels;
     Locate m_locate;
     AfterEdit m_afterEdit;
+    Applies m_applies;
     QString m_subject;
     std::map<QByteArray, QString> m_found;
     std::vector<PropertySpec> m_specs;

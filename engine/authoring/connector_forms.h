@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Adapts a connector's form to its current settings. Nothing here changes how a connector is
+/// validated or run. Thread-safe; cannot fail.
+
+#include "engine/model/connector_type_info.h"
+
+namespace millrace::authoring {
+
+/// Returns editableSpecs(), with the labels that fit `properties`.
+std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties);
+
+/// Returns false if other settings keep the setting `key` from having an effect, in a way that
+/// PropertySpec::shownWhenKey cannot express. A switch that the connector would reject applies as
+/// long as it is on, so that it can be turned off.
+bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
+                    const PropertyTree &properties);
+
+} // namespace millrace::authoring
