@@ -30,6 +30,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialog>
+#include <QLayout>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -684,6 +685,29 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(topLeft("b").x(), topLeft("a").x());
         QVERIFY(topLeft("b").y() > topLeft("a").y());
+    }
+
+    void builtInFormsFitASmallWindow()
+    {
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+            m_area->resize(1500, 600);
+            m_form->show(
+                formGroups(type.properties),
+                [id = m_id](PropertyTree &document) {
+                    return connectorElement(document, id)->child("properties");
+                },
+                type.transportName);
+            QVERIFY(waitForIdle());
+            m_area->resize(810, 600); // What remains of a window that is 1280 pixels wide.
+            QVERIFY(waitForIdle());
+            QVERIFY2(m_form->layout()->minimumSize().width() <= m_area->viewport()->width(),
+                     qPrintable(type.transportName));
+            for (const PropertySpec &each : type.properties) {
+                const PropertyField *field = m_form->field(each.key);
+                if (isEditorKind(each.kind) && field->isVisible())
+                    QVERIFY2(field->width() >= 340, qPrintable(type.transportName));
+            }
+        }
     }
 
     void everyFormOfTheBuiltInConnectorsIsNamedAndReachable()

@@ -40,8 +40,8 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
         return {FormGroupsTr::tr("Response generation"), FormColumn::Right, {}};
     if (head == "responseValidationProperties")
         return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
-    const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script
-        || spec.kind == PropertyKind::Encoding || spec.group == PropertyGroup::Content;
+    const bool isContent = isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
+        || spec.group == PropertyGroup::Content;
     if (isContent)
         return {FormGroupsTr::tr("Content"), FormColumn::Right, {}};
     return {FormGroupsTr::tr("Connection"), FormColumn::Left, {}};
@@ -69,6 +69,12 @@ std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs)
     if (isLeftEmpty && !groups.empty())
         // Connector-specific settings follow the shared ones.
         groups.back().column = FormColumn::Left;
+    // In a single column, the connection and the content come before the shared settings.
+    std::ranges::stable_sort(groups, {}, [](const FormGroup &group) {
+        if (group.column == FormColumn::Left)
+            return 0;
+        return std::ranges::any_of(group.specs, isEditorKind, &PropertySpec::kind) ? 1 : 2;
+    });
     return groups;
 }
 

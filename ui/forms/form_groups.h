@@ -21,4 +21,10 @@ struct FormGroup
 /// Cannot fail and can be called from any thread.
 std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs);
 
+/// Returns whether a setting of this kind has an editor with several lines.
+constexpr bool isEditorKind(PropertyKind kind)
+{
+    return kind == PropertyKind::MultiLine || kind == PropertyKind::Script;
+}
+
 } // namespace millrace::ui

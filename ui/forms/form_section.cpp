@@ -55,6 +55,11 @@ int FormRow::labelHint() const
                     scaled(maxLabelWidth, this));
 }
 
+int FormRow::fieldHint() const
+{
+    return scaled(labelGap, this) + m_field->minimumSizeHint().width();
+}
+
 void FormRow::setLabelWidth(int width)
 {
     m_label->setFixedWidth(width);

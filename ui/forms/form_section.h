@@ -30,6 +30,8 @@ public:
     const PropertySpec &spec() const { return m_field->spec(); }
     /// Returns the label's preferred width in pixels, or 0 if there is no label.
     int labelHint() const;
+    /// Returns the least width of everything but the label.
+    int fieldHint() const;
     void setLabelWidth(int width);
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);

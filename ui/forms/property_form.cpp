@@ -18,7 +18,9 @@ namespace millrace::ui {
 namespace {
 
 constexpr double twoColumnsFrom = 760;
+constexpr double minEditorWidth = 360; // For a script or template beside another column.
 constexpr double edge = 16;
+constexpr double columnGap = 24;
 constexpr double minLabelWidth = 104; // Keeps short labels away from the edge.
 
 QScrollArea *scrollAreaOf(QWidget *widget)
@@ -38,7 +40,7 @@ PropertyForm::PropertyForm(ChannelDocument &document, const ChannelList &channel
     auto *layout = new QHBoxLayout(this);
     const int margin = scaled(edge, this);
     layout->setContentsMargins(margin, margin, margin, margin);
-    layout->setSpacing(scaled(24, this));
+    layout->setSpacing(scaled(columnGap, this));
     for (QVBoxLayout *&column : m_columns) {
         column = new QVBoxLayout;
         column->setSpacing(scaled(20, this));
@@ -259,9 +261,46 @@ void PropertyForm::setSingleColumn(bool isSingle)
 void PropertyForm::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    const bool hasRoom = !m_isSingle && width() >= scaled(twoColumnsFrom, this);
-    if (hasRoom != m_hasTwoColumns)
+    if (fitsTwoColumns() != m_hasTwoColumns)
         arrange();
+}
+
+QSize PropertyForm::minimumSizeHint() const
+{
+    int widest = 0;
+    for (const FormSection *section : m_sections)
+        widest = std::max(widest, section->minimumSizeHint().width());
+    return {widest + 2 * scaled(edge, this), QWidget::minimumSizeHint().height()};
+}
+
+// Hidden rows count too, so that the form is not rearranged or cut off when they appear.
+bool PropertyForm::fitsTwoColumns() const
+{
+    if (m_isSingle || width() < scaled(twoColumnsFrom, this))
+        return false;
+    const int available = width() - 2 * scaled(edge, this) - scaled(columnGap, this);
+    int needed = 0;
+    for (const FormColumn column : {FormColumn::Left, FormColumn::Right}) {
+        int label = scaled(minLabelWidth, this);
+        int field = 0;
+        bool hasEditor = false;
+        for (const FormSection *section : m_sections) {
+            if (section->column() != column)
+                continue;
+            for (const FormRow *row : section->rows()) {
+                label = std::max(label, row->labelHint());
+                field = std::max(field, row->fieldHint());
+                hasEditor = hasEditor || (row->isWanted() && isEditorKind(row->spec().kind));
+            }
+        }
+        if (hasEditor) {
+            field = std::max(field, scaled(minEditorWidth, this));
+            if (label + field > available / 2)
+                return false;
+        }
+        needed += label + field;
+    }
+    return needed <= available;
 }
 
 // Sets the tab order to the reading order, which differs from the creation order.
@@ -296,7 +335,7 @@ int PropertyForm::labelWidth(FormColumn column) const
 
 void PropertyForm::arrange()
 {
-    m_hasTwoColumns = !m_isSingle && width() >= scaled(twoColumnsFrom, this);
+    m_hasTwoColumns = fitsTwoColumns();
     for (QVBoxLayout *column : m_columns) {
         while (QLayoutItem *item = column->takeAt(0))
             delete item; // the sections stay
@@ -309,7 +348,7 @@ void PropertyForm::arrange()
     for (QVBoxLayout *column : m_columns)
         column->addStretch(1);
     static_cast<QHBoxLayout *>(layout())->setStretch(1, m_hasTwoColumns ? 1 : 0);
-    static_cast<QHBoxLayout *>(layout())->setSpacing(m_hasTwoColumns ? scaled(24, this) : 0);
+    static_cast<QHBoxLayout *>(layout())->setSpacing(m_hasTwoColumns ? scaled(columnGap, this) : 0);
     chain();
 }
 

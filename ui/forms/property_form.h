@@ -64,6 +64,8 @@ public:
     void setTabPredecessor(QWidget *before) { m_before = before; }
     /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);
+    /// Returns the size for a single column, so that a scroll area can make the form narrower.
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void fieldEntered(const millrace::PropertySpec &spec);
@@ -80,6 +82,7 @@ private:
     void updateVisibility();
     void arrange();
     void chain();
+    bool fitsTwoColumns() const;
     int labelWidth(FormColumn column) const;
 
     ChannelDocument &m_document;
