@@ -58,7 +58,8 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     m_table->setAccessibleName(tr("Certificates"));
     m_table->setHeaderLabels(
         {tr("Alias"), tr("Status"), tr("Valid until"), tr("Private key"), tr("Issued to")});
-    m_table->header()->setDefaultSectionSize(scaled(160, this));
+    m_table->header()->setMinimumSectionSize(scaled(96, this));
+    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->setItemDelegate(new TextDelegate(m_table));
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setRootIsDecorated(false);

@@ -14,7 +14,7 @@ namespace millrace::ui {
 EngineStatus::EngineStatus(const ChannelList &channels, const Activity &activity, QWidget *parent)
     : QWidget(parent), m_channels(channels), m_activity(activity)
 {
-    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     connect(&channels, &ChannelList::listChanged, this, &EngineStatus::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &EngineStatus::refresh);
     connect(&activity, &Activity::rateChanged, this, &EngineStatus::refresh);
@@ -42,8 +42,13 @@ void EngineStatus::refresh()
 
 QSize EngineStatus::sizeHint() const
 {
-    return {scaled(8 + 8 + 8 + 12, this)
-                + fontMetrics().horizontalAdvance(tr("Engine running") + m_text),
+    return minimumSizeHint() + QSize(fontMetrics().horizontalAdvance(m_text), 0);
+}
+
+// The toolbar would otherwise move the whole status into its overflow menu.
+QSize EngineStatus::minimumSizeHint() const
+{
+    return {scaled(8 + 8 + 8 + 12, this) + fontMetrics().horizontalAdvance(tr("Engine running")),
             scaled(28, this)};
 }
 
@@ -62,7 +67,8 @@ void EngineStatus::paintEvent(QPaintEvent *)
     painter.drawText(rect, Qt::AlignVCenter, running);
     rect.setLeft(rect.left() + fontMetrics().horizontalAdvance(running) + scaled(8, this));
     painter.setPen(tokens[Token::Text2]);
-    painter.drawText(rect, Qt::AlignVCenter, m_text);
+    painter.drawText(rect, Qt::AlignVCenter,
+                     fontMetrics().elidedText(m_text, Qt::ElideRight, width() - rect.left()));
 }
 
 } // namespace millrace::ui

@@ -18,6 +18,7 @@ public:
     EngineStatus(const ChannelList &channels, const Activity &activity, QWidget *parent = nullptr);
 
     QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
     /// Returns the summary, such as "2 of 3 channels started · 14 msg/s".
     QString text() const { return m_text; }
 
