@@ -237,6 +237,22 @@ private Q_SLOTS:
         QVERIFY(fits());
     }
 
+    void theDestinationTableIsAsHighAsItsRows()
+    {
+        openTab(u"Destinations"_s);
+        const auto spareRows = [this] {
+            const QRect last = table()->visualRect(
+                table()->model()->index(table()->model()->rowCount() - 1, 0));
+            return qRound(double(table()->viewport()->height() - last.bottom()) / last.height());
+        };
+        QVERIFY(waitForIdle());
+        QCOMPARE(spareRows(), 0);
+        addByMenu(u"TCP Sender"_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(spareRows(), 0);
+        QCOMPARE(table()->verticalScrollBar()->maximum(), 0);
+    }
+
     void fieldsWithoutEffectAreHidden_data()
     {
         QTest::addColumn<QString>("type");

@@ -24,8 +24,13 @@
 namespace millrace::ui {
 
 namespace {
-constexpr int minTableRows = 4;
+constexpr int minTableRows = 2;
 constexpr int maxTableRows = 8;
+
+int tableHeight(int rows, const QWidget *widget)
+{
+    return scaled(28, widget) * (std::clamp(rows, minTableRows, maxTableRows) + 1);
+}
 } // namespace
 
 DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList &channels,
@@ -82,13 +87,15 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     connect(m_model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex &, int first) {
                 m_table->setCurrentIndex(m_model->index(first, DestinationTableModel::Name));
+                const int missing = tableHeight(m_model->rowCount(), this) - m_table->height();
+                if (missing > 0 && isVisible())
+                    m_rows->setSizes({m_table->height() + missing, m_pane->height() - missing});
             });
     connect(&document, &ChannelDocument::changed, this, &DestinationsView::update);
     if (m_model->rowCount() > 0)
         m_table->setCurrentIndex(m_model->index(0, DestinationTableModel::Name));
     update();
-    const int rows = std::clamp(m_model->rowCount(), minTableRows, maxTableRows);
-    m_rows->setSizes({scaled(28, this) * (rows + 1), scaled(520, this)});
+    m_rows->setSizes({tableHeight(m_model->rowCount(), this), scaled(520, this)});
 }
 
 std::vector<DestinationCommand> destinationCommands()
