@@ -262,6 +262,7 @@ QBoxLayout *StartPage::makeFacts()
     facts->addWidget(m_messages = new QLabel(parent), 2, 1);
     facts->addWidget(secondary(tr("Listens on"), parent), 3, 0);
     facts->addWidget(m_ports = new QLabel(parent), 3, 1);
+    m_ports->setWordWrap(true);
     facts->setColumnStretch(1, 1);
     facts->setRowStretch(4, 1);
 
