@@ -493,6 +493,9 @@ private Q_SLOTS:
         row("308", "308 Permanent Redirect", "/new", false);
         row("302 to a final slash", "302 Found", "/in/", false);
         row("302 to HTTPS", "302 Found", "https://127.0.0.1/in", false);
+        row("302 to another server", "302 Found", "http://127.0.0.2/login", false);
+        row("300", "300 Multiple Choices", "/new", false);
+        row("304", "304 Not Modified", "/in", false);
         row("302 to the same page", "302 Found", "/in?saved", true);
         row("302 to a result", "302 Found", "/in/42", true);
     }

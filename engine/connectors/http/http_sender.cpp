@@ -302,20 +302,18 @@ Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
     return testUrlConnection(properties.value("host"), *tls, request.stop);
 }
 
-// Returns where `response` says that a request for `url` must be sent instead. 302 is also how
-// forms confirm a request, so it counts only if it names the same path at another address.
-std::optional<QUrl> movedTo(const QByteArray &url, const HttpResponse &response)
+// Returns where `response` says that `request` must be sent instead. 302 is also how forms confirm
+// a request, so it counts only if it names another server or adds a final slash.
+std::optional<QUrl> movedTo(const HttpRequest &request, const HttpResponse &response)
 {
-    if (!QList<int>{301, 302, 307, 308}.contains(response.statusCode))
+    const int status = response.statusCode;
+    if (status < 300 || status > 308 || (status == 304 && request.method == "GET"))
         return std::nullopt;
-    const QUrl from = QUrl::fromEncoded(url);
+    const QUrl from = QUrl::fromEncoded(request.url);
     const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
-    const auto segments = [](const QUrl &each) {
-        return each.path().split(u'/', Qt::SkipEmptyParts);
-    };
-    const bool isSameAddress = from.matches(
-        to, QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment);
-    if (response.statusCode == 302 && (isSameAddress || segments(from) != segments(to)))
+    const bool isSameServer = from.scheme() == to.scheme() && from.host() == to.host()
+        && from.port() == to.port();
+    if (status == 303 || (status == 302 && isSameServer && to.path() != from.path() + u'/'))
         return std::nullopt;
     return to;
 }
@@ -422,9 +420,10 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
             removeHeader(answer->headers, name);
     }
     Response response = responseOf(*answer, message);
-    if (const std::optional<QUrl> target = movedTo(request->url, *answer)) {
+    if (const std::optional<QUrl> target = movedTo(*request, *answer)) {
         response.status = MessageStatus::Queued;
-        response.statusMessage = u"The server redirects the request to %1. Change the URL."_s.arg(
+        response.statusMessage = u"The server redirects the request with status %1 to %2."_s.arg(
+            QString::number(answer->statusCode),
             target->toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
         response.error = u"HTTP Sender error\nERROR MESSAGE: "_s + response.statusMessage;
     }
