@@ -126,7 +126,7 @@ def listener_accepts_only_what_it_stores(box):
     one = call("<arg0>é</arg0>")
     good, included = envelope(one), mtom(envelope(call(f"<arg0>{INCLUDE}</arg0>")))
     bodies = ["", one * 2, call("x"), call("<arg0><a/></arg0>"), call("<m:arg0>x</m:arg0>"), call("<arg0/>" * 2),
-              "<a>" * 100000 + "</a>" * 100000]
+              call('<arg0 href="#1"/>'), "<a>" * 100000 + "</a>" * 100000]
     for request in [*[[envelope(body)] for body in bodies], [""], [good[:-1]], [envelope(one, uri=SOAP12)],
                     ['<!DOCTYPE a [<!ENTITY x SYSTEM "file:///etc/passwd">]>' + good], [good.encode("latin-1")],
                     [good, "text/xml; charset=unknown"], [mtom(good), MULTIPART], [included[:-9], MULTIPART],

@@ -126,6 +126,8 @@ Result<QByteArray, SoapFault> readRequest(SoapVersion version, const MimePart &r
                          u"acceptMessage must contain only arg0, without a namespace"_s);
     if (!argument->children.empty())
         return SoapFault(Kind::Sender, u"arg0 must be text; escape XML or put it into CDATA"_s);
+    if (!argument->attribute("href").isEmpty())
+        return SoapFault(Kind::Sender, u"arg0 must be text, not a reference"_s);
     return argument->text.isNull() ? QByteArray("") : argument->text;
 }
 
