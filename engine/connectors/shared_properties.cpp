@@ -56,6 +56,18 @@ std::optional<QString> notEmpty(const QByteArray &text)
     return u"This must not be empty."_s;
 }
 
+std::vector<SettingProblem> blankSettingWarnings(const PropertyTree &properties,
+                                                 const QByteArrayList &keys)
+{
+    std::vector<SettingProblem> warnings;
+    for (const QByteArray &key : keys) {
+        if (properties.trimmed(key).isEmpty())
+            warnings.push_back(
+                {ProblemSeverity::Warning, key, u"this is empty, so the connector will fail."_s});
+    }
+    return warnings;
+}
+
 Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue,
                           qint64 minimum, qint64 maximum)
 {

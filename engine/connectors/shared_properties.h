@@ -10,6 +10,7 @@
 #include "engine/model/connector_action.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "engine/model/setting_schema.h"
 
 namespace millrace {
 
@@ -49,6 +50,10 @@ std::function<std::optional<QString>(const QByteArray &)> numberBetween(qint64 m
 std::optional<QString> portOrTemplate(const QByteArray &text);
 /// Returns an error message if `text` is blank.
 std::optional<QString> notEmpty(const QByteArray &text);
+/// Returns a warning for each of `keys` that is blank. It is for settings that a connector needs,
+/// but that do not keep OIE from deploying it.
+std::vector<SettingProblem> blankSettingWarnings(const PropertyTree &properties,
+                                                 const QByteArrayList &keys);
 /// Reads an integer, or `defaultValue` if the property is missing or empty. Fails with Invalid,
 /// naming the property and the range.
 Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue,

@@ -42,6 +42,16 @@ def bad_values_name_the_setting(box):
 
 
 @check
+def missing_addresses_are_reported(box):
+    for name, properties, texts in [("HTTP Sender", "HttpDispatcher", ["host: this is empty"]),
+                                    ("SMTP Sender", "SmtpDispatcher", ["smtpHost: this is empty"]),
+                                    ("Web Service Sender", "WebServiceDispatcher", ["wsdlUrl: this is empty"]),
+                                    ("Database Writer", "DatabaseDispatcher", ["url: this is empty", "no driver is selected"])]:
+        code, output = run(box, "import", box.channel(properties, destination=(name, properties, {})))
+        assert code == 0 and all(text in output for text in texts), output
+
+
+@check
 def queued_message_survives_the_removal_of_a_variable(box):
     port = reserve_port()
 

@@ -15,6 +15,8 @@ namespace millrace {
 
 namespace {
 
+constexpr char noDriver[] = "Please Select One";
+
 struct DriverChoice
 {
     const char *className;
@@ -92,6 +94,17 @@ std::vector<ExternalResource> databaseResources(const PropertyTree &properties)
     return {resource};
 }
 
+std::vector<SettingProblem> connectionWarnings(const PropertyTree &properties)
+{
+    if (properties.flag("useScript", false))
+        return {};
+    std::vector<SettingProblem> warnings = blankSettingWarnings(properties, {"url"});
+    if (properties.value("driver").trimmed() == noDriver)
+        warnings.push_back({ProblemSeverity::Warning, "driver",
+                            u"no driver is selected, so OIE cannot run this connector."_s});
+    return warnings;
+}
+
 } // namespace
 
 std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
@@ -101,7 +114,7 @@ std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
         drivers.push_back({driver.className, driver.label});
     return {
         {.key = "driver",
-         .defaultValue = "Please Select One",
+         .defaultValue = noDriver,
          .label = SpecText::tr("Driver"),
          .help = SpecText::tr(
              "The JDBC driver that OIE uses. Millrace selects its own by the URL."),
@@ -142,6 +155,12 @@ void addDatabaseFeatures(ConnectorType &type)
     type.iconName = u"database"_s;
     type.summary = databaseSummary;
     type.externalResources = databaseResources;
+    type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
+        std::vector<SettingProblem> problems = connectionWarnings(properties);
+        if (others)
+            std::ranges::move(others(properties), std::back_inserter(problems));
+        return problems;
+    };
     type.addAction(
         {.id = "insert-url-template",
          .label = SpecText::tr("Insert URL Template"),

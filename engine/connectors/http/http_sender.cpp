@@ -282,13 +282,6 @@ std::vector<PropertySpec> contentSpecs()
 }
 
 // OIE deploys such a destination, which is often one that no message reaches.
-std::vector<SettingProblem> warnOfEmptyUrl(const PropertyTree &properties)
-{
-    if (!properties.trimmed("host").isEmpty())
-        return {};
-    return {{ProblemSeverity::Warning, "host", u"the URL is empty, so every message will fail."_s}};
-}
-
 Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
 {
     const PropertyTree &properties = request.properties;
@@ -337,7 +330,9 @@ ConnectorType HttpSender::descriptor()
     type.payloadKey = "content";
     type.externalResources = externalResources;
     type.createDestination = create;
-    type.overriddenSettings = warnOfEmptyUrl;
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        return blankSettingWarnings(properties, {"host"});
+    };
     type.addAction(testConnectionAction("host"), testHttpConnection);
     addTlsSettings(type, {TlsRole::Client});
     return type;

@@ -343,6 +343,9 @@ ConnectorType SmtpSender::descriptor()
             return charset.error();
         return std::unique_ptr<DestinationConnector>(std::make_unique<SmtpSender>(context));
     };
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        return blankSettingWarnings(properties, {"smtpHost"});
+    };
     type.addAction(testConnectionAction("smtpPort"), testSmtpConnection);
     type.addAction({.id = "send-test-email",
                     .label = SpecText::tr("Send Test Email"),

@@ -345,7 +345,7 @@ ConnectorType WebServiceSender::descriptor()
     type.externalResources = serviceResources;
     type.overriddenSettings = [](const PropertyTree &settings) {
         constexpr char key[] = "destinationConnectorProperties/validateResponse";
-        std::vector<SettingProblem> problems;
+        std::vector<SettingProblem> problems = blankSettingWarnings(settings, {"wsdlUrl"});
         if (settings.flag(key, false))
             problems.push_back({ProblemSeverity::Warning, key,
                                 u"as in OIE, a SOAP response is checked only for a fault."_s});
