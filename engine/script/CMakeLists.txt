@@ -94,15 +94,6 @@ set(runtime_parts
     dicom=host/dicom.js
     rowSet=host/row_set.js
     xmlJson=host/xml_json.js)
-set(MILLRACE_RUNTIME_PARTS "")
-foreach(part ${runtime_parts})
-    string(REGEX MATCH "^(.*)=(.*)$" ignored ${part})
-    set(part_name ${CMAKE_MATCH_1})
-    set(part_file ${CMAKE_MATCH_2})
-    file(READ ${part_file} part_source)
-    string(APPEND MILLRACE_RUNTIME_PARTS "R\"~~~(${part_name}: ${part_source},\n)~~~\"\n")
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${part_file})
-endforeach()
 # The Java classes, loaded by the packages that a script touches.
 set(java_parts
     javaClasses=java/classes.js
@@ -132,17 +123,18 @@ set(java_parts
     javaCommons=java/commons.js
     javaCommonsLang=java/commons_lang.js
     javaSql=java/sql.js)
-set(MILLRACE_LAZY_SOURCES "")
-set(MILLRACE_LAZY_PARTS "")
-foreach(part ${java_parts})
-    string(REGEX MATCH "^(.*)=(.*)$" ignored ${part})
-    set(part_name ${CMAKE_MATCH_1})
-    set(part_file ${CMAKE_MATCH_2})
-    file(READ ${part_file} part_source)
-    string(APPEND MILLRACE_LAZY_SOURCES "inline constexpr char ${part_name}Source[] = R\"~~~(${part_source})~~~\";\n")
-    string(APPEND MILLRACE_LAZY_PARTS "    {\"${part_name}\", ${part_name}Source, sizeof ${part_name}Source - 1},\n")
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${part_file})
-endforeach()
-configure_file(host/runtime_js.h.in
-    "${PROJECT_BINARY_DIR}/generated/engine/script/host/runtime_js.h" @ONLY)
+
+set(embedded "${PROJECT_BINARY_DIR}/generated/engine/script/host/runtime_js.h")
+list(TRANSFORM runtime_parts REPLACE "^.*=" "" OUTPUT_VARIABLE runtime_files)
+list(TRANSFORM java_parts REPLACE "^.*=" "" OUTPUT_VARIABLE java_files)
+add_custom_command(OUTPUT "${embedded}"
+    COMMAND "${CMAKE_COMMAND}" "-Dstartup_parts=${runtime_parts}" "-Dlazy_parts=${java_parts}"
+        "-Doutput=${embedded}" -P embed_scripts.cmake
+    DEPENDS embed_scripts.cmake ${runtime_files} ${java_files}
+    WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+    COMMENT "Embedding the JavaScript runtime"
+    VERBATIM)
+target_sources(millrace_script PRIVATE "${embedded}")
 target_include_directories(millrace_script PRIVATE "${PROJECT_BINARY_DIR}/generated")
+# A change to a script then recompiles only this file.
+set_source_files_properties(host/runtime_code.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
