@@ -13,8 +13,7 @@ namespace millrace::authoring {
 std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
 /// Returns false if other settings keep the setting `key` from having an effect, in a way that
-/// PropertySpec::shownWhenKey cannot express. A switch that the connector would reject applies as
-/// long as it is on, so that it can be turned off.
+/// PropertySpec::shownWhenKey cannot express; see ConnectorType::showWhile().
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties);
 

@@ -134,12 +134,34 @@ bool tlsSettingApplies(const QByteArray &key, const ConnectorType &type,
     return key != "implicitFTPS" || type.propertiesClass.contains(".file.");
 }
 
+// Hides the settings of the role that the connector does not have at the moment.
+void addTlsConditions(ConnectorType &type, const QByteArray &prefix,
+                      const SettingCondition &isServer)
+{
+    type.showWhile({prefix + "clientAuthentication", prefix + "mutualTlsEnabled"}, isServer);
+    type.showWhile({prefix + "hostnameVerificationEnabled", prefix + "verifyHostname"},
+                   std::not_fn(isServer));
+    type.showWhile(
+        {prefix + "trustedCertificates/trustedCertificateAliases",
+         prefix + "trustedCertificates/trustCACerts", prefix + "trustAllCertificates",
+         prefix + "allowExpiredCertificates"},
+        [=](const PropertyTree &properties) {
+            const QString clients = properties.trimmed(QByteArray(prefix + "clientAuthentication"));
+            return !isServer(properties) || clients == u"REQUESTED" || clients == u"REQUIRED";
+        });
+}
+
 } // namespace
 
 void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
 {
+    const auto isServer = [roles, mode = type.mode](const PropertyTree &properties) {
+        return roles.size() == 1 ? roles.contains(TlsRole::Server)
+                                 : properties.flag("serverMode", mode == ConnectorMode::Source);
+    };
     for (const TlsPlugin &plugin : tlsPlugins()) {
         const QByteArray prefix = plugin.path + '/';
+        addTlsConditions(type, prefix, isServer);
         for (PropertySpec spec : plugin.specs) {
             if (!tlsSettingApplies(spec.key, type, roles))
                 spec.kind = PropertyKind::Hidden;
@@ -156,18 +178,30 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         type.optionalElements.push_back({plugin.path, prefix + plugin.specs.front().key, {"true"}});
         type.otherSettings.opaque({plugin.path}); // Checked below, and only if it is enabled.
     }
-    type.overriddenSettings = [others = type.overriddenSettings, roles,
-                               mode = type.mode](const PropertyTree &properties) {
-        const bool isServer = roles.size() == 1
-            ? roles.contains(TlsRole::Server)
-            : properties.flag("serverMode", mode == ConnectorMode::Source);
+    type.overriddenSettings = [others = type.overriddenSettings,
+                               isServer](const PropertyTree &properties) {
+        const TlsRole role = isServer(properties) ? TlsRole::Server : TlsRole::Client;
         std::vector<SettingProblem> problems = others ? others(properties)
                                                       : std::vector<SettingProblem>();
-        if (const auto request = readTlsRequest(properties,
-                                                isServer ? TlsRole::Server : TlsRole::Client))
+        if (const auto request = readTlsRequest(properties, role))
             problems.insert(problems.end(), request->problems.begin(), request->problems.end());
         return problems;
     };
+}
+
+void offerTlsWhile(ConnectorType &type, const SettingCondition &isSupported)
+{
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        const QByteArray key = plugin.path + '/' + plugin.switchKey;
+        type.showWhile({key}, [=](const PropertyTree &properties) {
+            return properties.flag(key, false) || isSupported(properties);
+        });
+    }
+}
+
+QByteArray implicitFtpsKey()
+{
+    return tlsPlugins().front().path + "/implicitFTPS";
 }
 
 bool isTlsEnabled(const PropertyTree &properties)

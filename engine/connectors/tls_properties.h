@@ -16,6 +16,10 @@ namespace millrace {
 /// that can have `roles`. If it has both, its `serverMode` setting selects one. The connector must
 /// then use loadTls().
 void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles);
+/// Shows Use TLS only while `isSupported` holds, or while it is on and must be turned off.
+void offerTlsWhile(ConnectorType &type, const SettingCondition &isSupported);
+/// Returns the key of the setting that wantsImplicitFtps() reads.
+QByteArray implicitFtpsKey();
 
 /// Returns whether the settings require TLS. The connector must then never use plain text.
 bool isTlsEnabled(const PropertyTree &properties);

@@ -29,6 +29,9 @@ struct ActionRequest
 /// requested. Its error is shown to the user and must not contain a password.
 using ActionHandler = std::function<Result<ActionOutcome>(const ActionRequest &)>;
 
+/// Tells from a connector's properties whether a setting has an effect.
+using SettingCondition = std::function<bool(const PropertyTree &)>;
+
 /// A connector's complete descriptor: its description for the UI, plus the functions that the
 /// engine needs to create and validate it. They may be called from any thread.
 struct ConnectorType : ConnectorTypeInfo
@@ -49,6 +52,16 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
+    /// The conditions of showWhile(), by key.
+    std::multimap<QByteArray, SettingCondition> formConditions = {};
+
+    /// Hides the fields `keys` unless `condition` holds, where PropertySpec::shownWhenKey cannot
+    /// express that. It does not change how the connector is validated or run.
+    void showWhile(const QByteArrayList &keys, const SettingCondition &condition)
+    {
+        for (const QByteArray &key : keys)
+            formConditions.emplace(key, condition);
+    }
 
     /// Offers an action in the form and on the command line.
     void addAction(ConnectorActionInfo info, ActionHandler handler)

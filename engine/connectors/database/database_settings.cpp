@@ -178,6 +178,11 @@ void addDatabaseFeatures(ConnectorType &type)
                        generatorOf(StatementKind::Insert, "query"));
     }
     addTlsSettings(type, {TlsRole::Client});
+    offerTlsWhile(type, [](const PropertyTree &settings) {
+        const QByteArray driver = settings.value("url").trimmed().toLower().split(':').value(1);
+        return !settings.flag("useScript", false)
+            && !QByteArrayList{"sqlite", "oracle", "sqlserver", "jtds"}.contains(driver);
+    });
 }
 
 Result<void> checkDatabaseSettings(const PropertyTree &properties)

@@ -139,7 +139,7 @@ ConnectorType DicomListener::descriptor()
         return ineffectiveDicomSettings(properties, ConnectorMode::Source);
     };
     type.createSource = create;
-    addTlsSettings(type, {TlsRole::Server});
+    addDicomTlsSettings(type, TlsRole::Server);
     return type;
 }
 

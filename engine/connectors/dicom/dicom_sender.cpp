@@ -214,7 +214,7 @@ ConnectorType DicomSender::descriptor()
     };
     type.createDestination = createDicomSender;
     type.addAction(testConnectionAction("port"), echoDicomServer);
-    addTlsSettings(type, {TlsRole::Client});
+    addDicomTlsSettings(type, TlsRole::Client);
     return type;
 }
 

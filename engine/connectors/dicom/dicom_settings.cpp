@@ -416,6 +416,17 @@ std::vector<PropertySpec> dicomSpecs(ConnectorMode mode)
                       dicomKeyStoreSpecs()});
 }
 
+void addDicomTlsSettings(ConnectorType &type, TlsRole role)
+{
+    addTlsSettings(type, {role});
+    // Validation warns about an unused key store, so it must be possible to clear it.
+    type.showWhile({"keyPW", "keyStore", "keyStorePW", "trustStore", "trustStorePW"},
+                   [](const PropertyTree &settings) {
+                       return settings.trimmed("tls", u"notls"_s) != u"notls"
+                           || !settings.trimmed("keyStore").isEmpty();
+                   });
+}
+
 std::vector<SettingProblem> ineffectiveDicomSettings(const PropertyTree &properties,
                                                      ConnectorMode mode)
 {

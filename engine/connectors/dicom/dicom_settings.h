@@ -12,6 +12,8 @@ namespace millrace {
 
 /// Returns the properties of the DICOM Listener or Sender.
 std::vector<PropertySpec> dicomSpecs(ConnectorMode mode);
+/// Like addTlsSettings(), and shows the key store settings only while they are in use.
+void addDicomTlsSettings(ConnectorType &type, TlsRole role);
 /// Returns a warning for each setting that has been changed but has no effect in Millrace.
 std::vector<SettingProblem> ineffectiveDicomSettings(const PropertyTree &properties,
                                                      ConnectorMode mode);

@@ -208,6 +208,9 @@ ConnectorType DocumentWriter::descriptor()
     type.addAction({"test-write", SpecText::tr("Test Write"),
                     SpecText::tr("Checks that files can be created in the directory."), "host"},
                    testDocumentFolder);
+    type.showWhile({"encrypt"}, [](const PropertyTree &settings) {
+        return settings.flag("encrypt", false) || formatOf(settings) != DocumentFormat::Rtf;
+    });
     return type;
 }
 

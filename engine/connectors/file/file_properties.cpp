@@ -176,6 +176,43 @@ std::vector<PropertySpec> smbSpecs()
     };
 }
 
+void addFileConditions(ConnectorType &type)
+{
+    const auto uses = [](const PropertyTree &settings, QStringView scheme) {
+        return settings.trimmed("scheme") == scheme;
+    };
+    const auto logsIn = [=](const PropertyTree &settings) {
+        return !uses(settings, u"S3") || !settings.flag("anonymous", true);
+    };
+    offerTlsWhile(type, [=](const PropertyTree &settings) {
+        return uses(settings, u"FTP") || uses(settings, u"S3")
+            || (uses(settings, u"WEBDAV") && settings.flag("secure", true));
+    });
+    type.showWhile({implicitFtpsKey()},
+                   [=](const PropertyTree &settings) { return uses(settings, u"FTP"); });
+    type.showWhile({"password", "schemeProperties/useDefaultCredentialProviderChain",
+                    "schemeProperties/useTemporaryCredentials", "schemeProperties/duration"},
+                   logsIn);
+    type.showWhile({"password"}, [=](const PropertyTree &settings) {
+        return !uses(settings, u"SFTP") || settings.flag("schemeProperties/passwordAuth", true);
+    });
+    type.showWhile({"username"}, [=](const PropertyTree &settings) {
+        const QString name = settings.trimmed("username");
+        // Validation warns about any other unused name.
+        return logsIn(settings) || (!name.isEmpty() && name != u"anonymous");
+    });
+    type.showWhile({"errorMoveToDirectory", "errorMoveToFileName"},
+                   [](const PropertyTree &settings) {
+                       return settings.trimmed("errorReadingAction") == u"MOVE"
+                           || settings.trimmed("errorResponseAction") == u"MOVE";
+                   });
+    type.showWhile({"maxIdleTime"}, [](const PropertyTree &settings) {
+        return settings.flag("keepConnectionOpen", true);
+    });
+    type.showWhile({"charsetEncoding"},
+                   [](const PropertyTree &settings) { return !settings.flag("binary", false); });
+}
+
 } // namespace
 
 std::vector<QByteArray> remoteSchemes()
@@ -280,6 +317,7 @@ void addRemoteSchemes(ConnectorType &type)
                        return testFileConnection(request, mode);
                    });
     addTlsSettings(type, {TlsRole::Client});
+    addFileConditions(type);
 }
 
 Result<void> checkScheme(const PropertyTree &properties)

@@ -335,6 +335,10 @@ ConnectorType HttpSender::descriptor()
     };
     type.addAction(testConnectionAction("host"), testHttpConnection);
     addTlsSettings(type, {TlsRole::Client});
+    type.showWhile({"dataTypeBinary"}, [](const PropertyTree &settings) {
+        const QString method = settings.trimmed("method").toLower();
+        return method != u"get" && method != u"delete";
+    });
     return type;
 }
 

@@ -119,6 +119,14 @@ ConnectorType TcpListener::descriptor()
         return testTcpConnection(request, "listenerConnectorProperties/host");
     });
     addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
+    type.showWhile({"listenerConnectorProperties/host", "listenerConnectorProperties/port"},
+                   [](const PropertyTree &settings) {
+                       return settings.flag("serverMode", true)
+                           || settings.flag("overrideLocalBinding", false);
+                   });
+    type.showWhile({"charsetEncoding"}, [](const PropertyTree &settings) {
+        return !settings.flag("dataTypeBinary", false);
+    });
     return type;
 }
 

@@ -136,6 +136,16 @@ ConnectorType TcpSender::descriptor()
         return testTcpConnection(request, "localAddress");
     });
     addTlsSettings(type, {TlsRole::Client, TlsRole::Server});
+    type.showWhile({"localAddress", "localPort"}, [](const PropertyTree &settings) {
+        return settings.flag("serverMode", false) || settings.flag("overrideLocalBinding", false);
+    });
+    const auto readsResponse = [](const PropertyTree &settings) {
+        return !settings.flag("ignoreResponse", false);
+    };
+    type.showWhile({"destinationConnectorProperties/validateResponse"}, readsResponse);
+    type.showWhile({"charsetEncoding"}, [=](const PropertyTree &settings) {
+        return !settings.flag("dataTypeBinary", false) || readsResponse(settings);
+    });
     return type;
 }
 
