@@ -2067,6 +2067,10 @@
         <translation>Enthält meist eine Variable, etwa ${message.messageId}.hl7.</translation>
     </message>
     <message>
+        <source>Uses the XML encoding of the HL7 standard, with groups and named data types.</source>
+        <translation>Verwendet die XML-Kodierung des HL7-Standards mit Gruppen und benannten Datentypen.</translation>
+    </message>
+    <message>
         <source>Validate in strict parser</source>
         <translation>Im strengen Parser validieren</translation>
     </message>

@@ -1,4 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+set(strict_hl7_sources
+    hl7v2_strict/group_tracker.cpp
+    hl7v2_strict/strict_reader.cpp
+    hl7v2_strict/strict_value.cpp
+    hl7v2_strict/strict_writer.cpp
+    hl7v2_strict/structures.cpp
+)
+
 millrace_add_module(millrace_datatype
     DEPENDS
         millrace_base
@@ -37,6 +45,7 @@ millrace_add_module(millrace_datatype
         hl7v2/hl7v2_outline.cpp
         hl7v2/hl7v2_properties.cpp
         hl7v2/response_validator.cpp
+        ${strict_hl7_sources}
         hl7v3/hl7v3_data_type.cpp
         json/json_data_type.cpp
         ncpdp/ncpdp_data_type.cpp
@@ -51,3 +60,14 @@ millrace_add_module(millrace_datatype
         xml/xml_outline.cpp
         xml_text_writer.cpp
 )
+
+# The strict HL7 parser is a translation unit of its own, and its table is compiled in.
+get_target_property(sources millrace_datatype SOURCES)
+set_target_properties(millrace_datatype PROPERTIES UNITY_BUILD_MODE GROUP)
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP formats)
+set_source_files_properties(${strict_hl7_sources} PROPERTIES UNITY_GROUP strict_hl7)
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS hl7v2_strict/structures.txt)
+file(READ hl7v2_strict/structures.txt hl7_structures)
+configure_file(hl7v2_strict/structures_text.h.in generated/structures_text.h @ONLY)
+target_include_directories(millrace_datatype PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")

@@ -79,8 +79,8 @@ class TestDataTypes : public QObject
 private Q_SLOTS:
     void registry();
     void specsHaveTheReferencesDefaults();
-    void refusesStrictParser_data();
-    void refusesStrictParser();
+    void refusesInvalidProperty_data();
+    void refusesInvalidProperty();
     void unescapesDelimiters_data();
     void unescapesDelimiters();
     void adjustsWithoutSerializing_data();
@@ -147,17 +147,14 @@ void TestDataTypes::specsHaveTheReferencesDefaults()
     }
 }
 
-void TestDataTypes::refusesStrictParser_data()
+void TestDataTypes::refusesInvalidProperty_data()
 {
     QTest::addColumn<QString>("key");
     QTest::addColumn<QByteArray>("value");
-    QTest::newRow("in") << u"serializationProperties/useStrictParser"_s << QByteArray("true");
-    QTest::newRow("out") << u"deserializationProperties/useStrictParser"_s
-                         << QByteArray("\n true\n");
     QTest::newRow("date") << u"responseGenerationProperties/dateFormat"_s << QByteArray("yyyy-bb");
 }
 
-void TestDataTypes::refusesStrictParser()
+void TestDataTypes::refusesInvalidProperty()
 {
     QFETCH(const QString, key);
     QFETCH(const QByteArray, value);

@@ -12,12 +12,18 @@ void millrace::fuzz::run(const QByteArray &input)
                                          {{"serializationProperties/segmentDelimiter", "\\r!§"},
                                           {"serializationProperties/handleRepetitions", "false"},
                                           {"serializationProperties/convertLineBreaks", "false"}});
+    static const auto strict = fuzz::make(
+        "HL7V2",
+        {{"serializationProperties/useStrictParser", "true"},
+         {"deserializationProperties/useStrictParser", "true"},
+         {"deserializationProperties/useStrictValidation", "true"}});
     static const BatchFormat batch = fuzz::splitBy("HL7V2");
     // The length selects what is tried, so that the limits apply to one use of the input.
-    switch (input.size() % 4) {
+    switch (input.size() % 5) {
     case 0: tryAll(*usual, input); break;
     case 1: tryAll(*other, input); break;
     case 2: trySplitting(batch, input); break;
+    case 3: tryAll(*strict, input); break;
     default: hl7XmlFields(input);
     }
 }

@@ -10,7 +10,7 @@ CASES = pathlib.Path(__file__).resolve().parent.parent / "cases"
 MSH = b"MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r"
 LONG = b"Z" * 40_000
 # These fuzzers select their settings by the input's length modulo this number.
-VARIANTS = {"delimited": 7, "hl7": 4, "mllp": 3, "rewriter": 4, "xml": 6}
+VARIANTS = {"delimited": 7, "hl7": 5, "mllp": 3, "rewriter": 4, "xml": 6}
 
 
 def samples(pattern):

@@ -237,11 +237,7 @@ void TestSettingCheck::everyDeclaredSettingIsRead()
         collect(u"engine/datatype"_s, type);
 
     const QStringList expected{// The TCP Sender always checks.
-                               u"checkRemoteHost"_s,
-                               // These apply only to the strict HL7 parser, which is refused.
-                               u"serializationProperties/useStrictValidation"_s,
-                               u"serializationProperties/stripNamespaces"_s,
-                               u"deserializationProperties/useStrictValidation"_s};
+                               u"checkRemoteHost"_s};
     QCOMPARE(unread.join(u' '), expected.join(u' '));
 }
 

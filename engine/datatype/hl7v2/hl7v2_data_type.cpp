@@ -28,6 +28,28 @@ QByteArrayView firstPiece(QByteArrayView text, QByteArrayView delimiter)
     return text;
 }
 
+// The strict parser takes only CR as the end of a segment.
+QByteArray withStandardSegmentEnds(const QByteArray &content, const Er7ReadOptions &options)
+{
+    QByteArray message = options.convertLineBreaks ? convertLineBreaks(content, "\r") : content;
+    if (!options.segmentDelimiter.isEmpty() && options.segmentDelimiter != "\r")
+        message.replace(options.segmentDelimiter, "\r");
+    return message;
+}
+
+// A message that is already XML is parsed only to validate it.
+Result<QByteArray> strictXml(const QByteArray &content, const Er7ReadOptions &options,
+                             Hl7Validation validation)
+{
+    if (!looksLikeXml(content))
+        return er7ToV2Xml(withStandardSegmentEnds(content, options), validation);
+    if (validation == Hl7Validation::On) {
+        if (const Result<QByteArray> er7 = v2XmlToEr7(trimmed(content), validation); !er7)
+            return er7.error();
+    }
+    return trimmed(content).toByteArray();
+}
+
 } // namespace
 
 DataTypeInfo Hl7v2DataType::info()
@@ -49,11 +71,18 @@ DataTypeInfo Hl7v2DataType::info()
 
 Result<QByteArray> Hl7v2DataType::serialize(const QByteArray &content) const
 {
-    return er7ToXml(content, m_properties.reading);
+    if (!m_properties.strictReading)
+        return er7ToXml(content, m_properties.reading);
+    Result<QByteArray> xml = strictXml(content, m_properties.reading, *m_properties.strictReading);
+    if (xml && m_properties.namespaces == Namespaces::Strip)
+        return stripNamespaces(*xml);
+    return xml;
 }
 
 Result<QByteArray> Hl7v2DataType::deserialize(const QByteArray &serialized) const
 {
+    if (m_properties.strictWriting)
+        return v2XmlToEr7(serialized, *m_properties.strictWriting);
     return xmlToEr7(serialized, m_properties.writtenDelimiter);
 }
 
@@ -78,6 +107,11 @@ std::optional<QByteArray> Hl7v2DataType::adjustWithoutSerializing(const QByteArr
 MessageMetaData Hl7v2DataType::metaData(const QByteArray &content) const
 {
     MessageMetaData meta;
+    if (m_properties.strictReading) {
+        const Result<MessageMetaData> checked = checkEr7(
+            withStandardSegmentEnds(content, m_properties.reading), *m_properties.strictReading);
+        return checked ? *checked : meta;
+    }
     const Hl7v2Header header = readHeader(content, m_properties.reading);
     if (!isHeaderSegment(header.id))
         return meta;

@@ -7,11 +7,12 @@
 
 namespace millrace {
 
-/// The HL7 v2.x data type with the non-strict parser. It converts ER7 to XML and back, and
+/// The HL7 v2.x data type. It converts ER7 to XML and back, and
 /// generates and validates acknowledgments.
 ///
-/// Conversions fail with Invalid as described for er7ToXml() and xmlToEr7(), and acknowledge() as
-/// for makeAcknowledgement(). Immutable and thread-safe.
+/// Conversions fail with Invalid as described for er7ToXml() and xmlToEr7(), or with the strict
+/// parser for er7ToV2Xml() and v2XmlToEr7(), and acknowledge() as for makeAcknowledgement().
+/// Immutable and thread-safe.
 class Hl7v2DataType : public DataType
 {
 public:
@@ -22,6 +23,8 @@ public:
 
     QString name() const override { return u"HL7V2"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
+    bool needsSerialization() const override { return m_properties.strictReading.has_value(); }
+    bool needsDeserialization() const override { return m_properties.strictWriting.has_value(); }
     Result<QByteArray> serialize(const QByteArray &content) const override;
     Result<QByteArray> deserialize(const QByteArray &serialized) const override;
     std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,

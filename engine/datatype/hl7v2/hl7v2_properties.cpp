@@ -67,7 +67,8 @@ std::vector<PropertySpec> readingSpecs()
                               "subcomponent separator stays in the text.")),
         flagSpec(
             "serializationProperties/useStrictParser", "false", SpecText::tr("Use strict parser"),
-            SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")),
+            SpecText::tr(
+                "Uses the XML encoding of the HL7 standard, with groups and named data types.")),
         flagSpec("serializationProperties/useStrictValidation", "false",
                  SpecText::tr("Validate in strict parser"),
                  SpecText::tr("Applies only to the strict parser.")),
@@ -91,7 +92,8 @@ std::vector<PropertySpec> writingSpecs()
     return {
         flagSpec(
             "deserializationProperties/useStrictParser", "false", SpecText::tr("Use strict parser"),
-            SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")),
+            SpecText::tr(
+                "Uses the XML encoding of the HL7 standard, with groups and named data types.")),
         flagSpec("deserializationProperties/useStrictValidation", "false",
                  SpecText::tr("Validate in strict parser"),
                  SpecText::tr("Applies only to the strict parser.")),
@@ -200,14 +202,18 @@ std::vector<PropertySpec> validationSpecs()
 
 Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
 {
-    for (const char *key :
-         {"serializationProperties/useStrictParser", "deserializationProperties/useStrictParser"}) {
-        if (tree.flag(key, false))
-            return propertyError(
-                key,
-                u"the strict parser is not supported yet; turn it off to deploy this channel"_s);
-    }
+    const auto strict = [&](const char *parser, const char *validation) {
+        std::optional<Hl7Validation> setting;
+        if (tree.flag(parser, false))
+            setting = tree.flag(validation, false) ? Hl7Validation::On : Hl7Validation::Off;
+        return setting;
+    };
     Hl7v2Properties p;
+    p.strictReading = strict("serializationProperties/useStrictParser",
+                             "serializationProperties/useStrictValidation");
+    p.strictWriting = strict("deserializationProperties/useStrictParser",
+                             "deserializationProperties/useStrictValidation");
+    p.namespaces = namespacesFrom(tree);
     p.reading.handleRepetitions = tree.flag("serializationProperties/handleRepetitions", true);
     p.reading.handleSubcomponents = tree.flag("serializationProperties/handleSubcomponents", true);
     p.reading.convertLineBreaks = tree.flag("serializationProperties/convertLineBreaks", true);

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7.h"
+#include "engine/datatype/hl7v2_strict/strict_parser.h"
+#include "engine/datatype/xml/xml_data_type.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
@@ -44,11 +46,14 @@ struct Hl7v2Properties
 {
     Er7ReadOptions reading; ///< From `<serializationProperties>`.
     QByteArray writtenDelimiter = "\r"; ///< From `<deserializationProperties>`.
+    std::optional<Hl7Validation> strictReading; ///< Set if the strict parser serializes.
+    std::optional<Hl7Validation> strictWriting; ///< Set if the strict parser deserializes.
+    Namespaces namespaces = Namespaces::Keep; ///< Applies only to the strict parser.
     Hl7v2AckProperties acknowledgement;
     Hl7v2ValidationProperties validation;
 
     /// Reads the settings, using defaults for missing elements. Fails with Invalid if the date
-    /// pattern is invalid or the strict parser, which is not supported, is enabled.
+    /// pattern is invalid.
     static Result<Hl7v2Properties> from(const PropertyTree &tree);
     /// Describes the settings for the channel editor.
     static std::vector<PropertySpec> specs();
