@@ -337,6 +337,7 @@ private Q_SLOTS:
         QVERIFY(xmlOf(added).contains(
             "<tag00081155 len=\"4\" tag=\"00081155\" vr=\"UI\">1.2</tag00081155>"));
         QCOMPARE(m_type->deserialize(QByteArray())->size(), 0);
+        QCOMPARE(m_type->deserialize(xml)->indexOf("\r\n"), 76);
         // The XML as scripts hand it on: nothing but the values.
         QCOMPARE(fileOf(QByteArray(xml).replace("\n", "").replace("    ", "")), fileOf(xml));
         // In another syntax, if a script says so.

@@ -5,6 +5,7 @@
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_xml.h"
+#include "engine/text/base64.h"
 
 namespace millrace {
 
@@ -41,7 +42,7 @@ Result<QByteArray> DicomDataType::deserialize(const QByteArray &serialized) cons
     const auto bytes = writeDicom(*file);
     if (!bytes)
         return bytes.error();
-    return bytes->toBase64();
+    return mimeBase64(*bytes);
 }
 
 MessageMetaData DicomDataType::describe(const QByteArray &) const
