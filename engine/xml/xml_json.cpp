@@ -107,6 +107,22 @@ private:
         parent.children.push_back(std::move(child));
     }
 
+    // Lists text and elements in their order, each element as an object with one member.
+    static JsonNode mixedContent(const QByteArrayList &texts, std::vector<JsonNode> children)
+    {
+        Budget::charge(qint64(2 * sizeof(JsonNode) * children.size()));
+        JsonNode list{.kind = Kind::Array, .name = jsonQuoted("$")};
+        for (size_t index = 0; const QByteArray &text : texts) {
+            if (!text.isEmpty())
+                list.children.push_back({.scalar = jsonQuoted(text)});
+            if (index < children.size()) {
+                list.children.push_back({.kind = Kind::Object});
+                list.children.back().children.push_back(std::move(children[index++]));
+            }
+        }
+        return list;
+    }
+
     Error failure(const QString &detail) const
     {
         return m_reader.errorHere(u"The XML cannot be converted to JSON"_s, detail);
@@ -120,23 +136,26 @@ private:
         Budget::charge(qint64(sizeof(JsonNode) * (1 + m_reader.attributes().size())));
         JsonNode element = namedObject("", m_reader.name());
         addAttributes(element);
-        QHash<QByteArray, size_t> indexByName;
-        QByteArray text;
+        std::vector<JsonNode> children;
+        QByteArrayList texts(1); // The text before each child, and after the last.
         for (Token token = m_reader.next(); token != Token::End; token = m_reader.next()) {
             if (token == Token::Text) {
-                text += m_reader.text();
+                texts.back() += m_reader.text();
                 continue;
             }
             Result<JsonNode> child = token == Token::Start ? readElement() : m_reader.error();
             if (!child)
                 return child.error();
-            addChild(element, std::move(*child), indexByName);
+            children.push_back(std::move(*child));
+            texts.emplace_back();
         }
-        if (!indexByName.isEmpty()) {
-            if (!text.trimmed().isEmpty()) {
-                return failure(u"element \"%1\" has both text and child elements"_s.arg(
-                    QString::fromUtf8(m_reader.name())));
-            }
+        const QByteArray text = texts.join();
+        if (!children.empty() && !text.trimmed().isEmpty()) {
+            element.children.push_back(mixedContent(texts, std::move(children)));
+        } else if (!children.empty()) {
+            QHash<QByteArray, size_t> indexByName;
+            for (JsonNode &child : children)
+                addChild(element, std::move(child), indexByName);
         } else if (element.children.empty() && !m_options.alwaysExpandObjects) {
             element.kind = Kind::Scalar;
             element.scalar = text.isEmpty() ? "null" : inferScalar(text);
@@ -168,6 +187,8 @@ public:
 
 private:
     using Kind = JsonNode::Kind;
+
+    static constexpr XmlEscaper textEscaper{"&<>"};
 
     static QByteArray textOf(const QByteArray &scalar)
     {
@@ -231,9 +252,21 @@ private:
             writeElement(name, item, depth);
     }
 
+    // Indentation would change the text.
+    void writeMixedContent(const JsonNode &list, int depth)
+    {
+        const bool prettyPrint = std::exchange(m_options.prettyPrint, false);
+        for (const JsonNode &item : list.children) {
+            if (item.kind != Kind::Object)
+                textEscaper.append(m_xml, valueOf(item));
+            for (const JsonNode &member : item.children)
+                writeChildren(textOf(member.name), member, depth);
+        }
+        m_options.prettyPrint = prettyPrint;
+    }
+
     void writeElement(const QByteArray &name, const JsonNode &node, int depth)
     {
-        static constexpr XmlEscaper textEscaper("&<>");
         if (node.kind == Kind::Array)
             m_problem = u"the array \"%1\" is nested or the root"_s.arg(QString::fromUtf8(name));
         if (m_xml.size() > JsonNode::maxOutputBytes)
@@ -254,7 +287,9 @@ private:
         bool hasChildren = false;
         for (const JsonNode &member : node.children) {
             const QByteArray key = textOf(member.name);
-            if (key == "$") {
+            if (key == "$" && member.kind == Kind::Array) {
+                writeMixedContent(member, depth + 1);
+            } else if (key == "$") {
                 textEscaper.append(m_xml, valueOf(member));
             } else if (!key.startsWith('@')) {
                 hasChildren = true;
@@ -266,7 +301,7 @@ private:
         m_xml += "</" + tag + '>';
     }
 
-    const JsonToXmlOptions m_options;
+    JsonToXmlOptions m_options;
     QByteArray m_xml = "<?xml version=\"1.0\" ?>";
     QString m_problem;
 };

@@ -31,7 +31,8 @@ struct JsonToXmlOptions
 };
 
 /// Converts a document, dropping comments and processing instructions. Fails with
-/// ErrorCode::Invalid, giving the position, for malformed XML, mixed content or excessive size.
+/// ErrorCode::Invalid, giving the position, for malformed XML or excessive size. Mixed content
+/// becomes the array "$" of its text and elements, in order.
 Result<QByteArray> xmlToJson(QByteArrayView xml, const XmlToJsonOptions &options);
 
 /// Converts an object with exactly one member. Fails with ErrorCode::Invalid for malformed JSON,

@@ -531,12 +531,21 @@ void TestDataTypes::stripsNamespaces_data()
     QTest::newRow("default") << QByteArray("<a xmlns=\"urn:x\" b=\"1\"/>")
                              << QByteArray("<a  b=\"1\"/>");
     QTest::newRow("prefix") << QByteArray("<p:a xmlns:p=\"urn:x\"><p:b/></p:a>")
-                            << QByteArray("<p:a ><p:b/></p:a>");
+                            << QByteArray("<p:a xmlns:p=\"urn:x\"><p:b/></p:a>");
+    QTest::newRow("prefixes of an attribute and a type")
+        << QByteArray(R"(<a xmlns="1" xmlns:xsi="2" xmlns:t="3"><v xsi:type="t:PQ"/></a>)")
+        << QByteArray(R"(<a  xmlns:xsi="2" xmlns:t="3"><v xsi:type="t:PQ"/></a>)");
+    for (const QByteArray xml :
+         {R"(<a><b>QQxmlnsQQ</b><c d="1">2</c></a>)", R"(<a>&lt;p xmlns="urn:p"/&gt;</a>)",
+          R"(<a><![CDATA[<p xmlns="urn:p"/>]]><!-- <p xmlns="1"> --></a>)",
+          R"(<a b=' xmlns="1"' xmlnsx="2"/>)"})
+        QTest::newRow(xml.constData()) << xml << xml;
     QTest::newRow("single quotes")
         << QByteArray("<a xmlns='urn:x'/>") << QByteArray("<a xmlns='urn:x'/>");
     QTest::newRow("single, then double")
         << QByteArray("<a xmlns='u' xmlns:b=\"v\"/>") << QByteArray("<a xmlns='u' />");
-    QTest::newRow("in text") << QByteArray("<a>xmlns=\"no\"</a>") << QByteArray("<a></a>");
+    QTest::newRow("in text") << QByteArray("<a>xmlns=\"no\"</a>")
+                             << QByteArray("<a>xmlns=\"no\"</a>");
     QTest::newRow("two") << QByteArray("<a xmlns=\"1\" xmlns:b=\"2\"/>") << QByteArray("<a  />");
     QTest::newRow("not closed") << QByteArray("<a xmlns=\"1/>") << QByteArray("<a xmlns=\"1/>");
     QTest::newRow("nothing") << QByteArray("<a/>") << QByteArray("<a/>");

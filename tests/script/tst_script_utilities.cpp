@@ -60,9 +60,11 @@ private Q_SLOTS:
         row("toJson, namespaces", "return XmlUtil.toJson('<n:r xmlns:n=\"urn:n\" n:a=\"1\"/>');",
             "{\"r\":{\"@xmlnsprefix\":\"n\",\"@xmlns:n\":\"urn:n\",\"@a\":{\"@xmlnsprefix\":\"n\","
             "\"$\":1}}}");
-        row("toJson of mixed content",
-            "try { return XmlUtil.toJson('<a>t<b/></a>'); } catch (e) { return 'threw'; }",
-            "threw");
+        row("toJson of mixed content", "return XmlUtil.toJson('<p>take <b>two</b> daily</p>');",
+            R"({"p":{"$":["take ",{"b":"two"}," daily"]}})");
+        row("mixed content and back",
+            "return JsonUtil.toXml(XmlUtil.toJson('<p a=\"1\"><b>1</b> <i>x</i>, <b>2</b></p>'));",
+            "<?xml version=\"1.0\" ?><p a=\"1\"><b>1</b> <i>x</i>, <b>2</b></p>");
         row("toXml",
             "return JsonUtil.toXml('{\"a\":{\"b\":[1,\"x\",null],\"@id\":\"7\",\"$\":\"t\"}}');",
             "<?xml version=\"1.0\" ?><a id=\"7\"><b>1</b><b>x</b><b></b>t</a>");

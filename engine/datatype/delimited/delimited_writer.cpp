@@ -31,6 +31,7 @@ public:
 private:
     void startElement(QByteArrayView name);
     void endElement();
+    bool needsQuotes() const;
     void writeValue();
     void writeFixedValue();
 
@@ -89,22 +90,34 @@ void DelimitedWriter::endElement()
     }
 }
 
+// Whether the value would be read back differently without quotes.
+bool DelimitedWriter::needsQuotes() const
+{
+    // The end of a value and the start of a long delimiter can form a delimiter too.
+    const auto endsEarlyAt = [this](const QByteArray &delimiter) {
+        return delimiter.size() == 1
+            ? m_value.contains(delimiter)
+            : QByteArray(m_value + delimiter).indexOf(delimiter) < m_value.size();
+    };
+    return m_value.startsWith(m_format.quoteToken) || endsEarlyAt(m_format.columnDelimiter)
+        || endsEarlyAt(m_format.recordDelimiter);
+}
+
 void DelimitedWriter::writeValue()
 {
-    if (!m_value.contains(m_format.columnDelimiter)
-        && !m_value.contains(m_format.recordDelimiter)) {
+    if (!needsQuotes()) {
         m_out.append(m_value);
         return;
     }
     m_out.append(m_format.quoteToken);
     for (QByteArrayView rest = m_value; !rest.isEmpty();) {
         const bool isQuote = rest.startsWith(m_format.quoteToken);
-        const bool isEscape = !isQuote && rest.startsWith(m_format.quoteEscapeToken);
+        const bool isEscape = !isQuote && !m_format.escapesWithDoubleQuote
+            && rest.startsWith(m_format.quoteEscapeToken);
         const qsizetype length = isQuote ? m_format.quoteToken.size()
             : isEscape                   ? m_format.quoteEscapeToken.size()
                                          : 1;
         if (isEscape)
-            // The escape token is doubled even if quotes are escaped by doubling.
             m_out.append(m_format.quoteEscapeToken);
         m_out.append(isQuote ? QByteArrayView(m_escapedQuote) : rest.first(length));
         rest = rest.sliced(length);

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_data_type.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
 #include "engine/datatype/xml/xml_batch.h"
 #include "engine/datatype/xml/xml_outline.h"
+#include "engine/xml/xml_tokenizer.h"
+
+#include <set>
 
 namespace millrace {
 
@@ -44,6 +48,37 @@ std::vector<PropertySpec> xmlSpecs()
             "XPath_Query"),
         shownForSplitType(batchScriptSpec(), "JavaScript"),
     };
+}
+
+template<typename Visit>
+void forEachStartTag(QByteArrayView xml, Visit visit)
+{
+    using Token = XmlTokenizer::Token;
+    XmlTokenizer tokenizer(xml);
+    for (Token token; (token = tokenizer.next()) != Token::EndOfInput;) {
+        Budget::spend(1);
+        if (token == Token::StartTag || token == Token::EmptyTag)
+            visit(tokenizer);
+    }
+}
+
+// The prefixes of names, including the type names in attributes such as xsi:type.
+std::set<std::string_view> usedPrefixes(QByteArrayView xml)
+{
+    std::set<std::string_view> prefixes;
+    const auto add = [&](QByteArrayView name) {
+        if (prefixes.insert(XmlQualifiedName(name).prefix).second)
+            Budget::charge(64);
+    };
+    forEachStartTag(xml, [&](const XmlTokenizer &tag) {
+        add(tag.name());
+        for (const auto &[name, value] : tag.attributes()) {
+            add(name);
+            if (name.endsWith(":type"))
+                add(value);
+        }
+    });
+    return prefixes;
 }
 
 } // namespace
@@ -101,21 +136,21 @@ Namespaces namespacesFrom(const PropertyTree &properties)
 
 QByteArray stripNamespaces(const QByteArray &xml)
 {
+    if (!xml.contains("xmlns"))
+        return xml;
+    const std::set<std::string_view> used = usedPrefixes(xml);
     QByteArray out;
     qsizetype kept = 0; // Input before this offset has been copied to `out` or dropped.
-    for (qsizetype at = xml.indexOf("xmlns"); at >= 0;) {
-        const qsizetype equals = xml.indexOf('=', at);
-        if (equals < 0)
-            break;
-        const bool quoted = equals + 1 < xml.size() && xml[equals + 1] == '"';
-        const qsizetype end = quoted ? xml.indexOf('"', equals + 2) : -1;
-        if (end >= 0) {
-            out += QByteArrayView(xml).sliced(kept, at - kept);
-            kept = end + 1;
+    forEachStartTag(xml, [&](const XmlTokenizer &tag) {
+        for (const auto &[name, value] : tag.attributes()) {
+            const XmlQualifiedName parts(name);
+            if (!parts.isDeclaration() || (parts.hasColon() && used.contains(parts.local))
+                || *value.end() != '"')
+                continue;
+            out += QByteArrayView(xml).sliced(kept, tag.offsetOf(name) - kept);
+            kept = tag.offsetOf(value) + value.size() + 1;
         }
-        // Skip ahead, because a match in between would find the same '='.
-        at = xml.indexOf("xmlns", end >= 0 ? kept : equals + 1);
-    }
+    });
     return kept == 0 ? xml : out + QByteArrayView(xml).sliced(kept).toByteArray();
 }
 

@@ -42,8 +42,8 @@ PropertySpec stripNamespacesSpec();
 /// Reads the Strip Namespaces property, which defaults to Keep.
 Namespaces namespacesFrom(const PropertyTree &properties);
 
-/// Removes every double-quoted namespace declaration. Like OIE's regular expression, it also
-/// matches outside tags and keeps the preceding space.
+/// Removes the namespace declarations, except those of prefixes that are in use. Like OIE, it keeps
+/// single-quoted declarations and the preceding space.
 QByteArray stripNamespaces(const QByteArray &xml);
 
 } // namespace millrace
