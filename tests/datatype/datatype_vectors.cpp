@@ -6,7 +6,8 @@
 //
 // The default files are in tests/datatype/data. A vector describes an XML round trip (type,
 // serialization, deserialization, in, xml, out, error, meta) or an acknowledgment (in, code, text,
-// error, dateFormat, and out with <TS> for timestamps).
+// error, dateFormat, and out with <TS> for timestamps). Where we differ from OIE on purpose,
+// differences.jsonl has the values that replace the recorded ones.
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
@@ -133,6 +134,24 @@ struct Tally
     }
 };
 
+constexpr QLatin1String dataFolder{MILLRACE_TEST_DATA "/datatype/data/"};
+
+QJsonObject withDifferences(QJsonObject vector)
+{
+    QFile file(dataFolder + u"differences.jsonl"_s);
+    if (!file.open(QIODevice::ReadOnly))
+        return vector;
+    for (const QByteArray &line : file.readAll().trimmed().split('\n')) {
+        const QJsonObject difference = QJsonDocument::fromJson(line).object();
+        if (difference.value(u"type") != vector.value(u"type")
+            || difference.value(u"title") != vector.value(u"title"))
+            continue;
+        for (auto it = difference.begin(); it != difference.end(); ++it)
+            vector.insert(it.key(), it.value());
+    }
+    return vector;
+}
+
 void runFile(const DataTypeRegistry &types, const QString &path, Tally &tally)
 {
     QFile file(path);
@@ -153,8 +172,9 @@ void runFile(const DataTypeRegistry &types, const QString &path, Tally &tally)
             tally.count(where, parseError.errorString());
         else
             tally.count(where,
-                        vector.contains(QLatin1String("type")) ? runRoundTrip(types, vector)
-                                                               : runAcknowledgement(vector));
+                        vector.contains(QLatin1String("type"))
+                            ? runRoundTrip(types, withDifferences(vector))
+                            : runAcknowledgement(vector));
     }
 }
 
@@ -166,9 +186,7 @@ int main(int argc, char **argv)
     for (int i = 1; i < argc; ++i)
         files += QString::fromLocal8Bit(argv[i]);
     if (files.isEmpty()) {
-        const QString folder = QStringLiteral(MILLRACE_TEST_DATA "/datatype/data/");
-        files = {folder + QLatin1String("vectors.jsonl"),
-                 folder + QLatin1String("acknowledgements.jsonl")};
+        files = {dataFolder + u"vectors.jsonl"_s, dataFolder + u"acknowledgements.jsonl"_s};
     }
     const DataTypeRegistry types;
     Tally tally;
