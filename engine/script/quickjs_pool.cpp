@@ -316,6 +316,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
         return std::nullopt;
     host.setGlobal("msg", message);
     if (input.outboundTemplate) {
+        startNamespace(realm); // As in OIE, it also applies to the template's elements.
         const JSValue outbound = messageToScript(context, *input.outboundTemplate,
                                                  input.outboundForm);
         if (JS_IsException(outbound))

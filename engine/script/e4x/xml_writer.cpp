@@ -86,7 +86,7 @@ private:
     struct Tag
     {
         XmlSymbolRef prefix;
-        std::vector<XmlNamespace> declarations; // sorted
+        std::vector<XmlNamespace> declarations; // Without those already in scope.
         bool isDeclared = false; // with the element's own namespace at the end
     };
     Tag tagOf(const XmlNode &element);
@@ -204,10 +204,8 @@ Writer::Tag Writer::tagOf(const XmlNode &element)
 {
     const XmlSymbolRef &uri = element.name().uri;
     Tag tag{element.name().prefix, element.declarations(), false};
-    if (uriOf(m_pool.empty()).isEmpty()) // xmlns="" would be redundant.
-        std::erase_if(tag.declarations, [](const XmlNamespace &ns) {
-            return ns.prefix.isEmpty() && ns.uri.isEmpty();
-        });
+    std::erase_if(tag.declarations,
+                  [this](const XmlNamespace &ns) { return isBound(ns.prefix, ns.uri); });
     m_scope.insert(m_scope.end(), tag.declarations.begin(), tag.declarations.end());
     if (!tag.prefix)
         tag.prefix = isBound(m_pool.empty(), uri) ? m_pool.empty() : prefixFor(uri);
@@ -218,6 +216,9 @@ Writer::Tag Writer::tagOf(const XmlNode &element)
         m_scope.push_back({tag.prefix, uri});
         std::erase_if(tag.declarations,
                       [&](const XmlNamespace &ns) { return ns.prefix == tag.prefix; });
+    } else if (m_open.empty()) { // OIE declares the prefix of the outermost element first.
+        std::ranges::stable_partition(
+            tag.declarations, [&](const XmlNamespace &ns) { return ns.prefix == tag.prefix; });
     }
     return tag;
 }

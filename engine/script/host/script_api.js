@@ -65,6 +65,16 @@ function createSegmentAfter(name, segment) {
     parent.insertChildAfter(before, created);
     return parent.child(before.childIndex() + 1);
 }
+// In OIE, these helpers do not see the script's default XML namespace.
+const inNoNamespace = (helper) => (...args) => {
+    __e4x.pushNamespace();
+    try {
+        __e4x.setDefaultNamespace('');
+        return helper(...args);
+    } finally {
+        __e4x.popNamespace();
+    }
+};
 function getArrayOrXmlLength(value) {
     if (value === null || value === undefined)
         return 0;
@@ -210,8 +220,8 @@ const Status = Object.freeze(define(native.Status, {
 const api = {
     logger,
     validate,
-    createSegment,
-    createSegmentAfter,
+    createSegment: inNoNamespace(createSegment),
+    createSegmentAfter: inNoNamespace(createSegmentAfter),
     getArrayOrXmlLength,
     router,
     alerts,
