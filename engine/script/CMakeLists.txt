@@ -21,6 +21,8 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         e4x/parser.cpp
         e4x/qname_object.cpp
         e4x/rewriter.cpp
+        e4x/scopes.cpp
+        e4x/source_map.cpp
         e4x/xml_constructors.cpp
         e4x/xml_list.cpp
         e4x/xml_methods.cpp
@@ -68,6 +70,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         java/zone_natives.cpp
         member_path.cpp
         name_uses.cpp
+        near_miss.cpp
         quickjs_pool.cpp
         script_access.cpp
         script_check.cpp
@@ -86,6 +89,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
 set(runtime_parts
     runtime=host/runtime.js
     javaValues=host/java_values.js
+    rhino=host/rhino.js
     scriptApi=host/script_api.js
     attachments=host/attachments.js
     utilities=host/utilities.js

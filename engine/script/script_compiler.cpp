@@ -111,17 +111,23 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
 {
     // The fragments run together, so an XML value from one can reach any other.
     e4x::XmlValues values = e4x::XmlValues::None;
-    std::vector<ScriptFragment *> fragments;
-    for (Fragments &part : parts) {
-        for (ScriptFragment &fragment : part) {
+    std::vector<e4x::TopLevelNames> names(parts.size());
+    std::vector<std::pair<ScriptFragment *, const e4x::TopLevelNames *>> fragments;
+    for (size_t i = 0; i < parts.size(); ++i) {
+        for (ScriptFragment &fragment : parts[i]) {
             values = std::max(values, e4x::xmlValuesIn(fragment.source));
-            fragments.push_back(&fragment);
+            names[i].add(e4x::topLevelNamesIn(fragment.source));
+            fragments.emplace_back(&fragment, &names[i]);
         }
+        if (i > 0)
+            names[i].inherit(names.front());
     }
 
-    for (ScriptFragment *fragment : fragments) {
-        const e4x::RewrittenScript rewritten = e4x::rewriteScript(fragment->source, values);
+    for (const auto &[fragment, shared] : fragments) {
+        e4x::RewrittenScript rewritten = e4x::rewriteScript(fragment->source, values, shared);
         fragment->source = rewritten.source;
+        if (!rewritten.problem)
+            fragment->map = std::make_shared<const e4x::SourceMap>(std::move(rewritten.map));
         // Compile each fragment alone: an extra closing brace would end the enclosing function.
         ScriptProgram alone;
         alone.addFunction({*fragment});

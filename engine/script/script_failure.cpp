@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/host/host.h"
+#include "engine/script/near_miss.h"
+#include "engine/script/script_reference.h"
 
 #include <QRegularExpression>
 
@@ -19,15 +21,144 @@ QString property(JSContext *context, JSValueConst object, const char *name)
     return text;
 }
 
+const QRegularExpression &programFrame()
+{
+    static const QRegularExpression frame(
+        u"\\(?\\b%1:(\\d+)(?::(\\d+))?\\)?"_s.arg(QLatin1String(programFileName)));
+    return frame;
+}
+
+// Returns the position of the innermost frame that is in the user's code.
+SourcePosition positionInStack(const QString &stack, const ScriptProgram &program)
+{
+    const QRegularExpressionMatch match = programFrame().match(stack);
+    return program.positionOf(match.capturedView(1).toInt(), match.capturedView(2).toInt());
+}
+
+// Keeps the ends of a long expression, on one line.
+QString shortened(const QString &expression)
+{
+    const QString text = expression.simplified();
+    return text.size() <= 80 ? text : text.first(38) + u"..."_s + text.last(39);
+}
+
+// A call of something that is not a function.
+struct FailedCall
+{
+    QString object; // As written in the script. Empty unless the call is object.name().
+    QString name;
+    qsizetype position = 0; // Of the name.
+
+    QString message() const
+    {
+        return object.isEmpty() ? u"%1 is not a function."_s.arg(name)
+                                : u"Cannot find function %1 in object %2."_s.arg(name, object);
+    }
+};
+
+std::optional<FailedCall> failedCall(JSContext *context, JSValueConst error,
+                                     const ScriptProgram &program)
+{
+    const QString message = property(context, error, "message");
+    if (!message.contains(QLatin1String("function")))
+        return std::nullopt;
+    // An error from further in, as in list.map(undefined), is not about the script's call.
+    const QString stack = property(context, error, "stack");
+    const SourcePosition position = positionInStack(stack.section(u'\n', 0, 0), program);
+    if (!position.map || !position.map->calls.contains(position.offset))
+        return std::nullopt;
+    const e4x::SourceMap &map = *position.map;
+    const e4x::SourceMap::Callee callee = map.calls.value(position.offset);
+    const FailedCall call{shortened(map.maskedText(callee.start, callee.objectEnd)),
+                          shortened(map.maskedText(callee.nameStart, callee.end)),
+                          callee.nameStart};
+    if (call.name == property(context, error, "name")) // The script created the error here.
+        return std::nullopt;
+    // The second form is that of XML values, the third that of an error that was caught before.
+    const bool matches = message == QLatin1String("not a function")
+        || message == call.name + QLatin1String(" is not a function") || message == call.message();
+    return matches ? std::optional(call) : std::nullopt;
+}
+
+// Lists the properties, including inherited ones, of an object such as `java.lang.Math`. The list
+// is empty unless `path` leads from a global variable to an object.
+QStringList propertyNames(JSContext *context, const QString &path)
+{
+    js::Owned object(context, JS_GetGlobalObject(context));
+    for (const QString &name : path.split(u'.', Qt::SkipEmptyParts)) {
+        if (JS_IsObject(object))
+            object = js::Owned(context, JS_GetPropertyStr(context, object, name.toUtf8().data()));
+    }
+    QStringList names;
+    constexpr int maxPrototypes = 20; // A proxy can invent any number.
+    for (int depth = 0; depth < maxPrototypes && JS_IsObject(object); ++depth) {
+        JSPropertyEnum *own = nullptr;
+        uint32_t count = 0;
+        if (JS_GetOwnPropertyNames(context, &own, &count, object, JS_GPN_STRING_MASK) < 0)
+            break;
+        for (uint32_t i = 0; i < count; ++i)
+            names << js::atomText(context, js::OwnedAtom(context, own[i].atom));
+        js_free(context, own);
+        object = js::Owned(context, JS_GetPrototype(context, object));
+    }
+    JS_FreeValue(context, JS_GetException(context));
+    return names;
+}
+
+QStringList wordsIn(const e4x::SourceMap &map)
+{
+    static const QRegularExpression separator(u"[^\\w$]+"_s);
+    return map.maskedText(0, map.source.size()).split(separator, Qt::SkipEmptyParts);
+}
+
+QString suggestedVariable(JSContext *context, const QString &name, const e4x::SourceMap &map)
+{
+    return nearMiss(name, propertyNames(context, {}) + wordsIn(map));
+}
+
+QString suggestedFunction(JSContext *context, const FailedCall &call, const e4x::SourceMap &map)
+{
+    if (call.object.isEmpty())
+        return {}; // The variable exists, or there would have been a ReferenceError.
+    QStringList names = propertyNames(context, call.object);
+    const bool isKnown = !names.isEmpty();
+    if (!isKnown) { // A local value is gone by now, so consider the common types.
+        for (const ScriptMember &member : scriptMembers())
+            names << member.name;
+        for (const char *type : {"String", "Array", "Date", "Number"})
+            names += propertyNames(context, QLatin1String(type) + u".prototype"_s);
+    }
+    if (names.contains(call.name))
+        return {};
+    return nearMiss(call.name, isKnown ? names : names + wordsIn(map));
+}
+
+// Shows the position, its line, and a caret below it. Of a long line only the nearby part is shown.
+QString excerpt(const SourcePosition &position)
+{
+    constexpr qsizetype reach = 80; // Characters on each side.
+    const QByteArray &source = position.map->source;
+    const qsizetype start = QByteArrayView(source).first(position.offset).lastIndexOf('\n') + 1;
+    const qsizetype newline = source.indexOf('\n', position.offset);
+    QString before = position.map->maskedText(start, position.offset).right(reach);
+    QString after = position.map->maskedText(position.offset, newline < 0 ? source.size() : newline)
+                        .left(reach);
+    for (QString *text : {&before, &after})
+        text->replace(u'\t', u' ').replace(u'\r', u' ');
+    while (before.startsWith(u' '))
+        before.remove(0, 1);
+    return u"    line %1, column %2:\n        "_s.arg(e4x::lineOf(source, position.offset))
+               .arg(e4x::columnOf(source, position.offset))
+        + (before + after).trimmed() + u'\n' + QString(8 + before.size(), u' ') + u'^';
+}
+
 // Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)".
 QString translatedStack(const QString &stack, const ScriptProgram &program,
                         SourceLocation &innermost)
 {
-    static const QRegularExpression frame(
-        u"\\(?\\b%1:(\\d+)(?::\\d+)?\\)?"_s.arg(QLatin1String(programFileName)));
     QString result;
     qsizetype done = 0;
-    auto matches = frame.globalMatch(stack);
+    auto matches = programFrame().globalMatch(stack);
     while (matches.hasNext()) {
         const QRegularExpressionMatch match = matches.next();
         const SourceLocation location = program.locationOf(match.capturedView(1).toInt());
@@ -43,19 +174,53 @@ QString translatedStack(const QString &stack, const ScriptProgram &program,
     return result;
 }
 
+// Adds the stack, the source line and a suggestion to the failure that `error` describes.
+void describeError(JSContext *context, JSValueConst error, const ScriptProgram &program,
+                   ScriptFailure &failure)
+{
+    static const QRegularExpression undefinedName(u"^ReferenceError: '(.+)' is not defined$"_s);
+    const QString stack = property(context, error, "stack");
+    failure.stack = translatedStack(stack, program, failure.location);
+    SourcePosition position = positionInStack(stack, program);
+    if (!position.map)
+        return;
+    QString suggestion;
+    if (const std::optional<FailedCall> call = failedCall(context, error, program)) {
+        position.offset = call->position;
+        failure.location.line = e4x::lineOf(position.map->source, position.offset);
+        suggestion = suggestedFunction(context, *call, *position.map);
+    } else if (const auto match = undefinedName.match(failure.message); match.hasMatch()) {
+        suggestion = suggestedVariable(context, match.captured(1), *position.map);
+    }
+    if (!suggestion.isEmpty())
+        failure.message += (failure.message.endsWith(u'.') ? u" "_s : u". "_s)
+            + u"Did you mean %1?"_s.arg(suggestion);
+    failure.stack.prepend(excerpt(position) + u'\n');
+}
+
 } // namespace
+
+void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program)
+{
+    if (!JS_IsError(context, error))
+        return;
+    if (const std::optional<FailedCall> call = failedCall(context, error, program))
+        JS_DefinePropertyValueStr(context, error, "message",
+                                  js::newString(context, call->message()),
+                                  JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+}
 
 ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
 {
     ScriptFailure failure;
     const js::Owned exception(context, JS_GetException(context));
+    explainError(context, exception, program);
     if (!js::toQString(context, exception, failure.message)) {
         JS_FreeValue(context, JS_GetException(context));
         failure.message = u"The script threw something that cannot be printed"_s;
     }
     if (JS_IsError(context, exception)) {
-        failure.stack = translatedStack(property(context, exception, "stack"), program,
-                                        failure.location);
+        describeError(context, exception, program, failure);
         if (failure.message == QLatin1String("InternalError: out of memory"))
             failure.kind = ScriptFailure::Kind::OutOfMemory;
         else if (property(context, exception, "name") == QLatin1String("SyntaxError"))
@@ -63,6 +228,8 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
     } else if (const HostRun *run = Host::of(context).run();
                run && run->thrown == ThrownValue(exception)) {
         translatedStack(run->throwStack, program, failure.location);
+        if (const SourcePosition position = positionInStack(run->throwStack, program); position.map)
+            failure.stack = excerpt(position);
     }
     return failure;
 }

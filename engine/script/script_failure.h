@@ -10,8 +10,14 @@ namespace millrace {
 /// The file name under which a ScriptProgram is compiled. It identifies the program's stack frames.
 inline constexpr char programFileName[] = "script";
 
+/// Replaces QuickJS's message "not a function" in `error` by one that names the function and its
+/// object, as Rhino's does. Leaves any other value alone. Call it on the thread that is using the
+/// runtime.
+void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program);
+
 /// Clears the pending exception of `context` and describes it, with program lines mapped back to
-/// the user's scripts. An unprintable exception gets a generic message. Call it on the thread that
+/// the user's scripts. The stack starts with the source line, and a misspelled name gets a
+/// suggestion. An unprintable exception gets a generic message. Call it on the thread that
 /// is using the runtime.
 ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program);
 

@@ -16,7 +16,8 @@ void ScriptProgram::append(const QByteArray &text)
 void ScriptProgram::append(const std::vector<ScriptFragment> &fragments)
 {
     for (const ScriptFragment &fragment : fragments) {
-        m_sections.push_back({m_line, int(fragment.source.count('\n')) + 1, fragment.origin});
+        m_sections.push_back({m_line, int(fragment.source.count('\n')) + 1, m_source.size(),
+                              fragment.origin, fragment.map});
         append(fragment.source);
         append("\n;\n"); // ends a comment and a statement that the script left open
     }
@@ -41,16 +42,31 @@ void ScriptProgram::addFunction(const std::vector<ScriptFragment> &fragments)
     ++m_functionCount;
 }
 
-SourceLocation ScriptProgram::locationOf(int line) const
+const ScriptProgram::Section *ScriptProgram::sectionAt(int line) const
 {
     const auto after = std::find_if(m_sections.begin(), m_sections.end(),
                                     [&](const Section &s) { return s.firstLine > line; });
-    if (after == m_sections.begin())
+    return after == m_sections.begin() ? nullptr : &*std::prev(after);
+}
+
+SourceLocation ScriptProgram::locationOf(int line) const
+{
+    const Section *section = sectionAt(line);
+    if (!section)
         return {};
-    const Section &section = *std::prev(after);
-    SourceLocation location = section.origin;
-    location.line = std::min(line - section.firstLine + 1, section.lineCount);
+    SourceLocation location = section->origin;
+    location.line = std::min(line - section->firstLine + 1, section->lineCount);
     return location;
+}
+
+SourcePosition ScriptProgram::positionOf(int line, int column) const
+{
+    const Section *section = sectionAt(line);
+    if (!section || !section->map || line >= section->firstLine + section->lineCount)
+        return {};
+    const qsizetype offset = e4x::positionOf(QByteArrayView(m_source).sliced(section->start),
+                                             line - section->firstLine + 1, column);
+    return {section->map.get(), section->map->originalPosition(offset)};
 }
 
 } // namespace millrace

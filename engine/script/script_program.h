@@ -2,9 +2,11 @@
 #pragma once
 
 #include "engine/model/source_location.h"
+#include "engine/script/e4x/source_map.h"
 
 #include <QByteArray>
 
+#include <memory>
 #include <vector>
 
 namespace millrace {
@@ -14,6 +16,14 @@ struct ScriptFragment
 {
     SourceLocation origin; ///< Identifies the fragment; its line is 0.
     QByteArray source; ///< UTF-8.
+    std::shared_ptr<const e4x::SourceMap> map = {}; ///< Set once `source` has been rewritten.
+};
+
+/// A position in the text that the user wrote. Valid as long as its program.
+struct SourcePosition
+{
+    const e4x::SourceMap *map = nullptr; ///< Null if the position is unknown.
+    qsizetype offset = 0; ///< In the source of `map`.
 };
 
 /// Joins fragments into one JavaScript program and maps its lines back to them. It does not parse
@@ -34,15 +44,20 @@ public:
     /// Maps a 1-based line of source(). A generated line maps to the last line of the preceding
     /// fragment, or to an unknown location if there is none.
     SourceLocation locationOf(int line) const;
+    /// Maps a 1-based line and column of source().
+    SourcePosition positionOf(int line, int column) const;
 
 private:
     struct Section
     {
         int firstLine = 0;
         int lineCount = 0;
+        qsizetype start = 0; // In m_source.
         SourceLocation origin;
+        std::shared_ptr<const e4x::SourceMap> map;
     };
 
+    const Section *sectionAt(int line) const;
     void append(const QByteArray &text);
     void append(const std::vector<ScriptFragment> &fragments);
 

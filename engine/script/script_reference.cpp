@@ -189,8 +189,11 @@ const std::vector<Group> &groups()
              {"Namespace", "(prefix, uri)", everywhere, "A namespace (E4X)."},
              {"QName", "(namespace, name)", everywhere, "A qualified name (E4X)."},
              {"isXMLName", "(text)", everywhere, "Whether the text may name an element."},
-             {"Iterator", "(object)", everywhere,
-              "The [key, value] pairs of an object, array, list or map."},
+             {"Iterator", "(object, keysOnly)", everywhere,
+              "The [key, value] pairs of an object, array or map, or the items of a Java "
+              "collection."},
+             {"StopIteration", "", everywhere, "What next() of an Iterator throws at the end."},
+             {"uneval", "(value)", everywhere, "The value as source code, like toSource()."},
          }},
         {"Routing and channels",
          {

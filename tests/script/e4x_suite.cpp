@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs Rhino's E4X test suite, available separately from github.com/mozilla/rhino.
 //
-// e4x_suite SUITE_FOLDER [LIST_FILE]
+// e4x_suite [--compact] SUITE_FOLDER [LIST_FILE]
 //
 // SUITE_FOLDER is testsrc/tests/e4x in Rhino's tests folder. LIST_FILE is one of Rhino's *.tests
 // files, whose "e4x/…" lines select the tests; the default is all. Prints each failure and "N
-// passed, N failed".
+// passed, N failed". --compact first removes all optional whitespace from the scripts.
 //
 // Whitespace follows ECMA-357 here; the golden cases cover OIE's settings. A test passes if it
 // prints PASSED, never prints FAILED and does not throw. A test named *-n.js must throw.
@@ -14,6 +14,7 @@
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/host/js.h"
+#include "tests/script/compact_script.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -26,7 +27,7 @@ namespace {
 
 // What the suite expects of a shell besides print, and what rewritten code calls besides __e4x.
 const char shimSource[] = R"js(
-    Object.defineProperty(globalThis, '__rhino', {value: {noteThrow: (value) => value, addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value))}});
+    Object.defineProperty(globalThis, '__rhino', {value: {noteThrow: (value) => value, explain() {}, keys: (object) => (Array.isArray(object) ? object : Object.keys(object)), addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value))}});
     XML.setSettings({ignoreComments: true, ignoreProcessingInstructions: true, ignoreWhitespace: true, prettyPrinting: true, prettyIndent: 2});
     function version() { return 180; }
     function options() { return ''; }
@@ -51,6 +52,8 @@ QByteArray readFile(const QString &path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
+enum class Spacing { Original, Compact };
+
 class TestRun
 {
 public:
@@ -74,9 +77,10 @@ public:
     TestRun &operator=(const TestRun &) = delete;
 
     // Empty, or the error that came out.
-    QString run(const QString &path)
+    QString run(const QString &path, Spacing spacing)
     {
-        const QByteArray source = readFile(path);
+        const QByteArray source = spacing == Spacing::Compact ? compactScript(readFile(path))
+                                                              : readFile(path);
         const e4x::RewrittenScript script = e4x::rewriteScript(source, e4x::XmlValues::Possible);
         e4x::addFunctionSources(m_context, script.functions);
         const QString error = evaluate(script.source, QFile::encodeName(path).constData());
@@ -119,7 +123,7 @@ private:
 };
 
 // Empty where the test passes, else why it does not.
-QString failureOf(const QDir &suite, const QString &file)
+QString failureOf(const QDir &suite, const QString &file, Spacing spacing)
 {
     TestRun run;
     const QString folder = QFileInfo(suite.filePath(file)).path();
@@ -127,10 +131,10 @@ QString failureOf(const QDir &suite, const QString &file)
                                  folder + u"/shell.js"_s}) {
         if (!QFile::exists(shell))
             continue;
-        if (const QString error = run.run(shell); !error.isEmpty())
+        if (const QString error = run.run(shell, spacing); !error.isEmpty())
             return u"%1: %2"_s.arg(shell, error);
     }
-    const QString error = run.run(suite.filePath(file));
+    const QString error = run.run(suite.filePath(file), spacing);
     const bool mustThrow = file.endsWith(QLatin1String("-n.js"));
     if (!error.isEmpty())
         return mustThrow ? QString() : error;
@@ -169,8 +173,14 @@ QStringList testFiles(const QDir &suite, const QString &listFile)
 
 int main(int argc, char **argv)
 {
+    Spacing spacing = Spacing::Original;
+    if (argc > 1 && qstrcmp(argv[1], "--compact") == 0) {
+        spacing = Spacing::Compact;
+        --argc;
+        ++argv;
+    }
     if (argc < 2 || argc > 3) {
-        QTextStream(stderr) << "usage: e4x_suite SUITE_FOLDER [LIST_FILE]\n";
+        QTextStream(stderr) << "usage: e4x_suite [--compact] SUITE_FOLDER [LIST_FILE]\n";
         return 2;
     }
     const QDir suite(QFileInfo(QFile::decodeName(argv[1])).absoluteFilePath());
@@ -178,7 +188,7 @@ int main(int argc, char **argv)
     QTextStream out(stdout);
     int failed = 0;
     for (const QString &file : files) {
-        const QString failure = failureOf(suite, file);
+        const QString failure = failureOf(suite, file, spacing);
         if (failure.isEmpty())
             continue;
         ++failed;

@@ -37,7 +37,7 @@ private Q_SLOTS:
             "__e4x.descendants(__e4x.descendants(a, \"b\"), \"c\")");
         row("descendant attribute", "a..@b", "__e4x.descendants(a, \"@b\")");
         row("descendants, any", "a..*", "__e4x.descendants(a, \"*\")");
-        row("delete descendants", "delete a..b;", " __e4x.deleteDescendants(a, \"b\");");
+        row("delete descendants", "delete a..b;", "__e4x.deleteDescendants( a, \"b\");");
         row("predicate", "a.b.(c == 'x').d",
             "__e4x.filter(a.b, (__scope) => { with (__scope) { return (c == 'x'); } }).d");
         row("predicate with attribute", "a.(@b == 'x')",
@@ -75,18 +75,20 @@ private Q_SLOTS:
         row("for each", "for each (var a in b) c();", "for  (var a of __e4x.values( b)) c();");
         row("for each, own variable", "for each (a in b.c) {}",
             "for  (a of __e4x.values( b.c)) {}");
-        row("Iterator", "for (var [k, v] in Iterator(o)) {}", "for (var [k, v] of Iterator(o)) {}");
+        row("Iterator", "for (var [k, v] in Iterator(o)) {}",
+            "for (var [k, v] of __rhino.keys(( Iterator(o)))) {}");
         row("conditional catch", "try {} catch (e if e == 1) { a } catch (e) { b }",
-            "try {} catch (e ) { if ( e == 1) { a }  else {  { b }}}");
+            "try {} catch (e ) {__rhino.explain(e); if ( e == 1) { a }  else {  { b }}}");
         row("throw", "throw 'x' + y;", "throw __rhino.noteThrow(('x' + y));");
         row("throw of XML", "throw <a/>", "throw __rhino.noteThrow((__e4x.xml([\"<a/>\"],[],[])))");
         row("throw of an error", "throw new TypeError('x')",
             "throw __rhino.noteThrow((new TypeError('x')))");
         row("conditional catch alone", "try {} catch (e if e == 1) { a }",
-            "try {} catch (e ) { if ( e == 1) { a } else throw e;}");
+            "try {} catch (e ) {__rhino.explain(e); if ( e == 1) { a } else throw e;}");
         row("conditional catch, other name",
             "try {} catch (e if c) {} catch (f if d) {} catch (g) {}",
-            "try {} catch (e ) { if ( c) {}  else { let f = e; if ( d) {}  else { let g = e;  "
+            "try {} catch (e ) {__rhino.explain(e); if ( c) {}  else { let f = e; if ( d) {}  else "
+            "{ let g = e;  "
             "{}}}}");
         row("array comprehension", "[x * 2 for (x of a) if (x > 1)]",
             "(()=>{const __list=[]; for (let x of a) if (x > 1)__list.push(x * 2);return "

@@ -1,17 +1,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/edit_list.h"
 
+#include "engine/script/e4x/lexer.h"
+
 #include <algorithm>
 
 namespace millrace::e4x {
+
+namespace {
+
+// Returns whether two adjacent bytes might be read as parts of one token.
+bool mayJoin(char left, char right)
+{
+    constexpr std::string_view separators = " \t\r\n()[]{},;'\"`";
+    return separators.find(left) == separators.npos && separators.find(right) == separators.npos
+        && !(left == '.' && isNameStart(right));
+}
+
+} // namespace
 
 void EditList::replace(qsizetype start, qsizetype end, QByteArray text)
 {
     const auto replaced = m_source.sliced(start, end - start);
     const auto lost = std::count(replaced.begin(), replaced.end(), '\n') - text.count('\n');
-    for (qsizetype i = 0; i < lost; ++i)
-        text += '\n';
+    // After a complete operand, a line break would detach a following ++.
+    const bool endsOperand = text.endsWith(')') || text.endsWith(']');
+    if (lost > 0)
+        text.insert(text.size() - (endsOperand ? 1 : 0), lost, '\n');
     add(start, end, Kind::Replace, std::move(text));
+}
+
+QByteArray EditList::cut(qsizetype start, qsizetype end, size_t first)
+{
+    const QByteArray text = render(start, end, first);
+    drop(start, end, first);
+    add(start, end, Kind::Replace, {});
+    return text;
 }
 
 void EditList::setText(int number, const QByteArray &text)
@@ -38,7 +62,8 @@ void EditList::dropReplacements(qsizetype start, qsizetype end, size_t first)
                   m_edits.end());
 }
 
-QByteArray EditList::render(qsizetype start, qsizetype end, size_t first) const
+QByteArray EditList::render(qsizetype start, qsizetype end, size_t first,
+                            std::vector<SourceMap::Piece> *pieces) const
 {
     std::vector<const Edit *> edits;
     for (size_t i = first; i < m_edits.size(); ++i) {
@@ -54,13 +79,26 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first) const
         return a->kind == Kind::Open ? a->number > b->number : a->number < b->number;
     });
     QByteArray result;
+    const auto append = [&](QByteArrayView text, qsizetype original, bool isCopied) {
+        if (text.isEmpty())
+            return;
+        if (!result.isEmpty() && mayJoin(result.back(), text.front()))
+            result += ' ';
+        if (pieces)
+            pieces->push_back({result.size(), original, isCopied});
+        result.append(text);
+    };
     qsizetype done = start;
-    for (const Edit *edit : edits) {
-        result.append(m_source.sliced(done, edit->start - done));
-        result += edit->text;
-        done = edit->end;
+    for (size_t i = 0; i < edits.size(); ++i) {
+        const Edit &edit = *edits[i];
+        if (edit.kind == Kind::Semicolon && !(i > 0 && edits[i - 1]->end == edit.start)
+            && !(i + 1 < edits.size() && edits[i + 1]->start == edit.next))
+            continue;
+        append(m_source.sliced(done, edit.start - done), done, true);
+        append(edit.text, edit.start, false);
+        done = edit.end;
     }
-    result.append(m_source.sliced(done, end - done));
+    append(m_source.sliced(done, end - done), done, true);
     return result;
 }
 

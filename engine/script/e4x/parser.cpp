@@ -12,25 +12,58 @@ namespace millrace::e4x {
 
 // --- Tokens and statements ---
 
+namespace {
+
+using Binding = Scopes::Binding;
+
+bool isUseStrict(const Token &token)
+{
+    return token.text == "'use strict'" || token.text == "\"use strict\"";
+}
+
+} // namespace
+
 void ScriptParser::parse()
 {
     moveTo(0);
+    if (isUseStrict(m_token))
+        m_scopes.setStrict();
     while (m_token.kind != TokenKind::End)
         statement();
 }
 
 QByteArray ScriptParser::withoutFormatCharacters() const
 {
-    EditList edits(m_source);
-    for (const auto &[start, end] : m_lexer.formatCharacters())
-        edits.replace(start, end, {});
-    return edits.render(0, m_source.size());
+    QByteArray result;
+    qsizetype done = 0;
+    for (const auto &[start, end] : m_lexer.formatCharacters()) {
+        result.append(m_source.sliced(done, start - done));
+        done = end;
+    }
+    return result.append(m_source.sliced(done));
+}
+
+QByteArray ScriptParser::rewritten(SourceMap &map) const
+{
+    map = m_map;
+    map.source = m_source.toByteArray();
+    return m_edits.render(0, m_source.size(), 0, &map.pieces);
+}
+
+void ScriptParser::advance()
+{
+    if (const auto text = m_changes.tokens.constFind(m_token.start);
+        text != m_changes.tokens.constEnd())
+        m_edits.replace(m_token.start, m_token.end, *text);
+    moveTo(m_token.end);
 }
 
 void ScriptParser::moveTo(qsizetype position)
 {
     m_lastEnd = m_token.end;
     m_token = m_lexer.next(position);
+    if (m_observer)
+        m_observer(position, m_token);
 }
 
 bool ScriptParser::take(const char *text)
@@ -54,9 +87,11 @@ void ScriptParser::expect(const char *text)
 
 void ScriptParser::semicolon()
 {
-    if (take(";") || at("}") || m_token.kind == TokenKind::End || m_token.newlineBefore)
+    if (take(";") || at("}") || m_token.kind == TokenKind::End)
         return;
-    unexpected();
+    if (!m_token.newlineBefore)
+        unexpected();
+    m_edits.endStatement(m_lastEnd, m_token.start);
 }
 
 void ScriptParser::unexpected()
@@ -93,8 +128,10 @@ bool ScriptParser::keywordStatement()
     } else if (word.is("var") || word.is("const")
                || (word.is("let")
                    && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
-        advance();
-        variables(In::Allowed, word.is("const") ? Values::Wanted : Values::Optional);
+        variables(In::Allowed,
+                  word.is("var")       ? Binding::Var
+                      : word.is("let") ? Binding::Let
+                                       : Binding::Const);
         semicolon();
     } else if (word.is("if")) {
         ifStatement();
@@ -123,6 +160,8 @@ bool ScriptParser::keywordStatement()
             if (word.is("throw")) {
                 m_edits.open(value.start, "__rhino.noteThrow((");
                 m_edits.close(value.end, "))");
+            } else {
+                noteTailCall(word.start);
             }
         }
         semicolon();
@@ -136,11 +175,14 @@ bool ScriptParser::keywordStatement()
     } else if (word.is("switch")) {
         switchStatement();
     } else if (word.is("function") && !after.is("::")) {
-        functionDefinition(word.start);
+        functionDefinition(word.start, Scopes::Kind::FunctionDeclaration);
     } else if (word.is("async") && after.is("function") && !after.newlineBefore) {
         advance();
-        functionDefinition(word.start);
+        functionDefinition(word.start, Scopes::Kind::FunctionDeclaration);
     } else if (word.is("class")) {
+        const size_t name = m_scopes.mark();
+        m_scopes.use(after);
+        m_scopes.declare(name, Binding::Local);
         classDefinition();
     } else if (word.is("debugger")) {
         advance();
@@ -155,6 +197,13 @@ bool ScriptParser::keywordStatement()
 
 void ScriptParser::block()
 {
+    m_scopes.open(Scopes::Kind::Block, m_token.start);
+    braces();
+    m_scopes.close(m_lastEnd);
+}
+
+void ScriptParser::braces()
+{
     expect("{");
     while (!at("}")) {
         if (m_token.kind == TokenKind::End)
@@ -168,23 +217,36 @@ void ScriptParser::block()
 void ScriptParser::bindingTarget()
 {
     if (at("["))
-        arrayLiteral();
-    else if (at("{"))
-        objectLiteral();
-    else if (atName())
-        advance();
-    else
+        return arrayLiteral();
+    if (at("{"))
+        return objectLiteral();
+    if (!atName())
         unexpected();
+    m_scopes.use(m_token);
+    advance();
 }
 
-void ScriptParser::variables(In in, Values values)
+void ScriptParser::declaredTarget(Binding binding)
 {
+    const size_t names = m_scopes.mark();
+    bindingTarget();
+    m_scopes.declare(names, binding);
+}
+
+void ScriptParser::variables(In in, Binding binding)
+{
+    const Token keyword = m_token;
+    advance();
     do {
+        const size_t names = m_scopes.mark();
         bindingTarget();
+        const size_t initializer = m_scopes.mark();
         if (take("="))
             assignment(in);
-        else if (values == Values::Wanted) // Rhino takes `const x;`
+        else if (keyword.is("const") && in == In::Allowed) // Rhino takes `const x;`
             m_edits.close(m_lastEnd, " = undefined");
+        m_scopes.forget(initializer);
+        m_scopes.declare(names, binding, keyword.start, m_lastEnd);
     } while (take(","));
 }
 
@@ -199,7 +261,9 @@ void ScriptParser::withStatement()
     const bool outer = std::exchange(m_usesScope, false);
     const bool inPredicate = std::exchange(m_inPredicate, false);
     ++m_predicates;
+    m_scopes.open(Scopes::Kind::With, m_token.start);
     statement();
+    m_scopes.close(m_lastEnd);
     --m_predicates;
     m_inPredicate = inPredicate;
     if (m_usesScope) {
@@ -215,9 +279,20 @@ void ScriptParser::ifStatement()
     expect("(");
     expression();
     expect(")");
-    statement();
+    branch();
     if (take("else"))
-        statement();
+        branch();
+}
+
+// Rhino takes `if (a) const b = 1;`; the constant then belongs to the function.
+void ScriptParser::branch()
+{
+    if (!at("const"))
+        return statement();
+    const qsizetype start = m_token.start;
+    m_scopes.open(Scopes::Kind::Unbraced, start);
+    statement();
+    m_scopes.close(m_lastEnd);
 }
 
 void ScriptParser::forStatement()
@@ -231,24 +306,30 @@ void ScriptParser::forStatement()
         take("await");
     }
     expect("(");
-    forHead(each);
+    m_scopes.open(Scopes::Kind::Block, m_token.start);
+    forHead(each, LoopVariable::Assigned);
     expect(")");
     statement();
+    m_scopes.close(m_lastEnd);
 }
 
 // `each` is the optional keyword after `for` that makes the loop iterate over values.
-void ScriptParser::forHead(const Token &each)
+void ScriptParser::forHead(const Token &each, LoopVariable variable)
 {
     const bool isEach = each.kind == TokenKind::Name;
     const Token after = peek();
     if (at("var") || at("const")
         || (at("let") && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
-        advance();
-        variables(In::Forbidden);
+        variables(In::Forbidden, at("var") ? Binding::Var : Binding::Local);
     } else if (!at(";")) {
+        const size_t names = m_scopes.mark();
         const Expression target = expression(In::Forbidden);
-        if (at("in") || at("of"))
+        if (variable == LoopVariable::Declared) {
+            m_scopes.declare(names, Binding::Local);
+        } else if (at("in") || at("of")) {
             m_builtIns.assigned(target.path);
+            m_scopes.assign(names);
+        }
     }
     if (at("in")) {
         const Token inToken = m_token;
@@ -258,8 +339,9 @@ void ScriptParser::forHead(const Token &each)
             m_edits.replace(each.start, each.end, {});
             m_edits.replace(inToken.start, inToken.end, "of __e4x.values(");
             m_edits.close(list.end, ")");
-        } else if (list.isIterator) { // for (pair in Iterator(object))
-            m_edits.replace(inToken.start, inToken.end, "of");
+        } else if (m_changes.usesIterator) {
+            m_edits.replace(inToken.start, inToken.end, "of __rhino.keys((");
+            m_edits.close(list.end, "))");
         }
         return;
     }
@@ -281,8 +363,11 @@ void ScriptParser::tryStatement()
 {
     advance();
     block();
-    if (at("catch"))
+    if (at("catch")) {
+        m_scopes.open(Scopes::Kind::Block, m_token.start);
         catchClauses();
+        m_scopes.close(m_lastEnd);
+    }
     if (take("finally"))
         block();
 }
@@ -296,13 +381,17 @@ void ScriptParser::catchClauses()
         return block();
     expect("(");
     const qsizetype nameStart = m_token.start;
-    bindingTarget();
+    const bool isPattern = !atName();
+    declaredTarget(Binding::Local);
     const QByteArray name = m_source.sliced(nameStart, m_lastEnd - nameStart).toByteArray();
+    const QByteArray explain = isPattern ? QByteArray() : "__rhino.explain(" + name + ");";
     if (!at("if")) {
         expect(")");
+        if (at("{") && !peek().is("}"))
+            m_edits.close(m_token.end, explain);
         return block();
     }
-    m_edits.replace(m_token.start, m_token.end, ") { if (");
+    m_edits.replace(m_token.start, m_token.end, ") {" + explain + " if (");
     QByteArray closing = "}";
     while (true) {
         advance(); // Skip `if`.
@@ -317,7 +406,7 @@ void ScriptParser::catchClauses()
         advance();
         expect("(");
         const QByteArray other = m_token.text.toByteArray();
-        bindingTarget();
+        declaredTarget(Binding::Local);
         const QByteArray prefix = " else { "
             + (other == name ? QByteArray() : "let " + other + " = " + name + "; ");
         closing += "}";
@@ -335,10 +424,12 @@ void ScriptParser::catchClauses()
 
 void ScriptParser::switchStatement()
 {
+    m_scopes.open(Scopes::Kind::Switch, m_token.start);
     advance();
     expect("(");
     expression();
     expect(")");
+    m_scopes.startCases(m_token.start);
     expect("{");
     while (!take("}")) {
         if (at("default") && peek().is(":")) {
@@ -353,17 +444,29 @@ void ScriptParser::switchStatement()
             statement();
         }
     }
+    m_scopes.close(m_lastEnd);
 }
 
-void ScriptParser::functionDefinition(qsizetype start)
+void ScriptParser::functionDefinition(qsizetype start, Scopes::Kind kind)
 {
     const size_t firstEdit = m_edits.count();
     expect("function");
     take("*");
-    if (atName())
-        advance();
+    if (kind == Scopes::Kind::FunctionDeclaration && atName())
+        declaredTarget(Binding::Var);
+    m_scopes.open(kind, start);
+    if (kind == Scopes::Kind::Function && atName())
+        declaredTarget(Binding::Var);
     functionRest();
+    m_scopes.close(m_lastEnd);
     recordFunctionSource(start, firstEdit);
+}
+
+void ScriptParser::method()
+{
+    m_scopes.open(Scopes::Kind::Function, m_token.start);
+    functionRest();
+    m_scopes.close(m_lastEnd);
 }
 
 // Saves the original source of the function that ends here, for its toString().
@@ -373,6 +476,8 @@ void ScriptParser::recordFunctionSource(qsizetype start, size_t firstEdit)
         return;
     const QByteArray original = m_source.sliced(start, m_lastEnd - start).toByteArray();
     const QByteArray changed = m_edits.render(start, m_lastEnd, firstEdit);
+    if (changed == original)
+        return;
     m_functionBytes += original.size() + changed.size();
     m_functions.insert(changed, original);
 }
@@ -383,7 +488,7 @@ void ScriptParser::functionRest()
     expect("(");
     while (!at(")")) {
         take("...");
-        bindingTarget();
+        declaredTarget(Binding::Var);
         if (take("="))
             assignment();
         if (!take(","))
@@ -393,6 +498,7 @@ void ScriptParser::functionRest()
     if (at("{"))
         return functionBody();
     const Expression value = assignment(); // function (x) x * 2
+    noteTailCall(value.start);
     m_edits.open(value.start, "{return ");
     m_edits.close(value.end, "}");
 }
@@ -403,7 +509,9 @@ void ScriptParser::functionBody()
     m_hasDefaultNamespace.push_back(false);
     const int predicates = std::exchange(m_predicates, 0);
     const bool inPredicate = std::exchange(m_inPredicate, false);
-    block();
+    if (isUseStrict(peek()))
+        m_scopes.setStrict();
+    braces();
     m_predicates = predicates;
     m_inPredicate = inPredicate;
     if (m_hasDefaultNamespace.back()) { // The default namespace is local to its function.
@@ -450,7 +558,7 @@ void ScriptParser::classMember()
     if (!propertyName())
         unexpected();
     if (at("("))
-        return functionRest();
+        return method();
     if (take("="))
         assignment();
     semicolon();
@@ -574,9 +682,10 @@ ScriptParser::Expression ScriptParser::assignment(In in)
         return result;
     }
     const size_t firstEdit = m_edits.count();
+    const size_t targets = m_scopes.mark();
     Expression left = conditional(in);
     if (at("=>") && !m_token.newlineBefore) {
-        left = arrowBody(left.start);
+        left = arrowBody(left.start, targets);
         recordFunctionSource(left.start, firstEdit);
         return left;
     }
@@ -586,8 +695,11 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     }
     const Token operatorToken = m_token;
     m_builtIns.assigned(left.path);
+    m_scopes.assign(targets);
     advance();
+    const size_t value = m_scopes.mark();
     const Expression right = assignment(in);
+    m_scopes.forget(value);
     if (operatorToken.is("+=") && mayMeetXml())
         rewriteAddAssign(left, operatorToken, right);
     Expression result;
@@ -597,13 +709,16 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     return result;
 }
 
-ScriptParser::Expression ScriptParser::arrowBody(qsizetype start)
+ScriptParser::Expression ScriptParser::arrowBody(qsizetype start, size_t parameters)
 {
+    m_scopes.open(Scopes::Kind::Function, start);
+    m_scopes.declare(parameters, Binding::Var);
     expect("=>");
     if (at("{"))
         functionBody();
     else
         assignment();
+    m_scopes.close(m_lastEnd);
     Expression result;
     result.start = start;
     result.end = m_lastEnd;
@@ -662,6 +777,7 @@ ScriptParser::Expression ScriptParser::unary()
     result.mayBeXml = false;
     checkStack(m_token.start);
     const Token op = m_token;
+    const size_t targets = m_scopes.mark();
     const bool isUpdate = op.is("++") || op.is("--");
     const bool isWord = op.is("typeof") || op.is("delete") || op.is("void")
         || (op.is("await") && !peek().is("=>") && !peek().is("="));
@@ -671,11 +787,13 @@ ScriptParser::Expression ScriptParser::unary()
         result.end = operand.end;
         if (isUpdate || op.is("delete"))
             m_builtIns.assigned(operand.path);
+        if (isUpdate)
+            m_scopes.assign(targets);
         if (op.is("await"))
             result.mayBeXml = true;
         if (op.is("delete") && operand.form == Form::Descendants) {
-            m_edits.replace(op.start, op.end, {});
-            m_edits.setText(operand.openEdit, "__e4x.deleteDescendants(");
+            m_edits.replace(op.start, op.end, "__e4x.deleteDescendants(");
+            m_edits.setText(operand.openEdit, {});
         }
         if (op.is("typeof") && operand.mayBeXml
             && (mayMeetXml() || m_values == XmlValues::InMaps)) {
@@ -694,6 +812,7 @@ ScriptParser::Expression ScriptParser::unary()
     result = postfix();
     if ((at("++") || at("--")) && !m_token.newlineBefore) {
         m_builtIns.assigned(result.path);
+        m_scopes.assign(targets);
         result.end = m_token.end;
         result.form = Form::Other;
         result.name = {};
@@ -706,7 +825,18 @@ ScriptParser::Expression ScriptParser::unary()
 
 ScriptParser::Expression ScriptParser::postfix()
 {
+    const size_t targets = m_scopes.mark();
     Expression left = at("new") ? newExpression() : primary();
+    const qsizetype primaryEnd = m_lastEnd;
+    suffixes(left);
+    // `a.b = c` does not assign to `a`, but `async (a) =>` declares it.
+    if (m_lastEnd != primaryEnd && !at("=>"))
+        m_scopes.forget(targets);
+    return left;
+}
+
+void ScriptParser::suffixes(Expression &left)
+{
     while (true) {
         if (e4xMember(left)) {
             left.path = {};
@@ -724,7 +854,6 @@ ScriptParser::Expression ScriptParser::postfix()
             computedMember(left);
         } else if (at("(")) {
             const QByteArrayView callee = left.form == Form::Member ? left.memberName : left.name;
-            const bool isIterator = left.form == Form::Name && left.name == "Iterator";
             const bool noXml = returnsNoXml(callee);
             if (!left.path.names.empty() && left.path.names.back() == "prototype")
                 m_builtIns.usedAsValue(left.path);
@@ -732,22 +861,21 @@ ScriptParser::Expression ScriptParser::postfix()
                 && left.end - left.start == left.name.size()
                 && xmlMethodNumber({left.name.data(), size_t(left.name.size())}) >= 0)
                 methodOfScope(left);
-            arguments(argumentsOf(left));
+            call(left);
             left.end = m_lastEnd;
             left.form = Form::Other;
             left.name = {};
             left.path = {};
-            left.isIterator = isIterator;
             left.mayBeXml = !noXml;
             if (at("=>")) // async (a) => …
-                return left;
+                return;
         } else if (at("`")) {
             templateLiteral();
             left.end = m_lastEnd;
             left.form = Form::Other;
             left.path = {};
         } else {
-            return left;
+            return;
         }
     }
 }
@@ -775,7 +903,6 @@ void ScriptParser::member(Expression &left)
     left.isComputed = false;
     left.isReplaced = false;
     left.name = {};
-    left.isIterator = false;
     left.mayBeXml = true;
     left.end = m_token.end;
     advance();
@@ -789,6 +916,7 @@ void ScriptParser::computedMember(Expression &left)
     left.objectEnd = left.end;
     expect("[");
     left.keyStart = m_token.start;
+    m_subscript = m_token.start;
     const Expression key = expression();
     left.keyEnd = key.end;
     left.end = m_token.end;
@@ -800,7 +928,6 @@ void ScriptParser::computedMember(Expression &left)
     left.memberName = {};
     left.name = {};
     left.path = {};
-    left.isIterator = false;
     left.mayBeXml = true;
 }
 
@@ -829,7 +956,7 @@ ScriptParser::Expression ScriptParser::newExpression()
         }
     }
     if (at("("))
-        arguments(argumentsOf(callee));
+        call(callee);
     result.end = m_lastEnd;
     result.mayBeXml = callee.form != Form::Name || callee.name == "XML" || callee.name == "XMLList"
         || !BuiltInUse::isBuiltIn(callee.name);
@@ -845,6 +972,25 @@ ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
     return callee.form == Form::Member && onlyCallsItsArgument(callee.memberName)
         ? Arguments::BuiltIns
         : Arguments::Values;
+}
+
+void ScriptParser::call(const Expression &callee)
+{
+    const qsizetype open = m_token.start;
+    const bool isMethod = callee.form == Form::Member && !callee.memberName.isEmpty();
+    m_map.calls.insert(open,
+                       {callee.start, isMethod ? callee.objectEnd : callee.start,
+                        isMethod ? callee.end - callee.memberName.size() : callee.start,
+                        callee.end});
+    arguments(argumentsOf(callee));
+    m_lastCall = open;
+}
+
+// QuickJS reports the call in `return f()` at the keyword.
+void ScriptParser::noteTailCall(qsizetype returnPosition)
+{
+    if (m_lastCall > returnPosition)
+        m_map.calls.insert(returnPosition, m_map.calls.value(m_lastCall));
 }
 
 // Parses call arguments, starting at the parenthesis. An argument that is source code is rewritten
@@ -893,6 +1039,8 @@ ScriptParser::Expression ScriptParser::primary()
         m_builtIns.sawName(m_token.text.sliced(1, m_token.text.size() - 2));
         if (m_token.text.sliced(1, m_token.text.size() - 2) == "prototype")
             m_builtIns.sawName("__proto__");
+        if (m_token.start != m_subscript)
+            m_map.strings.emplace_back(m_token.start + 1, m_token.end - 1);
         advance();
         break;
     case TokenKind::Punctuator:
@@ -963,7 +1111,9 @@ ScriptParser::Expression ScriptParser::identifier()
         if (at("::"))
             return bareQualified(result);
         if (name.is("async") && atName() && peek().is("=>") && !m_token.newlineBefore)
-            advance(); // async x => …
+            bindingTarget(); // async x => …
+        else
+            m_scopes.use(name);
         result.form = Form::Name;
         result.name = name.text;
         m_builtIns.sawName(name.text);
@@ -1024,10 +1174,7 @@ void ScriptParser::arrayLiteral()
         take("...");
         const Expression item = assignment();
         if (isFirst && at("for")) { // [x * x for (x of list)]
-            const QByteArray text = m_edits.render(item.start, item.end, firstEdit);
-            m_edits.drop(item.start, item.end, firstEdit);
-            m_edits.replace(item.start, item.end, {});
-            return comprehension(open, text);
+            return comprehension(open, m_edits.cut(item.start, item.end, firstEdit));
         }
         isFirst = false;
         if (!take(","))
@@ -1041,6 +1188,7 @@ void ScriptParser::arrayLiteral()
 void ScriptParser::comprehension(const Token &open, const QByteArray &item)
 {
     m_edits.replace(open.start, open.end, "(()=>{const __list=[];");
+    m_scopes.open(Scopes::Kind::Function, open.start);
     while (at("for") || at("if")) {
         if (take("if")) {
             expect("(");
@@ -1057,7 +1205,7 @@ void ScriptParser::comprehension(const Token &open, const QByteArray &item)
         expect("(");
         if (atName() && !at("var") && !at("let") && !at("const"))
             m_edits.open(m_token.start, "let ");
-        forHead(each);
+        forHead(each, LoopVariable::Declared);
         expect(")");
     }
     if (item.isEmpty()) {
@@ -1067,6 +1215,7 @@ void ScriptParser::comprehension(const Token &open, const QByteArray &item)
     }
     const qsizetype end = m_token.start;
     expect("]");
+    m_scopes.close(m_lastEnd);
     m_edits.replace(end, end + 1,
                     (item.isEmpty() ? QByteArray() : "__list.push(" + item + ")")
                         + ";return __list;})()");
@@ -1099,7 +1248,8 @@ void ScriptParser::propertyDefinition()
     take("*");
     if (isModifier("get") || isModifier("set"))
         advance();
-    const QByteArrayView name = m_token.text;
+    const Token key = m_token;
+    const QByteArrayView name = key.text;
     const bool isName = atName();
     if (!propertyName())
         unexpected();
@@ -1108,12 +1258,15 @@ void ScriptParser::propertyDefinition()
             m_builtIns.sawName(name);
         assignment();
     } else if (at("(")) {
-        functionRest();
+        method();
     } else if (isName) { // shorthand; with a default in a pattern
         if (BuiltInUse::isBuiltIn(name))
             m_builtIns.usedAsValue({{name}});
+        m_scopes.use(key, Scopes::Spelling::ShorthandProperty);
+        const size_t value = m_scopes.mark();
         if (take("="))
             assignment();
+        m_scopes.forget(value);
     } else {
         unexpected();
     }
@@ -1123,7 +1276,9 @@ bool ScriptParser::propertyName()
 {
     if (at("[")) {
         advance();
+        const size_t key = m_scopes.mark();
         assignment();
+        m_scopes.forget(key);
         expect("]");
         return true;
     }
@@ -1211,19 +1366,16 @@ public:
 
     qsizetype position() const { return m_position; }
 
-    QByteArray call() const
+    // Replaces everything around the holes, which stay in place.
+    void rewrite(qsizetype start) const
     {
-        QByteArray texts, holes, kinds;
-        for (size_t i = 0; i < m_texts.size(); ++i) {
-            texts += (i > 0 ? "," : "") + quoted(m_texts[i]);
-            holes += QByteArray(m_texts[i].count('\n'), '\n');
-            if (i >= m_holes.size())
-                continue;
-            holes += (i > 0 ? "," : "") + m_holes[i];
-            kinds += (i > 0 ? ",\"" : "\"") + m_kinds[i] + '"';
+        QByteArray text = (m_isList ? "__e4x.list([" : "__e4x.xml([") + m_texts.join(',') + "],[";
+        for (size_t i = 0; i < m_holes.size(); ++i) {
+            m_parser.m_edits.replace(start, m_holes[i].first, text);
+            start = m_holes[i].second;
+            text = i + 1 < m_holes.size() ? "," : "";
         }
-        return (m_isList ? "__e4x.list([" : "__e4x.xml([") + texts + "],[" + holes + "],[" + kinds
-            + "])";
+        m_parser.m_edits.replace(start, m_position, text + "],[" + m_kinds.join(',') + "])");
     }
 
 private:
@@ -1253,7 +1405,7 @@ private:
 
     void endText()
     {
-        m_texts.push_back(m_source.sliced(m_textStart, m_position - m_textStart).toByteArray());
+        m_texts.push_back(quoted(m_source.sliced(m_textStart, m_position - m_textStart)));
     }
 
     // {expression}
@@ -1261,15 +1413,12 @@ private:
     {
         endText();
         const qsizetype start = m_position + 1;
-        const size_t firstEdit = m_parser.m_edits.count();
         m_parser.moveTo(start);
         m_parser.expression();
         if (!m_parser.at("}"))
             m_parser.unexpected();
-        const qsizetype end = m_parser.m_token.start;
-        m_holes.push_back(m_parser.m_edits.render(start, end, firstEdit));
-        m_kinds.emplace_back(kind);
-        m_parser.m_edits.drop(start, end, firstEdit);
+        m_holes.emplace_back(start, m_parser.m_token.start);
+        m_kinds.push_back(quoted(kind));
         m_position = m_parser.m_token.end;
         m_textStart = m_position;
     }
@@ -1364,9 +1513,9 @@ private:
     qsizetype m_position;
     qsizetype m_textStart = 0;
     bool m_isList = false;
-    std::vector<QByteArray> m_texts; // The text around the embedded expressions.
-    std::vector<QByteArray> m_holes;
-    std::vector<QByteArray> m_kinds;
+    QByteArrayList m_texts; // The text around the embedded expressions, as string literals.
+    std::vector<std::pair<qsizetype, qsizetype>> m_holes;
+    QByteArrayList m_kinds;
 };
 
 ScriptParser::Expression ScriptParser::xmlLiteral()
@@ -1376,7 +1525,7 @@ ScriptParser::Expression ScriptParser::xmlLiteral()
     result.start = m_token.start;
     XmlLiteralScanner scanner(*this, m_token.start);
     scanner.scan();
-    m_edits.replace(result.start, scanner.position(), scanner.call());
+    scanner.rewrite(result.start);
     m_token.end = scanner.position();
     advance();
     result.end = m_lastEnd;
@@ -1429,7 +1578,6 @@ bool ScriptParser::e4xMember(Expression &left)
     left.end = m_lastEnd;
     left.mayBeXml = true;
     left.name = {};
-    left.isIterator = false;
     return true;
 }
 

@@ -6,6 +6,9 @@
 #include "engine/script/e4x/edit_list.h"
 #include "engine/script/e4x/lexer.h"
 #include "engine/script/e4x/rewriter.h"
+#include "engine/script/e4x/scopes.h"
+
+#include <functional>
 
 namespace millrace::e4x {
 
@@ -17,15 +20,24 @@ namespace millrace::e4x {
 class ScriptParser
 {
 public:
-    ScriptParser(QByteArrayView source, XmlValues values)
-        : m_lexer(source), m_source(source), m_edits(source), m_values(values)
+    ScriptParser(QByteArrayView source, XmlValues values, ScopeChanges changes = {})
+        : m_lexer(source), m_source(source), m_edits(source), m_values(values),
+          m_changes(std::move(changes))
     {}
 
     /// Parses the source; call it once, before the accessors. Throws ScriptSyntaxError for a syntax
     /// error or excessive nesting.
     void parse();
 
-    QByteArray rewritten() const { return m_edits.render(0, m_source.size()); }
+    /// Returns the rewritten script and stores its relation to the source in `map`.
+    QByteArray rewritten(SourceMap &map) const;
+    /// Makes parse() report each token that it reads, with the position where the white space and
+    /// comments in front of it begin.
+    void setTokenObserver(std::function<void(qsizetype from, const Token &)> observer)
+    {
+        m_observer = std::move(observer);
+    }
+    const Scopes &scopes() const { return m_scopes; }
     /// If this returns true, parse withoutFormatCharacters() instead, so that no edit overlaps such
     /// a character.
     bool hasFormatCharacters() const { return !m_lexer.formatCharacters().empty(); }
@@ -54,7 +66,6 @@ private:
         Form form = Form::Other;
         bool mayBeXml = true;
         bool isTextLiteral = false; ///< A non-empty string literal.
-        bool isIterator = false; ///< A call of Iterator().
         QByteArrayView name; ///< For Form::Name, even in parentheses.
         /// For Form::Member: the end of the object expression. `key` is the name as a call
         /// argument.
@@ -73,7 +84,7 @@ private:
     using Form = Expression::Form;
 
     // Tokens
-    void advance() { moveTo(m_token.end); }
+    void advance();
     void moveTo(qsizetype position);
     Token peek() { return m_lexer.next(m_token.end); }
     bool at(const char *text) const { return m_token.is(text); }
@@ -87,16 +98,20 @@ private:
     void statement();
     bool keywordStatement();
     void block();
-    enum class Values { Optional, Wanted }; ///< Whether each variable needs an initializer.
-    void variables(In in, Values values = Values::Optional);
+    void braces(); ///< Parses a block without opening a scope.
+    void variables(In in, Scopes::Binding binding); ///< Starts at the keyword.
+    void branch();
     void withStatement();
     void ifStatement();
     void forStatement();
-    void forHead(const Token &eachToken);
+    enum class LoopVariable { Assigned, Declared }; ///< The role of a name without `var`.
+    void forHead(const Token &eachToken, LoopVariable variable);
     void tryStatement();
     void catchClauses();
     void switchStatement();
-    void functionDefinition(qsizetype start); ///< `start` includes a leading `async`.
+    /// `start` includes a leading `async`.
+    void functionDefinition(qsizetype start, Scopes::Kind kind = Scopes::Kind::Function);
+    void method();
     void functionRest(); ///< Parses the parameters and the body.
     void functionBody();
     void recordFunctionSource(qsizetype start, size_t firstEdit);
@@ -104,6 +119,7 @@ private:
     void classMember();
     bool defaultNamespace();
     void bindingTarget();
+    void declaredTarget(Scopes::Binding binding);
 
     // Expressions
     Expression expression(In in = In::Allowed);
@@ -112,13 +128,16 @@ private:
     Expression binary(int minimum, In in);
     Expression unary();
     Expression postfix();
+    void suffixes(Expression &left);
     Expression primary();
     Expression newExpression();
     Expression parenthesized();
-    Expression arrowBody(qsizetype start);
+    Expression arrowBody(qsizetype start, size_t parameters);
     /// BuiltIns means that passing a built-in is harmless, as in list.map(String).
     enum class Arguments { Values, BuiltIns, FirstIsScript, LastIsScript };
     void arguments(Arguments kind);
+    void call(const Expression &callee);
+    void noteTailCall(qsizetype returnPosition);
     static Arguments argumentsOf(const Expression &callee);
     void arrayLiteral();
     void comprehension(const Token &open, const QByteArray &item);
@@ -157,6 +176,12 @@ private:
     QByteArrayView m_source;
     EditList m_edits;
     XmlValues m_values;
+    ScopeChanges m_changes; ///< From an earlier pass.
+    Scopes m_scopes;
+    std::function<void(qsizetype, const Token &)> m_observer;
+    SourceMap m_map;
+    qsizetype m_lastCall = -1; ///< The key in m_map.calls of the call that ended last.
+    qsizetype m_subscript = -1; ///< The start of the last key in brackets.
     Token m_token;
     qsizetype m_lastEnd = 0; ///< The end of the previous token.
     BuiltInUse m_builtIns;

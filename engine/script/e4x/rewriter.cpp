@@ -10,21 +10,6 @@ namespace millrace::e4x {
 
 namespace {
 
-int lineOf(QByteArrayView source, qsizetype position)
-{
-    const QByteArrayView before = source.first(std::min(position, source.size()));
-    return 1 + int(std::count(before.begin(), before.end(), '\n'));
-}
-
-int columnOf(QByteArrayView source, qsizetype position)
-{
-    const QByteArrayView before = source.first(std::min(position, source.size()));
-    const QByteArrayView line = before.sliced(before.lastIndexOf('\n') + 1);
-    return 1 + int(std::count_if(line.begin(), line.end(), [](char c) {
-               return (uchar(c) & 0xC0) != 0x80;
-           }));
-}
-
 // Looks for names through which a script without E4X syntax can obtain XML.
 XmlValues namedXml(QByteArrayView source)
 {
@@ -55,29 +40,64 @@ XmlValues xmlValuesIn(const QByteArray &source)
     return rewriteScript(source, XmlValues::None).usesE4x ? XmlValues::Possible : namedXml(source);
 }
 
-RewrittenScript rewriteScript(const QByteArray &source, XmlValues values)
+void TopLevelNames::add(const TopLevelNames &other)
+{
+    for (auto name = other.declarations.begin(); name != other.declarations.end(); ++name)
+        declarations[name.key()] += name.value();
+    constants += other.constants;
+    free += other.free;
+}
+
+void TopLevelNames::inherit(const TopLevelNames &outer)
+{
+    for (const QByteArray &name : outer.constants) {
+        if (!declarations.contains(name))
+            constants.insert(name);
+    }
+}
+
+TopLevelNames topLevelNamesIn(const QByteArray &source)
+{
+    ScriptParser parser(source, XmlValues::None);
+    try {
+        parser.parse();
+    } catch (const ScriptSyntaxError &) {
+        return {};
+    }
+    return parser.scopes().topLevelNames();
+}
+
+RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
+                              const TopLevelNames *shared)
 {
     RewrittenScript result;
     result.source = source;
-    ScriptParser parser(source, values);
+    std::optional<ScriptParser> parser(std::in_place, source, values);
     try {
-        parser.parse();
-        if (parser.hasFormatCharacters()) {
-            RewrittenScript plain = rewriteScript(parser.withoutFormatCharacters(), values);
+        parser->parse();
+        if (parser->hasFormatCharacters()) {
+            RewrittenScript plain = rewriteScript(parser->withoutFormatCharacters(), values,
+                                                  shared);
             if (plain.problem) // Removing a format character joined two tokens.
                 plain.source = source;
             return plain;
         }
-        result.source = parser.rewritten();
-        result.functions = parser.functions();
+        // The meaning of a name depends on declarations that follow it, so this takes a second
+        // pass.
+        const Scopes &scopes = parser->scopes();
+        ScopeChanges changes = scopes.changes(shared ? *shared : scopes.topLevelNames());
+        if (changes.usesIterator || !changes.tokens.isEmpty())
+            parser.emplace(source, values, std::move(changes)).parse();
+        result.source = parser->rewritten(result.map);
+        result.functions = parser->functions();
     } catch (const ScriptSyntaxError &error) {
         result.problem = SyntaxProblem{lineOf(source, error.position),
                                        columnOf(source, error.position), error.message};
         result.mayChangeBuiltIns = true;
     }
-    result.usesE4x = parser.usesE4x();
-    result.usesLegacyRegExp = parser.usesLegacyRegExp();
-    result.mayChangeBuiltIns |= parser.mayChangeBuiltIns();
+    result.usesE4x = parser->usesE4x();
+    result.usesLegacyRegExp = parser->usesLegacyRegExp();
+    result.mayChangeBuiltIns |= parser->mayChangeBuiltIns();
     return result;
 }
 

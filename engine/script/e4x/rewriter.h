@@ -4,12 +4,13 @@
 /// \file
 /// Translates channel scripts from Rhino's JavaScript to code that QuickJS accepts. E4X syntax
 /// becomes calls of `__e4x`. Rhino extensions (for each, conditional catch, format characters)
-/// become standard code, and `throw` records its location. All other text and all line numbers are
-/// preserved. The functions are thread-safe.
+/// and its rules for `let` and `const` become standard code, `throw` records its location, and
+/// `catch` completes the error's message. All other text and all line numbers are preserved. The
+/// functions are thread-safe.
 
-#include <QByteArray>
-#include <QHash>
-#include <QString>
+#include "engine/script/e4x/source_map.h"
+
+#include <QSet>
 
 #include <optional>
 
@@ -26,6 +27,22 @@ struct SyntaxProblem
 /// Maps the text of each rewritten function to its original, for Function.prototype.toString().
 using FunctionSources = QHash<QByteArray, QByteArray>;
 
+/// The names outside the functions of scripts that run as one function, as a transformer's steps
+/// do.
+struct TopLevelNames
+{
+    /// Adds the names of another script of the same function.
+    void add(const TopLevelNames &other);
+    /// Adds the constants of an enclosing function that this one does not hide.
+    void inherit(const TopLevelNames &outer);
+
+    QHash<QByteArray, int> declarations; ///< How often each is declared, including in blocks.
+    QSet<QByteArray> constants; ///< Those outside blocks.
+    QSet<QByteArray> free; ///< Used by a script that does not declare them.
+};
+/// Returns the names of one script, or none if it has a syntax error.
+TopLevelNames topLevelNamesIn(const QByteArray &source);
+
 /// The result of rewriteScript().
 struct RewrittenScript
 {
@@ -37,6 +54,7 @@ struct RewrittenScript
     /// Whether the script might modify a built-in object; see BuiltInUse.
     bool mayChangeBuiltIns = false;
     FunctionSources functions;
+    SourceMap map; ///< Empty if there is a problem.
 };
 
 /// Indicates whether a script can encounter XML or Java values. InMaps rewrites `typeof` and `==`
@@ -47,7 +65,9 @@ enum class XmlValues { None, InMaps, Possible };
 XmlValues xmlValuesIn(const QByteArray &source);
 
 /// Rewrites the UTF-8 `source`, which is a function body and may use `return`. A syntax error is
-/// reported in RewrittenScript::problem.
-RewrittenScript rewriteScript(const QByteArray &source, XmlValues values);
+/// reported in RewrittenScript::problem. If other scripts run in the same function, `shared` has
+/// the names of all of them, including this one.
+RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
+                              const TopLevelNames *shared = nullptr);
 
 } // namespace millrace::e4x

@@ -14,6 +14,7 @@
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/native_guard.h"
+#include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
 #include "engine/xml/xml_escaping.h"
 
@@ -185,6 +186,14 @@ JSValue noteThrow(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     return value;
 }
 
+// explainError(value): see explainError() in script_failure.h.
+JSValue explainCaught(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    if (const HostRun *run = Host::of(context).run(); run && run->program && argc > 0)
+        explainError(context, argv[0], *run->program);
+    return JS_UNDEFINED;
+}
+
 // Returns the metadata ID of the named destination, or -1.
 JSValue destinationId(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -297,6 +306,7 @@ const std::vector<NativeFunction> functions = {
     {"route", route, 3},
     {"alert", alert, 1},
     {"isSharedMap", isSharedMapObject, 1},
+    {"explainError", explainCaught, 1},
     {"scriptPlace", scriptPlace, 1},
 };
 

@@ -75,6 +75,7 @@ const kit = {
     builtIns
 };
 parts.javaValues(kit);
+parts.rhino(kit);
 parts.scriptApi(kit);
 const {
     define,

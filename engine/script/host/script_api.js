@@ -193,21 +193,6 @@ const route = (byId) => (channel, content, sourceMap) => native.route(
 const router = Object.freeze({routeMessage: route(false), routeMessageByChannelId: route(true)});
 const alerts = Object.freeze({sendAlert: (message) => native.alert(String(message))});
 
-// Helpers for the code that the E4X rewriter generates.
-const __rhino = Object.freeze({
-    addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value)),
-    noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))
-});
-// Iterator(object): the pairs that a for…in over it walks.
-const Iterator = (object) => {
-    const list =
-        typeof object === 'object' && object !== null && typeof object.entrySet === 'function'
-        ? Array.from(object.entrySet(), (e) => [e.getKey(), e.getValue()])
-        : Object.entries(object).map(
-              ([key, value]) => [Array.isArray(object) ? Number(key) : key, value]);
-    return list;
-};
-
 const Status = Object.freeze(define(native.Status, {
     valueOf: (name) => {
         if (native.Status.hasOwnProperty(name))
@@ -228,8 +213,6 @@ const api = {
     RawMessage,
     Status,
     Response: native.Response,
-    Iterator,
-    __rhino,
     __steps,
     ResponseFactory: Object.freeze({
         getSentResponse: responseOf(Status.SENT),
