@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/model/live_object.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -86,7 +87,7 @@ Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptM
     for (const ValueMap *map : {&message.connectorMap, &message.channelMap, &message.sourceMap}) {
         const auto found = map->find(name);
         if (found != map->end())
-            return *found;
+            return LiveObject::dataOf(*found);
     }
     return maps.shared(name);
 }

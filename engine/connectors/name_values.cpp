@@ -2,6 +2,7 @@
 #include "engine/connectors/name_values.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/script/script_array.h"
 
@@ -51,7 +52,7 @@ HttpHeaders nameValues(const PropertyTree *table)
 HttpHeaders nameValues(const Value &map)
 {
     HttpHeaders pairs;
-    const ValueObject *members = membersOfMap(map);
+    const ValueObject *members = membersOfMap(LiveObject::dataOf(map));
     if (!members)
         return pairs;
     for (const auto &[name, member] : *members) {

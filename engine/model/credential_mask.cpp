@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/credentials.h"
+#include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 
 #include <QRegularExpression>
@@ -24,6 +25,8 @@ using TextRewriter = std::function<QString(const QString &key, QString text)>;
 // Rewrites each text in `value`. The items of a list share its key.
 Value withTextsRewritten(const QString &key, const Value &value, const TextRewriter &rewrite)
 {
+    if (const LiveObject *object = LiveObject::in(value))
+        return withTextsRewritten(key, object->data(), rewrite);
     if (const MultiMap *map = MultiMap::in(value))
         return MultiMap::fromEntries(map->kind(), withTextsRewritten(key, map->entries(), rewrite));
     if (const ValueList *list = value.list()) {

@@ -2,6 +2,7 @@
 #include "engine/model/value.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/text/json_text.h"
@@ -80,6 +81,8 @@ void appendObjectOfOne(QByteArray &out, QLatin1String tag, const AppendContent &
 
 void appendTagged(QByteArray &out, const Value &value)
 {
+    if (const LiveObject *object = LiveObject::in(value))
+        return appendTagged(out, object->data());
     if (const MultiMap *map = MultiMap::in(value)) {
         appendObjectOfOne(out, map->kind() == MultiMap::Kind::Headers ? tagHeaders : tagParameters,
                           [&] { appendTagged(out, map->entries()); });
@@ -335,6 +338,8 @@ Result<ValueMap> mapFromStored(const QByteArray &stored)
 
 QJsonValue valueToPlainJson(const Value &value)
 {
+    if (const LiveObject *object = LiveObject::in(value))
+        return valueToPlainJson(object->data());
     if (const MultiMap *map = MultiMap::in(value))
         return valueToPlainJson(map->entries());
     if (const Response *response = value.response())

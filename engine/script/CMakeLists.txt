@@ -81,6 +81,12 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         script_program.cpp
         script_realm.cpp
         script_reference.cpp
+        shared_map.cpp
+        sharing/map_values.cpp
+        sharing/object_exchange.cpp
+        sharing/realm_gate.cpp
+        sharing/realm_visit.cpp
+        sharing/run_control.cpp
         step_generator.cpp
         text_reader.cpp
 )
@@ -100,6 +106,7 @@ set(runtime_parts
     xmlJson=host/xml_json.js)
 # The Java classes, loaded by the packages that a script touches.
 set(java_parts
+    sharing=sharing/sharing.js
     javaClasses=java/classes.js
     javaLang=java/lang.js
     javaFormat=java/format.js

@@ -23,37 +23,72 @@ std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName,
     return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates));
 }
 
-QuickJsPool::Lease::Lease(QuickJsPool &pool) : m_pool(pool), m_realm(pool.acquireRealm())
+QuickJsPool::~QuickJsPool()
 {
-    if (m_realm)
-        m_realm->enter();
+    const RunControl control(nullptr, {});
+    for (const std::shared_ptr<ScriptRealm> &realm : m_idle) {
+        const bool isEntered = realm->tryEnter();
+        realm->retire();
+        if (isEntered)
+            realm->leave();
+    }
+}
+
+QuickJsPool::Lease::Lease(QuickJsPool &pool)
+    : m_pool(pool), m_control(&pool.m_stop, pool.m_limits.timeout), m_realm(pool.acquireRealm())
+{
+    m_control.restart(); // Creating a realm does not count against the script.
 }
 
 QuickJsPool::Lease::~Lease()
 {
+    if (!m_realm)
+        return;
     // A realm that an exception left in the middle of a run cannot be reused.
-    if (m_realm && !m_realm->host().run())
-        m_pool.releaseRealm(std::move(m_realm));
+    if (m_realm->host().run()) {
+        m_realm->host().abandon();
+        m_realm->invalidate();
+    }
+    const bool isReusable = !m_realm->isInvalidated();
+    if (!isReusable)
+        m_realm->retire();
+    m_realm->leave();
+    if (isReusable)
+        m_pool.addIdleRealm(std::move(m_realm));
 }
 
-std::unique_ptr<ScriptRealm> QuickJsPool::acquireRealm()
+std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        if (!m_idle.empty()) {
-            // Most likely to be in the CPU cache.
-            std::unique_ptr<ScriptRealm> realm = std::move(m_idle.back());
-            m_idle.pop_back();
-            return realm;
+    // A realm is busy while another run uses one of its objects, which may take long.
+    std::vector<std::shared_ptr<ScriptRealm>> busy;
+    std::shared_ptr<ScriptRealm> realm;
+    while ((realm = takeIdleRealm())) {
+        if (!realm->tryEnter()) {
+            busy.push_back(std::move(realm));
+        } else if (realm->isCrowded()) {
+            realm->retire();
+            realm->leave();
+        } else {
+            break;
         }
     }
-    return ScriptRealm::create(m_limits, m_stop, m_runtimeCode);
+    for (std::shared_ptr<ScriptRealm> &other : busy)
+        addIdleRealm(std::move(other));
+    return realm ? realm : ScriptRealm::create(m_limits, m_runtimeCode);
 }
 
-void QuickJsPool::releaseRealm(std::unique_ptr<ScriptRealm> realm)
+std::shared_ptr<ScriptRealm> QuickJsPool::takeIdleRealm()
 {
-    if (realm->isInvalidated())
-        return;
+    const std::lock_guard lock(m_mutex);
+    if (m_idle.empty())
+        return nullptr;
+    std::shared_ptr<ScriptRealm> realm = std::move(m_idle.back()); // Likely in the CPU cache.
+    m_idle.pop_back();
+    return realm;
+}
+
+void QuickJsPool::addIdleRealm(std::shared_ptr<ScriptRealm> realm)
+{
     const std::lock_guard lock(m_mutex);
     m_idle.push_back(std::move(realm));
 }
@@ -250,8 +285,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     Budget budget({qint64(m_limits.memoryBytes),
                    isTimed ? m_limits.message.processorTime : std::chrono::milliseconds(0),
                    "Script memory limit (scriptMegabytes)"},
-                  current && current->raw ? current->raw->data.size() : 0,
-                  [&realm] { return realm->shouldStop(); });
+                  current && current->raw ? current->raw->data.size() : 0, RunControl::shouldStop);
     if (current && current->response)
         Budget::addInput(current->response->message.size());
     HostRun run;
@@ -260,6 +294,8 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     run.loggerName = loggerName;
     run.program = script ? &script->program : &noProgram;
     realm->host().begin(run);
+    if (script && (script->mayChangeBuiltIns || script->usesLegacyRegExp))
+        realm->invalidate();
 
     if (script)
         e4x::addFunctionSources(realm->context(), script->functions);
@@ -295,12 +331,12 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     }
     const bool isClean = realm->host().end();
     // The interruption may have arrived while the maps were being written.
-    if (outcome.value && (realm->wasInterrupted() || budget.error())) {
+    if (outcome.value && (RunControl::current()->interruption() || budget.error())) {
         outcome.value.reset();
         JS_ThrowInternalError(realm->context(), "interrupted");
         outcome.failure = realm->takeFailure(noProgram);
     }
-    if (!isClean || (script && (script->mayChangeBuiltIns || script->usesLegacyRegExp)))
+    if (!isClean)
         realm->invalidate();
     return outcome;
 }

@@ -23,6 +23,7 @@ public:
                 std::vector<CodeTemplate> templates)
         : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates))
     {}
+    ~QuickJsPool() override;
 
     Result<ScriptId, CompileError> compileFilterTransformer(
         const FilterTransformerSource &source) override;
@@ -51,7 +52,7 @@ public:
     void reset() override { m_stop = false; }
 
 private:
-    /// Exclusive use of a realm, which returns to the pool on destruction.
+    /// A run and its realm, which returns to the pool on destruction.
     class Lease
     {
     public:
@@ -67,7 +68,8 @@ private:
 
     private:
         QuickJsPool &m_pool;
-        std::unique_ptr<ScriptRealm> m_realm;
+        RunControl m_control;
+        std::shared_ptr<ScriptRealm> m_realm;
     };
 
     template<typename T, typename Body>
@@ -76,8 +78,9 @@ private:
 
     template<typename... Source>
     Result<ScriptId, CompileError> compile(const QString &name, const Source &...source);
-    std::unique_ptr<ScriptRealm> acquireRealm();
-    void releaseRealm(std::unique_ptr<ScriptRealm> realm);
+    std::shared_ptr<ScriptRealm> acquireRealm();
+    std::shared_ptr<ScriptRealm> takeIdleRealm();
+    void addIdleRealm(std::shared_ptr<ScriptRealm> realm);
     const CompiledScript *find(ScriptId id) const;
 
     std::optional<FilterTransformerOutput> filterAndTransform(ScriptRealm &realm,
@@ -90,10 +93,10 @@ private:
     const std::vector<CodeTemplate> m_templates;
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
-    std::vector<std::unique_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
+    std::vector<std::shared_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
     /// Guarded by m_mutex. Entries are immutable.
     std::deque<CompiledScript> m_scripts;
-    RuntimeCode m_runtimeCode;
+    const std::shared_ptr<RuntimeCode> m_runtimeCode = std::make_shared<RuntimeCode>();
 };
 
 } // namespace millrace

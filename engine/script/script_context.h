@@ -6,73 +6,18 @@
 #include "engine/model/message.h"
 #include "engine/model/value.h"
 #include "engine/script/script_services.h"
+#include "engine/script/shared_map.h"
 
 #include <QHash>
 #include <QString>
 
 #include <algorithm>
 #include <functional>
-#include <limits>
 #include <memory>
 #include <mutex>
 #include <vector>
 
 namespace millrace {
-
-/// A thread-safe variable map, used for the global map and the global channel maps. get() returns a
-/// null Value for a missing key; remove() returns the previous value.
-class SharedMap
-{
-public:
-    Value get(const QString &key) const
-    {
-        const std::lock_guard lock(m_mutex);
-        return m_values.value(key);
-    }
-    bool contains(const QString &key) const
-    {
-        const std::lock_guard lock(m_mutex);
-        return m_values.contains(key);
-    }
-    /// Returns false and changes nothing if the map would grow beyond `maxBytes`.
-    bool put(const QString &key, const Value &value,
-             qint64 maxBytes = std::numeric_limits<qint64>::max())
-    {
-        const qint64 bytes = entryMemoryUse(key, value);
-        const std::lock_guard lock(m_mutex);
-        const qint64 growth = bytes - m_entryBytes.value(key);
-        if (growth > 0 && m_bytes + growth > maxBytes)
-            return false;
-        m_values.insert(key, value);
-        m_entryBytes.insert(key, bytes);
-        m_bytes += growth;
-        return true;
-    }
-    Value remove(const QString &key)
-    {
-        const std::lock_guard lock(m_mutex);
-        m_bytes -= m_entryBytes.take(key);
-        return m_values.take(key);
-    }
-    void clear()
-    {
-        const std::lock_guard lock(m_mutex);
-        m_values.clear();
-        m_entryBytes.clear();
-        m_bytes = 0;
-    }
-    ValueMap snapshot() const
-    {
-        const std::lock_guard lock(m_mutex);
-        return m_values;
-    }
-
-private:
-    mutable std::mutex m_mutex;
-    ValueMap m_values; // guarded by m_mutex
-    QHash<QString, qint64> m_entryBytes; // guarded by m_mutex
-    qint64 m_bytes = 0; // guarded by m_mutex
-};
 
 /// Holds the configuration map. Saving replaces the whole map, and a running script keeps the
 /// version it started with. Thread-safe.

@@ -9,8 +9,6 @@ namespace millrace {
 
 namespace {
 
-// How much of the calling thread's stack a script may use. Deeper recursion throws a RangeError.
-constexpr size_t stackBytes = 1u << 20;
 // The heap size above which the cycle collector runs.
 constexpr size_t garbageThreshold = 4u << 20;
 
@@ -28,28 +26,30 @@ QString interruptionText(ScriptFailure::Kind kind)
 
 } // namespace
 
-std::unique_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
-                                                 const std::atomic<bool> &stop, RuntimeCode &code)
+std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
+                                                 std::shared_ptr<RuntimeCode> code)
 {
-    std::unique_ptr<ScriptRealm> realm(new ScriptRealm(limits, stop));
+    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, std::move(code)));
     realm->m_runtime = realm->m_heap.newRuntime();
     if (!realm->m_runtime)
         return nullptr;
-    JS_SetMaxStackSize(realm->m_runtime, stackBytes);
     JS_SetGCThreshold(realm->m_runtime, garbageThreshold);
     JS_SetInterruptHandler(realm->m_runtime, interruptHandler, realm.get());
     realm->m_context = JS_NewContext(realm->m_runtime);
     if (!realm->m_context)
         return nullptr;
     realm->m_xmlLimits.maxBytes = limits.memoryBytes;
-    realm->m_xmlLimits.shouldStop = [raw = realm.get()] { return raw->shouldStop(); };
+    realm->m_xmlLimits.shouldStop = RunControl::shouldStop;
     e4x::installE4x(realm->m_context, realm->m_xmlLimits);
-    realm->m_host = Host::install(realm->m_context, code);
+    realm->m_host = Host::install(realm->m_context, *realm->m_code);
     if (!realm->m_host)
         return nullptr;
     realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
-                                   [raw = realm.get()] { return raw->memoryLeft(); },
+                                   [] { return RunControl::current()->realm()->memoryLeft(); },
                                    limits.memoryBytes, limits.access});
+    realm->m_errorClass = realm->m_host->global("Error");
+    realm->m_initialBytes = qint64(realm->m_heap.used());
+    realm->tryEnter();
     return realm;
 }
 
@@ -57,6 +57,9 @@ ScriptRealm::~ScriptRealm()
 {
     for (const JSValue functions : m_functions)
         JS_FreeValue(m_context, functions);
+    m_exchange.freeReleased();
+    JS_FreeValue(m_context, m_functionsOfRun);
+    JS_FreeValue(m_context, m_errorClass);
     m_host.reset();
     if (m_context)
         JS_FreeContext(m_context);
@@ -88,16 +91,16 @@ ScriptFailure ScriptRealm::takeFailure(const ScriptProgram &program)
     ScriptFailure failure = millrace::takeFailure(m_context, program);
     // An interruption may have occurred while the error was being formatted.
     const Budget *budget = Budget::current();
-    if (budget && budget->error() && budget->error()->code != ErrorCode::Stopped) {
-        shouldStop();
-        failure.kind = *m_interruption;
-        failure.message = budget->error()->message;
-    } else if (m_interruption || failure.kind == ScriptFailure::Kind::OutOfMemory) {
-        failure.kind = m_interruption.value_or(failure.kind);
-        failure.message = interruptionText(failure.kind);
-    }
-    if (m_interruption || failure.kind == ScriptFailure::Kind::OutOfMemory)
+    const bool isOverBudget = budget && budget->error()
+        && budget->error()->code != ErrorCode::Stopped;
+    if (isOverBudget)
+        RunControl::shouldStop();
+    const std::optional<ScriptFailure::Kind> interruption = RunControl::current()->interruption();
+    if (interruption || failure.kind == ScriptFailure::Kind::OutOfMemory) {
+        failure.kind = interruption.value_or(failure.kind);
+        failure.message = isOverBudget ? budget->error()->message : interruptionText(failure.kind);
         invalidate();
+    }
     return failure;
 }
 
@@ -115,20 +118,59 @@ void ScriptRealm::endRun()
     JS_FreeValue(m_context, std::exchange(m_functionsOfRun, JS_UNDEFINED));
 }
 
-void ScriptRealm::enter()
+bool ScriptRealm::tryEnter()
 {
-    JS_UpdateStackTop(m_runtime);
-    m_interruption.reset();
-    m_deadline = m_limits.timeout.count() > 0 ? std::chrono::steady_clock::now() + m_limits.timeout
-                                              : std::chrono::steady_clock::time_point::max();
+    if (!m_gate.enterIfEmpty(RunControl::current()))
+        return false;
+    RunControl::current()->setRealm(this);
+    m_exchange.freeReleased();
+    return true;
+}
+
+void ScriptRealm::leave()
+{
+    m_exchange.collectProxies();
+    RunControl::current()->setRealm(nullptr);
+    m_gate.leave();
+    tidyIfRetired();
+}
+
+void ScriptRealm::retire()
+{
+    m_isRetired = true;
+    if (RunControl::current()->realm() != this)
+        return;
+    m_exchange.freeReleased();
+    // Garbage with proxies could make two retired realms keep each other alive.
+    if (m_exchange.hasExports() && m_exchange.hasProxies())
+        JS_RunGC(m_runtime);
+}
+
+void ScriptRealm::tidyIfRetired()
+{
+    // Freeing runs no script, so the calling thread can keep any other realm that it holds.
+    while (m_isRetired && m_exchange.hasReleased() && m_gate.enterIfEmpty(nullptr)) {
+        m_exchange.freeReleased();
+        m_gate.leave();
+    }
+}
+
+bool ScriptRealm::isCrowded() const
+{
+    return m_exchange.hasExports() && memoryLeft() < m_heap.limit() / 4 * 3;
+}
+
+qint64 ScriptRealm::takeRetainedBytes()
+{
+    return m_isInvalidated && !std::exchange(m_isRetentionCounted, true) ? m_initialBytes : 0;
 }
 
 bool ScriptRealm::finishJobs()
 {
     JSContext *context = nullptr;
     while (JS_IsJobPending(m_runtime)) {
-        if (shouldStop()) { // a job that was interrupted is a rejected promise, and the next job
-                            // goes on
+        // A job that was interrupted is a rejected promise, and the next job goes on.
+        if (RunControl::shouldStop()) {
             JS_ThrowInternalError(m_context, "interrupted");
             return false;
         }
@@ -138,31 +180,33 @@ bool ScriptRealm::finishJobs()
     return true;
 }
 
-bool ScriptRealm::shouldStop()
-{
-    if (m_stop.load(std::memory_order_relaxed))
-        m_interruption = ScriptFailure::Kind::Stopped;
-    else if (m_deadline != std::chrono::steady_clock::time_point::max()
-             && std::chrono::steady_clock::now() >= m_deadline)
-        m_interruption = ScriptFailure::Kind::TimedOut;
-    else if (m_heap.used() + m_xmlLimits.bytes > m_heap.limit())
-        m_interruption = ScriptFailure::Kind::OutOfMemory;
-    else if (Budget *budget = Budget::current(); !m_interruption && budget && budget->hasRunOut())
-        m_interruption = budget->error()->code == ErrorCode::Timeout
-            ? ScriptFailure::Kind::TimedOut
-            : ScriptFailure::Kind::OutOfMemory;
-    return m_interruption.has_value();
-}
-
 size_t ScriptRealm::memoryLeft() const
 {
     const size_t used = m_heap.used() + m_xmlLimits.bytes;
     return used < m_heap.limit() ? m_heap.limit() - used : 0;
 }
 
-int ScriptRealm::interruptHandler(JSRuntime *, void *realm)
+// Returns false while a built-in method is in progress, whose object may be half updated.
+bool ScriptRealm::isInUserCode()
 {
-    return static_cast<ScriptRealm *>(realm)->shouldStop();
+    if (JS_HasException(m_context))
+        return false;
+    const js::Owned error(m_context, JS_CallConstructor(m_context, m_errorClass, 0, nullptr));
+    const js::Owned stack(m_context, JS_GetPropertyStr(m_context, error, "stack"));
+    QByteArray frames;
+    if (!JS_IsString(stack) || !js::toUtf8(m_context, stack, frames))
+        JS_FreeValue(m_context, JS_GetException(m_context));
+    return !frames.isEmpty() && frames.count("(script") == frames.count('\n');
+}
+
+int ScriptRealm::interruptHandler(JSRuntime *, void *opaque)
+{
+    auto *realm = static_cast<ScriptRealm *>(opaque);
+    if (realm->m_gate.isWanted() && realm->isInUserCode()) {
+        const RealmLoan loan;
+        realm->m_gate.admitWaiting();
+    }
+    return RunControl::shouldStop();
 }
 
 } // namespace millrace

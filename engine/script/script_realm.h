@@ -8,9 +8,11 @@
 #include "engine/script/script_heap.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
+#include "engine/script/sharing/object_exchange.h"
+#include "engine/script/sharing/realm_gate.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <atomic>
-#include <chrono>
 #include <memory>
 #include <vector>
 
@@ -19,14 +21,15 @@ namespace millrace {
 /// One QuickJS runtime and context, with the host objects and the scripts loaded so far. It
 /// enforces the time and memory limits by interrupting the script.
 ///
-/// Errors leave a pending JavaScript exception for takeFailure(). Use from one thread at a time.
-class ScriptRealm
+/// Errors leave a pending JavaScript exception for takeFailure(). Unless noted, use it only on the
+/// thread that its gate has admitted. Its objects in maps keep it alive after it leaves its pool.
+class ScriptRealm : public std::enable_shared_from_this<ScriptRealm>
 {
 public:
-    /// Creates a realm, or returns null if the memory limit is too small. Setting `stop` interrupts
-    /// the running script. `stop` and `code` must outlive the realm.
-    static std::unique_ptr<ScriptRealm> create(const ScriptLimits &limits,
-                                               const std::atomic<bool> &stop, RuntimeCode &code);
+    /// Creates a realm and enters it for the calling thread's RunControl. Returns null if the
+    /// memory limit is too small.
+    static std::shared_ptr<ScriptRealm> create(const ScriptLimits &limits,
+                                               std::shared_ptr<RuntimeCode> code);
     static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
     ~ScriptRealm();
     ScriptRealm(const ScriptRealm &) = delete;
@@ -34,6 +37,8 @@ public:
 
     JSContext *context() const { return m_context; }
     Host &host() { return *m_host; }
+    RealmGate &gate() { return m_gate; } ///< Thread-safe.
+    ObjectExchange &exchange() { return m_exchange; }
 
     /// Returns the evaluated ScriptProgram of script `number`, loading `bytecode` on first use, or
     /// JS_EXCEPTION. The realm owns the value.
@@ -44,33 +49,41 @@ public:
     JSValueConst functionsOfRun(JSValueConst functions);
     void endRun();
 
-    /// Sets the stack limit for the calling thread and restarts the timeout. Call it before each
-    /// run.
-    void enter();
+    /// Enters for the calling thread's RunControl, unless a run is inside. Thread-safe.
+    bool tryEnter();
+    void leave();
+    /// Ends the realm's use for new runs. It continues to serve its objects in maps. Thread-safe.
+    void retire();
+    /// Frees the released objects of a retired realm, unless a run is inside. Thread-safe.
+    void tidyIfRetired();
+    /// Returns whether objects in maps leave too little of the memory limit for further runs.
+    bool isCrowded() const;
+    /// Returns the size of a realm that only its objects in maps will keep alive, once, and
+    /// otherwise zero.
+    qint64 takeRetainedBytes();
+    size_t memoryLeft() const;
+
     /// Runs pending promise jobs. Returns false, with an exception pending, if interrupted.
     bool finishJobs();
 
     /// Clears and describes the pending exception. Invalidates the realm if the script was
     /// interrupted or ran out of memory.
     ScriptFailure takeFailure(const ScriptProgram &program);
-    /// Returns true if a limit or a stop request interrupted a script since enter().
-    bool wasInterrupted() const { return m_interruption.has_value(); }
-    /// Checks for a stop request and the limits, including the thread's Budget.
-    bool shouldStop();
     /// Marks the realm as unsafe to reuse.
     void invalidate() { m_isInvalidated = true; }
     bool isInvalidated() const { return m_isInvalidated; }
 
 private:
-    ScriptRealm(const ScriptLimits &limits, const std::atomic<bool> &stop)
-        : m_limits(limits), m_stop(stop), m_heap(limits.memoryBytes)
+    ScriptRealm(const ScriptLimits &limits, std::shared_ptr<RuntimeCode> code)
+        : m_code(std::move(code)), m_heap(limits.memoryBytes)
     {}
 
-    size_t memoryLeft() const;
+    bool isInUserCode();
     static int interruptHandler(JSRuntime *runtime, void *realm);
 
-    const ScriptLimits m_limits;
-    const std::atomic<bool> &m_stop;
+    const std::shared_ptr<RuntimeCode> m_code;
+    RealmGate m_gate;
+    ObjectExchange m_exchange{*this};
     ScriptHeap m_heap;
     JSRuntime *m_runtime = nullptr;
     JSContext *m_context = nullptr;
@@ -78,8 +91,10 @@ private:
     std::unique_ptr<Host> m_host;
     std::vector<JSValue> m_functions; ///< Indexed by script number; undefined until loaded.
     JSValue m_functionsOfRun = JS_UNDEFINED;
-    std::chrono::steady_clock::time_point m_deadline = std::chrono::steady_clock::time_point::max();
-    std::optional<ScriptFailure::Kind> m_interruption;
+    JSValue m_errorClass = JS_UNDEFINED;
+    std::atomic<bool> m_isRetired = false;
+    qint64 m_initialBytes = 0;
+    bool m_isRetentionCounted = false;
     bool m_isInvalidated = false;
 };
 

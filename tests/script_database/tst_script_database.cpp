@@ -10,6 +10,8 @@
 
 #include <QTemporaryDir>
 
+#include <future>
+
 namespace tst_script_database {
 
 using namespace millrace;
@@ -46,6 +48,35 @@ private Q_SLOTS:
                 "r.wasNull());"
                 "r.close(); return out.join();"),
             u"2,2,1,Ann,1.5,false,2,O'Hara,0,true"_s);
+    }
+
+    void aConnectionInAGlobalMapServesOtherChannels()
+    {
+        ScriptFixture reader;
+        {
+            ScriptFixture deployer;
+            deployer.context.services.databases = &m_databases;
+            deployer.context.maps.global = &reader.globalMap;
+            QCOMPARE(deployer.returned(
+                         "$g('db', DatabaseConnectionFactory.createDatabaseConnection("
+                         "'org.sqlite.JDBC', 'jdbc:sqlite:"
+                         + m_folder.filePath(u"a.db"_s).toUtf8()
+                         + "')); return $g('db').executeUpdate('CREATE TEMP TABLE t (a)');"),
+                     u"0"_s);
+            deployer.pool->requestStop();
+        }
+        const auto insert = [&reader] {
+            ScriptFixture writer;
+            writer.context.maps.global = &reader.globalMap;
+            return writer.returned("for (var i = 0; i < 50; i++) $g('db').executeUpdate("
+                                   "'INSERT INTO t VALUES (?)', [i]); return 'done';");
+        };
+        auto first = std::async(std::launch::async, insert);
+        QCOMPARE(insert(), u"done"_s);
+        QCOMPARE(first.get(), u"done"_s);
+        QCOMPARE(reader.returned("var r = $g('db').executeCachedQuery('SELECT SUM(a) FROM t'); "
+                                 "r.next(); return r.getInt(1);"),
+                 u"2450"_s);
     }
 
     void nulDoesNotCutOffAStatement()

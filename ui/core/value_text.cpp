@@ -2,6 +2,7 @@
 #include "ui/core/value_text.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "ui/theme/status_chip.h"
@@ -11,6 +12,8 @@ namespace millrace::ui {
 
 QString valueTypeLabel(const Value &value)
 {
+    if (const LiveObject *object = LiveObject::in(value))
+        return valueTypeLabel(object->data());
     if (const MultiMap *map = MultiMap::in(value))
         return map->kind() == MultiMap::Kind::Headers ? u"Headers"_s : u"Parameters"_s;
     struct Names

@@ -2,6 +2,7 @@
 #include "engine/channel/spi/template_values.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
@@ -204,7 +205,7 @@ struct ToTemplate
 
 TemplateValue toTemplateValue(const Value &value)
 {
-    return std::visit(ToTemplate(), value.variant());
+    return std::visit(ToTemplate(), LiveObject::dataOf(value).variant());
 }
 
 TemplateValue messageTemplateValue(const ConnectorMessage &message)

@@ -7,14 +7,35 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/script_array.h"
+#include "engine/script/sharing/run_control.h"
 
 namespace millrace {
 
 namespace {
 
-struct Connection
+// Threads may share a connection through a map, and take turns.
+class Connection
 {
-    std::unique_ptr<ScriptDatabase> database;
+public:
+    explicit Connection(std::unique_ptr<ScriptDatabase> database) : m_database(std::move(database))
+    {}
+
+    template<typename Work>
+    std::invoke_result_t<Work, ScriptDatabase &> use(Work work)
+    {
+        const RealmLoan loan;
+        std::unique_lock lock(m_mutex, std::defer_lock);
+        // ThreadSanitizer does not see a lock that is taken with the steady clock.
+        while (!lock.try_lock_until(std::chrono::system_clock::now() + RunControl::pollInterval)) {
+            if (RunControl::shouldStop())
+                return Error{ErrorCode::Stopped, u"The wait for the connection was interrupted"_s};
+        }
+        return work(*m_database);
+    }
+
+private:
+    std::timed_mutex m_mutex;
+    const std::unique_ptr<ScriptDatabase> m_database;
 };
 
 JSClassID connectionClass()
@@ -31,11 +52,9 @@ void finalizeConnection(JSRuntime *, JSValue value)
     delete static_cast<Connection *>(JS_GetOpaque(value, connectionClass()));
 }
 
-ScriptDatabase *databaseOf(JSContext *context, JSValueConst self)
+Connection *databaseOf(JSContext *context, JSValueConst self)
 {
-    const auto *connection = static_cast<const Connection *>(
-        JS_GetOpaque2(context, self, connectionClass()));
-    return connection ? connection->database.get() : nullptr;
+    return static_cast<Connection *>(JS_GetOpaque2(context, self, connectionClass()));
 }
 
 JSValue sqlException(JSContext *context, const Error &error)
@@ -46,7 +65,7 @@ JSValue sqlException(JSContext *context, const Error &error)
 // An SQL statement and its optional parameters.
 struct Statement
 {
-    ScriptDatabase *database = nullptr;
+    Connection *database = nullptr;
     QString text;
     ValueList parameters;
 };
@@ -109,7 +128,8 @@ JSValue query(JSContext *context, JSValueConst self, int argc, JSValueConst *arg
     const std::optional<Statement> s = statement(context, self, argc, argv);
     if (!s)
         return JS_EXCEPTION;
-    const auto rows = s->database->query(s->text, s->parameters);
+    const auto rows = s->database->use(
+        [&](ScriptDatabase &d) { return d.query(s->text, s->parameters); });
     return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
 }
 
@@ -118,7 +138,8 @@ JSValue update(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
     const std::optional<Statement> s = statement(context, self, argc, argv);
     if (!s)
         return JS_EXCEPTION;
-    const auto changed = s->database->update(s->text, s->parameters);
+    const auto changed = s->database->use(
+        [&](ScriptDatabase &d) { return d.update(s->text, s->parameters); });
     return changed ? JS_NewInt32(context, *changed) : sqlException(context, changed.error());
 }
 
@@ -127,7 +148,8 @@ JSValue insertedKeys(JSContext *context, JSValueConst self, int argc, JSValueCon
     const std::optional<Statement> s = statement(context, self, argc, argv);
     if (!s)
         return JS_EXCEPTION;
-    const auto rows = s->database->insertedKeys(s->text, s->parameters);
+    const auto rows = s->database->use(
+        [&](ScriptDatabase &d) { return d.insertedKeys(s->text, s->parameters); });
     return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
 }
 
@@ -138,33 +160,37 @@ JSValue done(JSContext *context, const Result<void> &result)
 
 JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
-    ScriptDatabase *database = databaseOf(context, self);
+    Connection *database = databaseOf(context, self);
     if (!database || argc < 1)
         return JS_EXCEPTION;
-    return done(context,
-                database->setCommit(JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
-                                                                : ScriptDatabase::Commit::Manual));
+    const auto mode = JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
+                                                  : ScriptDatabase::Commit::Manual;
+    return done(context, database->use([&](ScriptDatabase &d) { return d.setCommit(mode); }));
 }
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    ScriptDatabase *database = databaseOf(context, self);
-    return database ? done(context, database->commit()) : JS_EXCEPTION;
+    Connection *database = databaseOf(context, self);
+    return database ? done(context, database->use([](ScriptDatabase &d) { return d.commit(); }))
+                    : JS_EXCEPTION;
 }
 
 JSValue rollback(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    ScriptDatabase *database = databaseOf(context, self);
-    return database ? done(context, database->rollback()) : JS_EXCEPTION;
+    Connection *database = databaseOf(context, self);
+    return database ? done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }))
+                    : JS_EXCEPTION;
 }
 
 JSValue closeDatabase(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    ScriptDatabase *database = databaseOf(context, self);
+    Connection *database = databaseOf(context, self);
     if (!database)
         return JS_EXCEPTION;
-    database->close();
-    return JS_UNDEFINED;
+    return done(context, database->use([](ScriptDatabase &d) {
+        d.close();
+        return Result<void>();
+    }));
 }
 
 // connectDatabase(driver, url, user, password, flat properties)
@@ -188,13 +214,13 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
-    Result<std::unique_ptr<ScriptDatabase>> database = databases->connect(
-        address, Host::of(context).environment().shouldStop);
+    Result<std::unique_ptr<ScriptDatabase>> database = withRealmLent(
+        [&] { return databases->connect(address, RunControl::shouldStop); });
     if (!database)
         return sqlException(context, database.error());
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (!JS_IsException(object))
-        JS_SetOpaque(object, new Connection{std::move(database).value()});
+        JS_SetOpaque(object, new Connection(std::move(database).value()));
     return object;
 }
 

@@ -11,6 +11,7 @@
 #include "engine/script/host/runtime_code.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/run_resources.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <algorithm>
 
@@ -21,9 +22,9 @@ namespace {
 constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerable, as built-ins are
 
 constexpr std::array<const char *, hostHelperCount> helperNames{
-    "kindOf",        "unwrap",         "javaDate",      "javaMap",    "javaList",  "javaBytes",
-    "javaException", "messageContent", "mergedMessage", "flatRows",   "resultMap", "passes",
-    "verdict",       "outgoing",       "legacyRegExp",  "rawMessages"};
+    "kindOf",        "unwrap",         "javaDate",      "javaMap",     "javaList",  "javaBytes",
+    "javaException", "messageContent", "mergedMessage", "flatRows",    "resultMap", "passes",
+    "verdict",       "outgoing",       "legacyRegExp",  "rawMessages", "sharing"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
     "sourceMap",        "connectorMap", "channelMap",      "responseMap",
@@ -72,6 +73,14 @@ JSValue throwJava(JSContext *context, const char *className, const QString &mess
     const JSValue error = JS_Call(context, Host::of(context).helper(HostHelper::JavaException),
                                   JS_UNDEFINED, 2, arguments);
     return JS_IsException(error) ? error : JS_Throw(context, error);
+}
+
+JSValue throwInterrupted(JSContext *context)
+{
+    JS_ThrowInternalError(context, "interrupted");
+    const JSValue error = JS_GetException(context);
+    JS_SetUncatchableError(context, error, true);
+    return JS_Throw(context, error);
 }
 
 Host::Host(JSContext *context, RuntimeCode &code)
@@ -221,9 +230,77 @@ void Host::setGlobal(const char *name, JSValue value)
 
 void Host::begin(HostRun &run)
 {
-    m_run = &run;
-    ++m_runNumber;
+    m_scope = {RunControl::current(), &run, ++m_runCount, &m_environment, m_resources.get()};
     e4x::resetE4xSettings(m_context);
+    defineGlobals(run);
+}
+
+void Host::beginVisit(HostRun &run, const Scope &origin)
+{
+    run.context = origin.run->context;
+    run.stage = origin.run->stage;
+    run.loggerName = origin.run->loggerName;
+    run.program = origin.run->program;
+    m_scope = {origin.control, &run, ++m_runCount, origin.environment, origin.resources};
+    defineGlobals(run);
+}
+
+void Host::endVisit()
+{
+    if (run())
+        storeLiveValues(*this, LiveValues::Release);
+    sweep();
+    m_scope = {};
+}
+
+bool Host::switchScope(const RunControl *control)
+{
+    if (m_scope.control == control)
+        return true;
+    if (m_scope.control) {
+        m_suspended.emplace_back(m_scope, JS_NewObjectProto(m_context, JS_NULL));
+        moveProperties(m_global, m_suspended.back().second);
+    }
+    m_scope = {control};
+    const auto found = std::ranges::find(m_suspended, control,
+                                         [](const auto &entry) { return entry.first.control; });
+    if (found == m_suspended.end())
+        return false;
+    m_scope = found->first;
+    const js::Owned globals(m_context, found->second);
+    m_suspended.erase(found);
+    moveProperties(globals, m_global);
+    return true;
+}
+
+void Host::moveProperties(JSValueConst from, JSValueConst to)
+{
+    JSPropertyEnum *names = nullptr;
+    uint32_t count = 0;
+    if (JS_GetOwnPropertyNames(m_context, &names, &count, from,
+                               JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
+        < 0)
+        return;
+    for (uint32_t i = 0; i < count; ++i) {
+        const js::OwnedAtom name(m_context, names[i].atom);
+        JSPropertyDescriptor property;
+        if (JS_GetOwnProperty(m_context, &property, from, name) != 1)
+            continue;
+        const js::Owned value(m_context, property.value);
+        const js::Owned getter(m_context, property.getter), setter(m_context, property.setter);
+        const int parts = property.flags & JS_PROP_GETSET
+            ? JS_PROP_HAS_GET | JS_PROP_HAS_SET
+            : JS_PROP_HAS_VALUE | JS_PROP_HAS_WRITABLE;
+        if (JS_DeleteProperty(m_context, from, name, 0) == 1)
+            JS_DefineProperty(m_context, to, name, value, getter, setter,
+                              (property.flags & JS_PROP_C_W_E) | parts | JS_PROP_HAS_CONFIGURABLE
+                                  | JS_PROP_HAS_ENUMERABLE);
+    }
+    js_free(m_context, names);
+}
+
+void Host::defineGlobals(const HostRun &run)
+{
     const ScriptContext &c = *run.context;
     for (int i = 0; i < mapKindCount; ++i) {
         if (mapExists(c.maps, MapKind(i)))
@@ -250,7 +327,7 @@ void Host::begin(HostRun &run)
 
 void Host::setPhase(const char *phase)
 {
-    m_run->loggerName = phase;
+    run()->loggerName = phase;
     const JSValue array = JS_NewArray(m_context);
     JS_DefinePropertyValueUint32(m_context, array, 0, JS_NewString(m_context, phase),
                                  JS_PROP_C_W_E);
@@ -270,8 +347,15 @@ bool Host::end()
                               ? RunResources::Programs::Kill
                               : RunResources::Programs::LeaveRunning);
     const bool swept = sweep();
-    m_run = nullptr;
+    m_scope = {};
     return swept;
+}
+
+void Host::abandon()
+{
+    m_resources->closeAll(RunResources::Programs::LeaveRunning);
+    sweep();
+    m_scope = {};
 }
 
 bool Host::sweep()

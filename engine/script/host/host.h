@@ -13,6 +13,7 @@
 
 namespace millrace {
 
+class RunControl;
 class RunResources;
 class RuntimeCode;
 
@@ -35,13 +36,18 @@ enum class ScriptStage {
 enum class MapKind { Source, Connector, Channel, Response, GlobalChannel, Global, Configuration };
 inline constexpr int mapKindCount = 7;
 
-/// A mutable map value, such as an array, object, XML or date. Every get() during a run returns the
-/// same JavaScript object, which is written back to the map when the run ends.
+/// The values of a global map that `put()` or `putSync()` accesses.
+enum class MapSection { Plain, Synchronized };
+
+/// A mutable value that a run has taken from a map or put into it. When the run ends, the map's
+/// data is updated from it. Objects that global maps hold by reference need no update.
 struct LiveValue
 {
     MapKind map;
+    MapSection section;
     QString key;
     JSValue value;
+    Value original; ///< What a global map held, so that an unchanged copy is not written back.
 };
 
 /// The identity of a thrown value. For comparison only: it does not keep the value alive.
@@ -88,9 +94,10 @@ enum class HostHelper {
     Verdict,
     Outgoing,
     LegacyRegExp,
-    RawMessages
+    RawMessages,
+    Sharing
 };
-inline constexpr int hostHelperCount = 16;
+inline constexpr int hostHelperCount = 17;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment
@@ -110,6 +117,16 @@ struct HostEnvironment
 class Host
 {
 public:
+    /// What belongs to one run, of the several that may be inside a realm. Owns nothing.
+    struct Scope
+    {
+        const RunControl *control = nullptr;
+        HostRun *run = nullptr;
+        quint64 runNumber = 0;
+        const HostEnvironment *environment = nullptr; ///< Null for the host's own.
+        RunResources *resources = nullptr; ///< Null for the host's own.
+    };
+
     /// Installs the API in `context`, which must already have the built-ins and E4X. `code` must
     /// outlive the host. Returns null if memory runs out; the context is then unusable.
     static std::unique_ptr<Host> install(JSContext *context, RuntimeCode &code);
@@ -122,11 +139,14 @@ public:
     }
 
     void setEnvironment(HostEnvironment environment) { m_environment = std::move(environment); }
-    const HostEnvironment &environment() const { return m_environment; }
+    const HostEnvironment &environment() const
+    {
+        return m_scope.environment ? *m_scope.environment : m_environment;
+    }
     /// Returns whether the script must end. Native functions that block or run long poll this.
     bool shouldStop() const { return m_environment.shouldStop && m_environment.shouldStop(); }
     /// Returns the files and processes opened by the current run.
-    RunResources &resources() { return *m_resources; }
+    RunResources &resources() { return m_scope.resources ? *m_scope.resources : *m_resources; }
     /// Returns the function of the lazily loaded JavaScript file `name`, or JS_EXCEPTION.
     JSValue loadPart(const QByteArray &name);
 
@@ -135,6 +155,18 @@ public:
     /// Ends the run, writes live values back to the maps and deletes the run's globals. Returns
     /// false if a global cannot be deleted; the context must not be reused then.
     bool end();
+    /// Ends a run whose HostRun no longer exists.
+    void abandon();
+
+    const Scope &scope() const { return m_scope; }
+    /// Sets the current scope and its globals aside, and restores those of `control`. Returns false
+    /// if it had none and starts with an empty scope.
+    bool switchScope(const RunControl *control);
+    /// Fills an empty scope to continue the run `origin` of another realm. `run` must stay valid
+    /// until endVisit().
+    void beginVisit(HostRun &run, const Scope &origin);
+    /// Discards the current scope, after writing its live values back to the maps.
+    void endVisit();
 
     /// Sets a global, such as `msg`, for the current run. Takes ownership of `value`.
     void setGlobal(const char *name, JSValue value);
@@ -144,8 +176,8 @@ public:
 
     JSContext *context() const { return m_context; }
     /// Returns the current run, or null between runs.
-    HostRun *run() const { return m_run; }
-    quint64 runNumber() const { return m_runNumber; }
+    HostRun *run() const { return m_scope.run; }
+    quint64 runNumber() const { return m_scope.runNumber; }
     JSValueConst status(MessageStatus status) const;
     JSValueConst map(MapKind kind) const { return m_maps[size_t(kind)]; }
     JSValueConst helper(HostHelper helper) const { return m_helpers[size_t(helper)]; }
@@ -156,14 +188,17 @@ private:
     void makeBase();
     JSValue makeNatives();
     bool runRuntime(const QByteArray &bytecode);
+    void defineGlobals(const HostRun &run);
+    void moveProperties(JSValueConst from, JSValueConst to);
     bool sweep();
 
     JSContext *m_context;
     RuntimeCode &m_code;
     HostEnvironment m_environment;
     std::unique_ptr<RunResources> m_resources;
-    HostRun *m_run = nullptr;
-    quint64 m_runNumber = 0;
+    Scope m_scope;
+    std::vector<std::pair<Scope, JSValue>> m_suspended; ///< With the globals of each.
+    quint64 m_runCount = 0;
     JSValue m_global = JS_UNDEFINED;
     JSValue m_base = JS_UNDEFINED; ///< The global object's prototype, with all built-ins.
     uint32_t m_permanentGlobals = 0; ///< The number of globals that cannot be moved, such as NaN.
@@ -173,6 +208,9 @@ private:
     std::array<JSValue, allMessageStatuses.size()> m_statuses;
     std::array<JSValue, hostHelperCount> m_helpers;
 };
+
+/// Ends the script, after Host::shouldStop(), with an error that it cannot catch.
+JSValue throwInterrupted(JSContext *context);
 
 /// Returns the context of the running script. If none runs, throws a TypeError and returns null.
 inline ScriptContext *runContext(JSContext *context)

@@ -377,12 +377,11 @@ const mapMembers = (entriesOf) => ({
             this.put(key, value);
         return old;
     },
-    getSync(key) { return this.get(key); },
-    putSync(key, value) { return this.put(key, value); },
-    removeSync(key) { return this.remove(key); },
-    containsKeySync(key) { return this.containsKey(key); },
 });
 define(native.mapPrototype, mapMembers((map) => pairs(map.entriesFlat())));
+define(native.mapPrototype, {
+    putAllSync(other) { this.putAll.call({put: (key, value) => this.putSync(key, value)}, other); },
+});
 
 // A read-only map with engine-defined keys, as returned by message.getConnectorMessages().
 class JavaMap {

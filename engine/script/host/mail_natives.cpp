@@ -5,6 +5,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/sharing/run_control.h"
 #include "engine/text/charset.h"
 
 namespace millrace {
@@ -61,9 +62,8 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
                     .subject = fields->value(3),
                     .body = {charset->fromUtf8(withMailLineBreaks(fields->value(4).toUtf8())),
                              "text/plain; charset=" + charset->name()}};
-    Host &host = Host::of(context);
-    const Result<QByteArray> sent = sendMail(*server, mail,
-                                             {.poll = [&host] { return host.shouldStop(); }});
+    const Result<QByteArray> sent = withRealmLent(
+        [&] { return sendMail(*server, mail, {.poll = RunControl::shouldStop}); });
     return sent ? JS_UNDEFINED : throwMailFailure(context, sent.error().message);
 }
 

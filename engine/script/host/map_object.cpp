@@ -8,8 +8,11 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/native_guard.h"
+#include "engine/script/sharing/map_values.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <algorithm>
+#include <span>
 
 namespace millrace {
 
@@ -80,9 +83,9 @@ MapObject *mapObject(JSContext *context, JSValueConst self)
 class MapAccess
 {
 public:
-    MapAccess(JSContext *context, MapKind kind)
+    MapAccess(JSContext *context, MapKind kind, MapSection section = MapSection::Plain)
         : m_context(context), m_host(Host::of(context)), m_kind(kind),
-          m_store(storeOf(m_host, kind))
+          m_store(storeOf(m_host, kind)), m_section(section)
     {}
     MapAccess(JSContext *context, const MapObject &object)
         : m_context(context), m_host(Host::of(context)), m_kind(object.kind),
@@ -96,7 +99,7 @@ public:
     bool contains(const QString &key) const
     {
         if (m_store.shared)
-            return m_store.shared->contains(key);
+            return sharedValues().contains(key);
         return m_store.plain && m_store.plain->contains(key);
     }
 
@@ -118,10 +121,10 @@ public:
             return JS_DupValue(m_context, live->value);
         if (!contains(key))
             return JS_NULL;
-        const Value value = m_store.shared ? m_store.shared->get(key) : m_store.plain->value(key);
-        const JSValue result = valueToScript(m_host, value);
-        if (!m_isView && isLiveInMap(m_host, result) && isWritable())
-            m_host.run()->live.push_back({m_kind, key, JS_DupValue(m_context, result)});
+        const Value value = m_store.shared ? sharedValues().entry(key) : m_store.plain->value(key);
+        const JSValue result = mapValueToScript(m_host, value);
+        if (!m_isView && isWritable())
+            track(key, result, value);
         return result;
     }
 
@@ -130,23 +133,25 @@ public:
     {
         if (!isWritable())
             return throwJava(m_context, "java.lang.UnsupportedOperationException", {});
-        if (m_store.shared && JS_IsNull(value))
+        if (m_store.shared && m_section == MapSection::Plain && JS_IsNull(value))
             return throwJava(m_context, "java.lang.NullPointerException", {});
+        if (!checkShareable(m_host, key, value))
+            return JS_EXCEPTION;
+        if (m_store.shared && holdsObject(key, value))
+            return JS_UNDEFINED; // Measuring it again would make a growing object quadratic.
         // The new value is converted first: its toString may change the map.
-        const bool live = isLiveInMap(m_host, value);
-        const std::optional<Value> converted = live && m_store.writable
+        const std::optional<Value> converted = isLiveInMap(value) && m_store.writable
             ? Value()
-            : valueFromScript(m_host, value);
+            : mapValueFromScript(m_host, value);
         if (!converted)
             return JS_EXCEPTION;
-        js::Owned previous(m_context, get(key));
+        // As in OIE, the global maps do not return the previous value.
+        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : get(key));
         if (!store(key, *converted))
             return js::throwExhausted(m_context);
         dropLive(key);
-        if (live)
-            m_host.run()->live.push_back({m_kind, key, JS_DupValue(m_context, value)});
-        // As in OIE, the global maps do not return the previous value.
-        return m_store.shared ? JS_UNDEFINED : previous.release();
+        track(key, value, *converted);
+        return previous.release();
     }
 
     JSValue remove(const QString &key)
@@ -156,17 +161,65 @@ public:
         js::Owned previous(m_context, get(key));
         dropLive(key);
         if (m_store.shared)
-            m_store.shared->remove(key);
+            sharedValues().remove(key);
         else if (contains(key))
             retain(-entryMemoryUse(key, m_store.writable->take(key)));
         return previous.release();
     }
 
+    // Stores the present state of a live value. An unchanged copy must not replace what another
+    // thread has put into a global map.
+    void update(LiveValue &live, const Value &value)
+    {
+        if (!isWritable() || !contains(live.key))
+            return;
+        if (m_store.shared) {
+            if (mapToStored({{live.key, value}}) == mapToStored({{live.key, live.original}}))
+                return;
+            live.original = value;
+        }
+        store(live.key, value);
+    }
+
+    SharedMap *shared() const { return m_store.shared; }
+
+    // Forgets the run's copy of `key`, so that the next get() reads the map.
+    void dropLive(const QString &key)
+    {
+        LiveValue *found = findLive(key);
+        if (!found)
+            return;
+        std::vector<LiveValue> &live = m_host.run()->live;
+        JS_FreeValue(m_context, found->value);
+        live.erase(live.begin() + (found - live.data()));
+    }
+
     QStringList keys() const
     {
-        return m_store.shared ? m_store.shared->snapshot().keys()
+        return m_store.shared ? sharedValues().entries().keys()
             : m_store.plain   ? m_store.plain->keys()
                               : QStringList();
+    }
+
+    // Sorts the keys by their bucket in a Java HashMap. A destination's channel and response maps
+    // are copies in OIE, whose tables are no larger than necessary.
+    QStringList keysInJavaOrder() const
+    {
+        QStringList sorted = keys();
+        const ConnectorMessage *message = m_host.run() ? m_host.run()->context->connectorMessage
+                                                       : nullptr;
+        const bool isCopy = !m_isView && message && message->metaDataId > 0
+            && (m_kind == MapKind::Channel || m_kind == MapKind::Response);
+        quint32 buckets = isCopy ? 2 : 16;
+        while (sorted.size() * 4 > qsizetype(buckets) * 3)
+            buckets *= 2;
+        std::ranges::stable_sort(sorted, {}, [buckets](const QString &key) {
+            quint32 hash = 0;
+            for (const QChar c : key)
+                hash = 31 * hash + c.unicode();
+            return (hash ^ (hash >> 16)) & (buckets - 1);
+        });
+        return sorted;
     }
 
     // Returns false, with the reason in the budget, if the value does not fit.
@@ -188,11 +241,37 @@ private:
     // Maps are writable only during a run, and every run has a budget.
     static bool retain(qint64 bytes) { return Budget::current()->tryRetain(bytes); }
 
+    ValueStore &sharedValues() const
+    {
+        return m_section == MapSection::Plain ? *m_store.shared : m_store.shared->synchronized();
+    }
+
+    bool holdsObject(const QString &key, JSValueConst value) const
+    {
+        const Value held = JS_IsObject(value) ? sharedValues().entry(key) : Value();
+        if (!isReference(held))
+            return false;
+        const js::Owned object(m_context, mapValueToScript(m_host, held));
+        if (object.isException())
+            JS_FreeValue(m_context, JS_GetException(m_context));
+        return JS_IsObject(object) && JS_VALUE_GET_PTR(object.get()) == JS_VALUE_GET_PTR(value);
+    }
+
+    void track(const QString &key, JSValueConst value, const Value &stored)
+    {
+        if (isLiveInMap(value) && !(m_store.shared && isReference(stored)))
+            m_host.run()->live.push_back({m_kind, m_section, key, JS_DupValue(m_context, value),
+                                          m_store.shared ? stored : Value()});
+    }
+
     // A global map outlives the run, so the limit applies to its total size.
     bool storeShared(const QString &key, const Value &value)
     {
         const auto limit = qint64(m_host.environment().memoryLimit);
-        if (m_store.shared->put(key, value, limit))
+        const qint64 otherSection = m_section == MapSection::Plain
+            ? m_store.shared->synchronized().bytes()
+            : m_store.shared->bytes();
+        if (sharedValues().put(key, value, limit - otherSection))
             return true;
         Budget::current()->fail(
             u"The %1 would exceed the Script memory limit (scriptMegabytes) of %2 MB"_s
@@ -207,25 +286,16 @@ private:
             return nullptr;
         std::vector<LiveValue> &live = m_host.run()->live;
         const auto found = std::find_if(live.begin(), live.end(), [&](const LiveValue &v) {
-            return v.map == m_kind && v.key == key;
+            return v.map == m_kind && v.section == m_section && v.key == key;
         });
         return found == live.end() ? nullptr : &*found;
-    }
-
-    void dropLive(const QString &key)
-    {
-        LiveValue *found = findLive(key);
-        if (!found)
-            return;
-        std::vector<LiveValue> &live = m_host.run()->live;
-        JS_FreeValue(m_context, found->value);
-        live.erase(live.begin() + (found - live.data()));
     }
 
     JSContext *m_context;
     Host &m_host;
     MapKind m_kind;
     MapStore m_store;
+    MapSection m_section = MapSection::Plain;
     bool m_isView = false;
 };
 
@@ -337,7 +407,7 @@ JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
     MapAccess map(context, *object);
     js::Owned array(context, JS_NewArray(context));
     uint32_t index = 0;
-    const QStringList keys = map.keys();
+    const QStringList keys = map.keysInJavaOrder();
     for (const QString &key : keys) {
         const JSValue name = newJavaBox(context, JavaKind::String, js::newString(context, key));
         JS_DefinePropertyValueUint32(context, array, index++, name, JS_PROP_C_W_E);
@@ -345,6 +415,89 @@ JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
     }
     return array.release();
 }
+
+// Waits for the lock of a synchronized value. Returns false with a pending exception.
+bool lockKey(JSContext *context, MapAccess &map, const QString &key)
+{
+    switch (RunControl::current()->lock(map.shared()->locks(), key)) {
+    case RunControl::Locking::Locked: return true;
+    case RunControl::Locking::Stopped: throwInterrupted(context); break;
+    case RunControl::Locking::Deadlock:
+        throwJava(context, "java.lang.IllegalStateException",
+                  u"Waiting for the lock of '%1' inside a shared function would never end. "
+                  "Lock it before calling the function"_s.arg(key));
+    }
+    return false;
+}
+
+enum class SyncMethod { Lock, Unlock, ContainsKey, Remove, Get, Put, Clear };
+
+JSValue callSyncMethod(JSContext *context, SyncMethod method, MapAccess &map, const QString &key,
+                       JSValueConst value)
+{
+    const auto unlock = [&] { return RunControl::current()->unlock(map.shared()->locks(), key); };
+    const auto withLock = [&](auto work) {
+        if (!lockKey(context, map, key))
+            return JS_EXCEPTION;
+        const JSValue result = work();
+        unlock();
+        return result;
+    };
+    const bool needsKey = method == SyncMethod::Lock || method == SyncMethod::Unlock
+        || method == SyncMethod::Get;
+    if (needsKey && !map.contains(key))
+        return throwJava(context, "java.lang.NullPointerException",
+                         u"No value has been put with putSync() for the key '%1'"_s.arg(key));
+    switch (method) {
+    case SyncMethod::Lock:
+        storeLiveValues(Host::of(context), LiveValues::Keep);
+        map.dropLive(key);
+        return lockKey(context, map, key) ? JS_UNDEFINED : JS_EXCEPTION;
+    case SyncMethod::Unlock:
+        storeLiveValues(Host::of(context), LiveValues::Keep); // For the next holder.
+        return unlock() ? JS_UNDEFINED
+                        : throwJava(context, "java.lang.IllegalMonitorStateException", {});
+    case SyncMethod::ContainsKey: return JS_NewBool(context, map.contains(key));
+    case SyncMethod::Get: return withLock([&] { return map.get(key); });
+    case SyncMethod::Put: return withLock([&] { return map.put(key, value); });
+    case SyncMethod::Remove:
+        map.dropLive(key);
+        map.shared()->synchronized().remove(key);
+        break;
+    case SyncMethod::Clear: map.shared()->synchronized().removeAll(); break;
+    }
+    return JS_UNDEFINED;
+}
+
+template<SyncMethod method>
+JSValue syncMethod(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+{
+    const MapObject *object = mapObject(context, self);
+    if (!object)
+        return JS_EXCEPTION;
+    MapAccess map(context, object->kind, MapSection::Synchronized);
+    if (!map.shared())
+        return JS_ThrowTypeError(context, "only the global maps have synchronized methods");
+    const int wanted = method == SyncMethod::Clear ? 0 : method == SyncMethod::Put ? 2 : 1;
+    if (argc != wanted)
+        return JS_ThrowTypeError(context, "this method takes %d argument(s), not %d", wanted, argc);
+    if (argc > 0 && JS_IsNull(argv[0]))
+        return throwJava(context, "java.lang.NullPointerException", {});
+    QString key;
+    if (argc > 0 && !js::toQString(context, argv[0], key))
+        return JS_EXCEPTION;
+    return callSyncMethod(context, method, map, key, argc > 1 ? argv[1] : JS_UNDEFINED);
+}
+
+constexpr NativeFunction syncMethods[] = {
+    {"lock", syncMethod<SyncMethod::Lock>, 1},
+    {"unlock", syncMethod<SyncMethod::Unlock>, 1},
+    {"containsKeySync", syncMethod<SyncMethod::ContainsKey>, 1},
+    {"removeSync", syncMethod<SyncMethod::Remove>, 1},
+    {"getSync", syncMethod<SyncMethod::Get>, 1},
+    {"putSync", syncMethod<SyncMethod::Put>, 2},
+    {"clearSync", syncMethod<SyncMethod::Clear>, 0},
+};
 
 bool isMethod(const MapObject &object, JSAtom name)
 {
@@ -376,7 +529,7 @@ int getOwnPropertyNames(JSContext *context, JSPropertyEnum **names, uint32_t *co
                         JSValueConst self)
 {
     const auto *object = static_cast<const MapObject *>(JS_GetOpaque(self, mapClass()));
-    const QStringList keys = object ? MapAccess(context, *object).keys() : QStringList();
+    const QStringList keys = object ? MapAccess(context, *object).keysInJavaOrder() : QStringList();
     *count = 0;
     *names = static_cast<JSPropertyEnum *>(
         js_malloc(context, sizeof(JSPropertyEnum) * size_t(std::max<qsizetype>(keys.size(), 1))));
@@ -429,9 +582,9 @@ constexpr NativeFunction mapMethods[] = {
 
 // Methods that runtime.js adds to the prototype, and names that the language itself asks for.
 constexpr const char *otherMethods[] = {
-    "keySet",  "values",      "entrySet",     "toString",        "valueOf",     "toJSON",
-    "putAll",  "putIfAbsent", "getOrDefault", "containsValue",   "constructor", "hasOwnProperty",
-    "putSync", "getSync",     "removeSync",   "containsKeySync", "forEach",     "__proto__",
+    "keySet",      "values",         "entrySet",    "toString",     "valueOf",
+    "toJSON",      "putAll",         "putIfAbsent", "getOrDefault", "containsValue",
+    "constructor", "hasOwnProperty", "putAllSync",  "forEach",      "__proto__",
 };
 
 // The short forms: with one argument they read, with two they write.
@@ -495,10 +648,13 @@ void installMapObjects(JSContext *context)
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), mapClass()))
         JS_NewClass(JS_GetRuntime(context), mapClass(), &definition);
     const JSValue prototype = JS_NewObject(context);
-    for (const NativeFunction &m : mapMethods)
-        JS_DefinePropertyValueStr(context, prototype, m.name,
-                                  js::newFunction(context, m.function, m.name, m.length),
-                                  JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
+    using Methods = std::span<const NativeFunction>;
+    for (const Methods methods : {Methods(mapMethods), Methods(syncMethods)}) {
+        for (const NativeFunction &m : methods)
+            JS_DefinePropertyValueStr(context, prototype, m.name,
+                                      js::newFunction(context, m.function, m.name, m.length),
+                                      JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
+    }
     JS_SetClassProto(context, mapClass(), prototype);
 }
 
@@ -516,6 +672,10 @@ JSValue wrapMap(JSContext *context, MapObject *object)
     for (const char *name : otherMethods)
         object->methods.push_back(JS_NewAtom(context, name));
     JS_SetOpaque(value, object);
+    if (isSharedMap(value)) {
+        for (const NativeFunction &m : syncMethods)
+            object->methods.push_back(JS_NewAtom(context, m.name));
+    }
     return value;
 }
 
@@ -534,6 +694,11 @@ JSValue newMapView(JSContext *context, const ValueMap &values)
     object->isView = true;
     object->values = values;
     return wrapMap(context, object);
+}
+
+bool isMapObject(JSValueConst value)
+{
+    return JS_GetOpaque(value, mapClass());
 }
 
 bool isSharedMap(JSValueConst value)
@@ -572,16 +737,15 @@ void storeLiveValues(Host &host, LiveValues after)
     std::vector<LiveValue> live;
     live.swap(host.run()->live);
     for (LiveValue &entry : live) {
-        MapAccess map(context, entry.map);
-        std::optional<Value> value = valueFromScript(host, entry.value);
+        MapAccess map(context, entry.map, entry.section);
+        std::optional<Value> value = mapValueFromScript(host, entry.value);
         if (!value) {
             JS_FreeValue(context, JS_GetException(context));
             if (Budget::current()->error())
                 continue; // The run fails, and the map keeps its last value.
             value = Value(u"[object Object]"_s);
         }
-        if (map.isWritable() && map.contains(entry.key))
-            map.store(entry.key, *value);
+        map.update(entry, *value);
     }
     std::vector<LiveValue> &now = host.run()->live;
     if (after == LiveValues::Keep) {
@@ -589,7 +753,8 @@ void storeLiveValues(Host &host, LiveValues after)
         std::erase_if(live, [&](const LiveValue &old) {
             const bool isReplaced = std::any_of(
                 now.begin(), now.end(), [&](const LiveValue &entry) {
-                    return entry.map == old.map && entry.key == old.key;
+                    return entry.map == old.map && entry.section == old.section
+                        && entry.key == old.key;
                 });
             if (isReplaced)
                 JS_FreeValue(context, old.value);

@@ -17,6 +17,8 @@ JSValue newMapObject(JSContext *context, MapKind kind);
 /// Creates a read-only copy of `values`, for the maps of another connector message.
 JSValue newMapView(JSContext *context, const ValueMap &values);
 
+/// Returns whether `value` is a variable map or a view of one.
+bool isMapObject(JSValueConst value);
 /// Returns whether `value` is the global map or the global channel map.
 bool isSharedMap(JSValueConst value);
 

@@ -16,6 +16,7 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
+#include "engine/script/sharing/run_control.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <QUuid>
@@ -138,13 +139,16 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     const auto end = std::chrono::steady_clock::now()
         + std::chrono::microseconds(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
-    while (std::chrono::steady_clock::now() < end) {
-        if (Host::of(context).shouldStop())
-            return JS_ThrowInternalError(context, "interrupted");
-        std::this_thread::sleep_until(
-            std::min(end, std::chrono::steady_clock::now() + std::chrono::milliseconds(20)));
-    }
-    return JS_UNDEFINED;
+    const bool isStopped = withRealmLent([&] {
+        while (std::chrono::steady_clock::now() < end) {
+            if (RunControl::shouldStop())
+                return true;
+            std::this_thread::sleep_until(
+                std::min(end, std::chrono::steady_clock::now() + RunControl::pollInterval));
+        }
+        return false;
+    });
+    return isStopped ? JS_ThrowInternalError(context, "interrupted") : JS_UNDEFINED;
 }
 
 JSValue isSharedMapObject(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -265,7 +269,9 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     std::optional<RawMessage> message = rawMessageFromParts(Host::of(context), argv[2]);
     if (!message)
         return JS_EXCEPTION;
-    const Response response = c->router(channel, JS_ToBool(context, argv[0]), std::move(*message));
+    const bool byId = JS_ToBool(context, argv[0]);
+    const Response response = withRealmLent(
+        [&] { return c->router(channel, byId, std::move(*message)); });
     if (response.status == MessageStatus::Error && Host::of(context).shouldStop())
         return JS_ThrowInternalError(context, "interrupted");
     return newResponseObject(context, response);

@@ -3,6 +3,7 @@
 
 #include "engine/script/host/values.h"
 #include "engine/script/script_array.h"
+#include "engine/script/sharing/map_values.h"
 
 namespace millrace {
 
@@ -57,8 +58,12 @@ std::optional<RawMessage> rawMessageFromParts(Host &host, JSValueConst parts)
                                       : nullptr;
     if (const auto *object =
             (record ? record->members() : *map).get<std::shared_ptr<const ValueObject>>()) {
-        for (const auto &[key, value] : **object)
-            message.sourceMap.insert(key, value);
+        for (const auto &[key, value] : **object) {
+            const std::optional<Value> member = sharedMember(host, sourceMap, key, value);
+            if (!member)
+                return std::nullopt;
+            message.sourceMap.insert(key, *member);
+        }
     }
     return message;
 }

@@ -241,6 +241,7 @@ const outgoing = (value) => {
 return {
     destinationSet,
     legacyRegExp,
+    sharing: onDemand((all) => native.part('sharing')(all)),
     kindOf,
     unwrap: (value) => value.valueOf(),
     javaDate: (time) => new JavaDate(time),

@@ -6,6 +6,7 @@
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <algorithm>
 #include <array>
@@ -209,7 +210,7 @@ JSValue operateChannel(JSContext *context, JSValueConst, int argc, JSValueConst 
                                     [&](const auto &row) { return name == row.first; });
     if (found == operations.end())
         return JS_ThrowTypeError(context, "unknown channel operation");
-    const Result<void> done = all->operate(id, found->second);
+    const Result<void> done = withRealmLent([&] { return all->operate(id, found->second); });
     return done ? JS_UNDEFINED : throwJava(context, "java.lang.Exception", done.error().message);
 }
 

@@ -518,12 +518,11 @@ std::optional<qint64> integerOfValue(const Value &value)
     return std::nullopt;
 }
 
-bool isLiveInMap(Host &host, JSValueConst value)
+bool isLiveInMap(JSValueConst value)
 {
     JavaKind kind;
     JSValueConst primitive;
-    return JS_IsObject(value) && !javaBox(value, kind, primitive)
-        && !JS_IsFunction(host.context(), value);
+    return JS_IsObject(value) && !javaBox(value, kind, primitive);
 }
 
 } // namespace millrace

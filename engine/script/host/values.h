@@ -30,7 +30,7 @@ std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value
 /// Returns a number truncated to an integer, or nullopt for any other value.
 std::optional<qint64> integerOfValue(const Value &value);
 
-/// Returns whether the script can still modify `value` after putting it into a map.
-bool isLiveInMap(Host &host, JSValueConst value);
+/// Returns whether `value` is an object that a script can still modify after putting it into a map.
+bool isLiveInMap(JSValueConst value);
 
 } // namespace millrace

@@ -481,6 +481,7 @@ const listOrItems = (items) =>
 return {
     Packages: packageOf(''),
     use: java.use,
+    type: java.type,
     part,
     JavaImporter,
     JavaAdapter,

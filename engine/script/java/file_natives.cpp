@@ -4,6 +4,7 @@
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <QFile>
 
@@ -29,7 +30,7 @@ constexpr int pollMillis = 50; // How often to check Host::shouldStop().
 bool waitFor(JSContext *context, int fd, short events)
 {
     pollfd waiting{fd, events, 0};
-    while (::poll(&waiting, 1, pollMillis) == 0) {
+    while (withRealmLent([&] { return ::poll(&waiting, 1, pollMillis); }) == 0) {
         if (Host::of(context).shouldStop()) {
             JS_ThrowInternalError(context, "interrupted");
             return false;

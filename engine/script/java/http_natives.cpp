@@ -4,6 +4,7 @@
 #include "engine/net/http_client.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/script/sharing/run_control.h"
 
 #include <algorithm>
 
@@ -89,8 +90,8 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     // The body is copied once, so it may take half of the script's remaining memory.
     request->maxResponseBytes = std::max<qint64>(1, qint64(host.environment().memoryLeft() / 2));
     HttpClient client;
-    const Result<HttpResponse> response = client.send(
-        std::move(*request), {.poll = [&host] { return host.shouldStop(); }});
+    const Result<HttpResponse> response = withRealmLent(
+        [&] { return client.send(std::move(*request), {.poll = RunControl::shouldStop}); });
     if (!response && response.error().code == ErrorCode::Stopped)
         return JS_ThrowInternalError(context, "interrupted");
     if (!response && client.lastFailure() == HttpFailure::ResponseTooLarge)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/java/run_resources.h"
 
+#include <atomic>
+#include <climits>
 #include <csignal>
 #include <unistd.h>
 
@@ -12,12 +14,23 @@ void Descriptor::close()
         ::close(release());
 }
 
+namespace {
+
+// A stream can outlive its run inside an object in a map, and then must not reach the file of
+// another run. Handles are therefore unique in the process.
+int newHandle()
+{
+    static std::atomic<unsigned> count = 0;
+    return int(count++ % INT_MAX) + 1;
+}
+
+} // namespace
+
 std::optional<int> RunResources::add(Descriptor descriptor)
 {
     if (int(m_descriptors.size()) >= maxOpen)
         return std::nullopt;
-    m_descriptors.emplace(++m_last, std::move(descriptor));
-    return m_last;
+    return m_descriptors.emplace(newHandle(), std::move(descriptor)).first->first;
 }
 
 int RunResources::descriptor(int handle) const
@@ -28,8 +41,7 @@ int RunResources::descriptor(int handle) const
 
 int RunResources::addProcess(RunProcess process)
 {
-    m_processes.emplace(++m_last, std::move(process));
-    return m_last;
+    return m_processes.emplace(newHandle(), std::move(process)).first->first;
 }
 
 RunProcess *RunResources::process(int id)
@@ -49,7 +61,6 @@ void RunResources::closeAll(Programs programs)
     m_descriptors.clear();
     m_processes.clear();
     m_changedFiles = {};
-    m_last = 0;
 }
 
 } // namespace millrace

@@ -78,7 +78,6 @@ private:
     std::map<int, Descriptor> m_descriptors;
     std::map<int, RunProcess> m_processes;
     ChangedFiles m_changedFiles;
-    int m_last = 0;
 };
 
 } // namespace millrace

@@ -357,8 +357,9 @@ class DateTimeFormatter {
         return made;
     }
     parse(text) { return java.use('java.time.LocalDateTime').parse(text, this); }
-    static fieldsOf(formatter, text) {
-        const elements = formatter.#elements;
+    // Not static, because the formatter may be a proxy for an object in a map.
+    fieldsOf_(text) {
+        const elements = this.#elements;
         const match = (count, end) =>
             new RegExp('^' + closed(elements.slice(0, count)) + end, 'i').exec(text);
         const found = match(elements.length, '$');
@@ -384,9 +385,9 @@ class DateTimeFormatter {
                 ++group;
             }
         }
-        if (formatter.#zone !== null && f.zone === undefined && f.offset === undefined)
-            f.zone = String(formatter.#zone);
-        return resolved(f, formatter.#strict, text);
+        if (this.#zone !== null && f.zone === undefined && f.offset === undefined)
+            f.zone = String(this.#zone);
+        return resolved(f, this.#strict, text);
     }
     toString() { return this.#pattern; }
 }
@@ -469,7 +470,7 @@ return {
         if (text === null || text === undefined)
             fail('java.lang.NullPointerException', 'text');
         const used = formatter === undefined ? DateTimeFormatter[fallback] : formatter;
-        return make(DateTimeFormatter.fieldsOf(used, String(text)));
+        return make(used.fieldsOf_(String(text)));
     },
     need: (value, kind, text) => (
         value === undefined ? unreadable(text, ': Unable to obtain ' + kind + ' from what was read')

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/sharing/map_values.h"
+
+#include "engine/base/budget.h"
+#include "engine/model/live_object.h"
+#include "engine/script/host/java_errors.h"
+#include "engine/script/host/map_object.h"
+#include "engine/script/host/response_object.h"
+#include "engine/script/host/values.h"
+#include "engine/script/script_realm.h"
+#include "engine/script/sharing/realm_visit.h"
+
+namespace millrace {
+
+namespace {
+
+// Bounds the reading of an object from outside a script, which may call the user's toString().
+constexpr std::chrono::seconds readingTimeout{60};
+
+// Returns nullopt, without an exception, only if the run has to stop.
+std::optional<Value> dataInRealm(Host &host, JSValueConst value)
+{
+    if (std::optional<Value> data = valueFromScript(host, value))
+        return data;
+    JS_FreeValue(host.context(), JS_GetException(host.context()));
+    return RunControl::shouldStop() ? std::nullopt : std::optional(Value(u"[object Object]"_s));
+}
+
+std::optional<Value> dataOfExported(const ExportedObject &object)
+{
+    std::optional<RunControl> reading;
+    if (!RunControl::current())
+        reading.emplace(nullptr, readingTimeout);
+    const RealmVisit visit(*object.realm, RealmGate::Purpose::Access);
+    return visit ? dataInRealm(object.realm->host(), object.value) : std::nullopt;
+}
+
+class SharedValue final : public LiveObject
+{
+public:
+    SharedValue(PortableValue portable, Value data, qint64 realmBytes)
+        : m_portable(std::move(portable)), m_data(std::move(data)),
+          m_bytes(m_data.memoryUse() + realmBytes)
+    {}
+
+    static const SharedValue *of(const Value &value)
+    {
+        return dynamic_cast<const SharedValue *>(LiveObject::in(value));
+    }
+    const PortableValue &portable() const { return m_portable; }
+    const Value &data() const override { return m_data; }
+    qint64 memoryUse() const override { return m_bytes; }
+
+    Value currentData() const override
+    {
+        const auto *object = std::get_if<PortableValue::Reference>(&m_portable.content);
+        if (!object)
+            return m_data;
+        if (const std::optional<Value> data = dataOfExported(**object))
+            return *data;
+        // A message must fail rather than use old data. Without a budget, it is only displayed.
+        if (Budget *budget = Budget::current()) {
+            budget->fail(u"An object in a global map could not be read within the script limits"_s);
+            throw std::bad_alloc();
+        }
+        return m_data;
+    }
+
+private:
+    const PortableValue m_portable;
+    const Value m_data;
+    const qint64 m_bytes;
+};
+
+// Returns whether `value` needs more than a plain Value. XML and the like work only in their realm.
+bool needsSharing(JSValueConst value)
+{
+    return isLiveInMap(value) && !e4x::isXmlValue(value) && !responseOf(value) && !statusOf(value)
+        && !isMapObject(value);
+}
+
+} // namespace
+
+bool checkShareable(Host &host, const QString &key, JSValueConst value)
+{
+    if (!JS_IsSymbol(value) && !needsSharing(value))
+        return true;
+    JSContext *context = host.context();
+    const js::Owned refusal(context, ObjectExchange::current().callHelper("refusal", {value}));
+    if (JS_IsUndefined(refusal))
+        return true;
+    if (QString name; !refusal.isException() && js::toQString(context, refusal, name))
+        throwJava(context, "java.lang.IllegalArgumentException",
+                  u"Cannot put '%1' into a map: a %2 is valid only until its script ends"_s.arg(
+                      key, name));
+    return false;
+}
+
+std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
+{
+    if (!needsSharing(value))
+        return valueFromScript(host, value);
+    JSContext *context = host.context();
+    ScriptRealm &realm = *RunControl::current()->realm();
+    const js::Owned isPlain(context, realm.exchange().callHelper("isPlainValue", {value}));
+    if (isPlain.isException())
+        return std::nullopt;
+    if (JS_ToBool(context, isPlain))
+        return valueFromScript(host, value);
+    std::optional<PortableValue> portable = realm.exchange().pack(value);
+    if (!portable)
+        return std::nullopt;
+    const auto *object = std::get_if<PortableValue::Reference>(&portable->content);
+    const bool isForeign = object && (*object)->realm.get() != &realm;
+    std::optional<Value> data = isForeign ? dataOfExported(**object) : valueFromScript(host, value);
+    if (!data) {
+        if (isForeign)
+            throwInterrupted(context);
+        return std::nullopt;
+    }
+    const qint64 realmBytes = object && !isForeign ? realm.takeRetainedBytes() : 0;
+    return Value(std::shared_ptr<const ScriptObject>(
+        std::make_shared<SharedValue>(std::move(*portable), std::move(*data), realmBytes)));
+}
+
+JSValue mapValueToScript(Host &host, const Value &value)
+{
+    const SharedValue *shared = SharedValue::of(value);
+    return shared ? ObjectExchange::current().unpack(shared->portable())
+                  : valueToScript(host, value);
+}
+
+std::optional<Value> sharedMember(Host &host, JSValueConst map, const QString &key,
+                                  const Value &data)
+{
+    JSContext *context = host.context();
+    const js::Owned name(context, js::newString(context, key));
+    const js::Owned member(context, ObjectExchange::current().callHelper("memberOf", {map, name}));
+    if (member.isException() || !checkShareable(host, key, member))
+        return std::nullopt;
+    return needsSharing(member) ? mapValueFromScript(host, member) : data;
+}
+
+bool isReference(const Value &value)
+{
+    const SharedValue *shared = SharedValue::of(value);
+    return shared && std::holds_alternative<PortableValue::Reference>(shared->portable().content);
+}
+
+} // namespace millrace

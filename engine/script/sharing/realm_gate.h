@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <cstdint>
+#include <mutex>
+#include <vector>
+
+namespace millrace {
+
+class RunControl;
+
+/// Admits one run at a time to a realm. A run may enter while the previous one has lent the realm,
+/// and must leave before that one continues, because QuickJS links all frames of a runtime into one
+/// list. Thread-safe.
+class RealmGate
+{
+public:
+    /// What a run enters for. A function written by the user may wait for a lock.
+    enum class Purpose { Access, UserFunction };
+
+    /// Enters if no run is inside, not even one that has lent the realm. `run` may be null if
+    /// the realm will not be lent.
+    bool enterIfEmpty(const RunControl *run);
+    /// Waits for admission. Returns false if `run`, which is the calling thread's, has to stop.
+    bool enter(const RunControl &run, Purpose purpose);
+    void leave();
+
+    void lend();
+    /// Ends lend(), after the runs that have entered since then have left.
+    void reclaim(const RunControl &run);
+    /// Between lend() and reclaim(), gives the runs that are waiting a moment to enter.
+    void admitWaiting();
+
+    /// Returns whether a run is waiting and only one is inside.
+    bool isWanted() const;
+    /// Returns whether `run` is waiting for the runs that entered after it to leave.
+    bool isBlocking(const RunControl *run) const;
+
+private:
+    struct Entry
+    {
+        const RunControl *run;
+        bool isReclaiming = false;
+    };
+
+    bool isOpen() const;
+    bool wouldCoverLockHolder(const RunControl &run) const;
+
+    mutable std::mutex m_mutex;
+    std::condition_variable m_changed;
+    std::vector<Entry> m_entries; // guarded by m_mutex
+    bool m_isHeld = false; // guarded by m_mutex
+    uint64_t m_admissions = 0; // guarded by m_mutex
+    std::atomic<int> m_waiting = 0; // changed under m_mutex
+};
+
+} // namespace millrace

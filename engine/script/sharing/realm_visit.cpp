@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/sharing/realm_visit.h"
+
+#include "engine/script/script_realm.h"
+
+namespace millrace {
+
+RealmVisit::RealmVisit(ScriptRealm &realm, RealmGate::Purpose purpose)
+    : m_realm(realm), m_control(*RunControl::current()),
+      m_origin(m_control.realm() ? m_control.realm()->host().scope() : Host::Scope()),
+      m_isAdmitted(realm.gate().enter(m_control, purpose))
+{
+    if (!m_isAdmitted)
+        return;
+    m_control.setRealm(&realm);
+    realm.exchange().freeReleased();
+    m_previous = realm.host().scope().control;
+    m_isFirst = !realm.host().switchScope(&m_control);
+    if (m_isFirst && m_origin.run)
+        realm.host().beginVisit(m_run, m_origin);
+}
+
+RealmVisit::~RealmVisit()
+{
+    if (!m_isAdmitted)
+        return;
+    if (m_isFirst)
+        m_realm.host().endVisit();
+    m_realm.host().switchScope(m_previous);
+    m_realm.leave();
+}
+
+} // namespace millrace

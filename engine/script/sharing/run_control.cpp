@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/sharing/run_control.h"
+
+#include "engine/base/budget.h"
+#include "engine/script/script_realm.h"
+
+namespace millrace {
+
+namespace {
+
+// How much of the calling thread's stack a script may use. Deeper recursion throws a RangeError.
+constexpr qint64 stackBytes = 1 << 20;
+
+quintptr stackPosition()
+{
+    return quintptr(__builtin_frame_address(0));
+}
+
+} // namespace
+
+RealmLoan::RealmLoan() : m_run(RunControl::current()), m_realm(m_run ? m_run->realm() : nullptr)
+{
+    if (!m_realm)
+        return;
+    m_run->setRealm(nullptr);
+    m_realm->gate().lend();
+}
+
+RealmLoan::~RealmLoan()
+{
+    if (!m_realm)
+        return;
+    m_realm->gate().reclaim(*m_run);
+    m_run->setRealm(m_realm);
+}
+
+RunControl::RunControl(const std::atomic<bool> *stop, std::chrono::milliseconds timeout)
+    : m_outer(std::exchange(s_current, this)), m_stop(stop), m_timeout(timeout),
+      m_stackBase(stackPosition())
+{
+    restart();
+}
+
+void RunControl::restart()
+{
+    m_interruption.reset();
+    if (m_timeout.count() > 0)
+        m_deadline = std::chrono::steady_clock::now() + m_timeout;
+}
+
+RunControl::~RunControl()
+{
+    for (const auto &[locks, key] : m_locks)
+        locks->unlock(key, this);
+    s_current = m_outer;
+}
+
+bool RunControl::shouldStop()
+{
+    RunControl *const run = s_current;
+    if (!run)
+        return false;
+    using Kind = ScriptFailure::Kind;
+    Budget *const budget = Budget::current();
+    if (run->m_stop ? run->m_stop->load(std::memory_order_relaxed)
+                    : budget && !budget->mayContinue())
+        run->m_interruption = Kind::Stopped;
+    else if (run->m_deadline && std::chrono::steady_clock::now() >= *run->m_deadline)
+        run->m_interruption = Kind::TimedOut;
+    else if (run->m_realm && run->m_realm->memoryLeft() == 0)
+        run->m_interruption = Kind::OutOfMemory;
+    else if (!run->m_interruption && budget && budget->hasRunOut())
+        run->m_interruption = budget->error()->code == ErrorCode::Timeout ? Kind::TimedOut
+                                                                          : Kind::OutOfMemory;
+    return run->m_interruption.has_value();
+}
+
+void RunControl::setRealm(ScriptRealm *realm)
+{
+    m_realm = realm;
+    if (!realm)
+        return;
+    JSRuntime *runtime = JS_GetRuntime(realm->context());
+    const qint64 left = stackBytes - qint64(m_stackBase - stackPosition());
+    JS_UpdateStackTop(runtime);
+    JS_SetMaxStackSize(runtime, size_t(std::max<qint64>(left, 1))); // Zero would mean no limit.
+}
+
+RunControl::Locking RunControl::lock(KeyLocks &locks, const QString &key)
+{
+    // The lock is taken only while holding the realm, so that its holder is able to continue.
+    for (const RunControl *holder; (holder = locks.tryLock(key, this)) != this;) {
+        if (shouldStop())
+            return Locking::Stopped;
+        // The holder may have unlocked just before it was blocked, so it is read again.
+        if (m_realm->gate().isBlocking(holder) && locks.holder(key) == holder)
+            return Locking::Deadlock;
+        const RealmLoan loan;
+        locks.waitFor(key, pollInterval);
+    }
+    m_locks.emplace_back(&locks, key);
+    m_holdsLocks = true;
+    return Locking::Locked;
+}
+
+bool RunControl::unlock(KeyLocks &locks, const QString &key)
+{
+    const auto held = std::ranges::find(m_locks, std::pair(&locks, key));
+    if (held == m_locks.end())
+        return false;
+    m_locks.erase(held);
+    m_holdsLocks = !m_locks.empty();
+    return locks.unlock(key, this);
+}
+
+} // namespace millrace

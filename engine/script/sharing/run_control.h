@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/script/script_pool.h"
+
+#include <atomic>
+#include <chrono>
+#include <optional>
+#include <vector>
+
+namespace millrace {
+
+class RunControl;
+class ScriptRealm;
+
+/// Lets other threads use the calling thread's realm while it blocks. Do not touch any script value
+/// or the Host, except for Host::shouldStop(), during its lifetime. Does nothing outside a realm.
+class RealmLoan
+{
+public:
+    RealmLoan();
+    /// Waits until the threads that entered in the meantime have left.
+    ~RealmLoan();
+    Q_DISABLE_COPY_MOVE(RealmLoan)
+
+private:
+    RunControl *const m_run;
+    ScriptRealm *const m_realm;
+};
+
+/// Returns the result of the blocking `work`, during which the realm is lent.
+template<typename Work>
+auto withRealmLent(Work &&work)
+{
+    const RealmLoan loan;
+    return work();
+}
+
+/// The state that follows a script run through all realms that it enters: its stop flag, deadline,
+/// stack limit and locks. Create it on the stack. Only holdsLocks() is thread-safe.
+class RunControl
+{
+public:
+    /// How often a waiting run checks shouldStop().
+    static constexpr std::chrono::milliseconds pollInterval{20};
+
+    /// Without a `stop` flag, the thread's Budget stops the run. A zero `timeout` means none.
+    RunControl(const std::atomic<bool> *stop, std::chrono::milliseconds timeout);
+    /// Releases the locks that the script still holds.
+    ~RunControl();
+    Q_DISABLE_COPY_MOVE(RunControl)
+
+    /// Restarts the timeout.
+    void restart();
+
+    /// Returns the calling thread's run, or null.
+    static RunControl *current() { return s_current; }
+    /// Checks for a stop request and the limits of the calling thread's run, including its Budget.
+    static bool shouldStop();
+    /// Returns why shouldStop() has returned true, if it has.
+    std::optional<ScriptFailure::Kind> interruption() const { return m_interruption; }
+
+    /// Returns the realm that the run may use now, or null while it has lent it.
+    ScriptRealm *realm() const { return m_realm; }
+    /// Records the realm that the run has been admitted to, and sets that realm's stack limit.
+    void setRealm(ScriptRealm *realm);
+
+    enum class Locking { Locked, Stopped, Deadlock };
+    /// Waits for the lock of `key`. `locks` must outlive the run.
+    Locking lock(KeyLocks &locks, const QString &key);
+    /// Returns false if the run does not hold the lock.
+    bool unlock(KeyLocks &locks, const QString &key);
+    bool holdsLocks() const { return m_holdsLocks; }
+
+private:
+    static constinit inline thread_local RunControl *s_current = nullptr;
+
+    const RealmLoan m_outerLoan; ///< For a run that starts within another one.
+    RunControl *const m_outer;
+    const std::atomic<bool> *const m_stop;
+    const std::chrono::milliseconds m_timeout;
+    const quintptr m_stackBase;
+    std::optional<std::chrono::steady_clock::time_point> m_deadline;
+    std::optional<ScriptFailure::Kind> m_interruption;
+    ScriptRealm *m_realm = nullptr;
+    std::vector<std::pair<KeyLocks *, QString>> m_locks;
+    std::atomic<bool> m_holdsLocks = false;
+};
+
+} // namespace millrace

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides how a value passes from one realm to another, and makes the proxies for the objects of
+// other realms. Called by object_exchange.cpp and loaded on first use.
+(function(kit) {
+'use strict';
+
+const {base, javaTag, JavaBytes, JavaDate} = kit;
+const {Array, BigInt, Boolean, Date, Error, Map, Number, Object, Proxy, Reflect} = kit.builtIns;
+const {RegExp, String, Symbol, TypeError} = kit.builtIns;
+const {WeakRef, WeakSet, globalThis} = base;
+
+// Symbols, classes and prototypes that every realm has. Passing them by name makes instanceof work.
+const named = new Map();
+for (const [prefix, holder] of [['Symbol.', Symbol], ['kit.', kit]]) {
+    for (const name of Object.getOwnPropertyNames(holder)) {
+        if (typeof holder[name] === 'symbol')
+            named.set(prefix + name, holder[name]);
+    }
+}
+const errors = ['Eval', 'Internal', 'Range', 'Reference', 'Syntax', 'URI'].map((n) => n + 'Error');
+const types = [
+    ...Object.entries(kit.builtIns), ...['Function', ...errors].map((name) => [name, base[name]]),
+    ...Object.entries(kit).filter(([name]) => name.startsWith('Java'))
+];
+for (const [name, type] of types) {
+    named.set(name, type);
+    if (type.prototype)
+        named.set(name + '.prototype', type.prototype);
+}
+const names = new Map(Array.from(named, ([name, value]) => [value, name]));
+
+// Java's immutable values are copied, because methods read the private fields of their arguments.
+// Each row has the classes, the static method that makes a value from text, and the text.
+const valueClasses = [
+    [/^java\.(math\.Big(Decimal|Integer)|io\.File)$/, null, String],
+    [/^java\.time\.((Local|Zoned|Offset)\w+|Instant|Duration|Period)$/, 'parse', String],
+    [/^java\.time\.Zone(Id|Offset)$/, 'of', String],
+    [/^java\.util\.UUID$/, 'fromString', String],
+    [/^java\.nio\.charset\.Charset$/, 'forName', String],
+];
+const javaRecipe = (value, name) => {
+    if (name === 'java.lang.Class')
+        return ['javaClass', String(value.getName())];
+    if (Object.hasOwn(value, javaTag))
+        return kit.java().type(name)?.prototype === value ? ['javaPrototype', name] : undefined;
+    if (JavaDate.is(value))
+        return ['javaDate', name, value.getTime(), value.getNanos?.()];
+    if (typeof value.ordinal === 'function')
+        return ['javaValue', name, 'valueOf', String(value.name())];
+    const row = valueClasses.find(([classes]) => classes.test(name));
+    return row && ['javaValue', name, row[1], row[2](value)];
+};
+
+// A result that exists only to be copied.
+class Recipe {
+    #parts;
+    constructor(parts) { this.#parts = parts; }
+    static partsOf(value) { return #parts in value ? value.#parts : undefined; }
+}
+const items = (list) => new Recipe(['items', ...list]);
+const record = (object) => new Recipe(['record', ...Object.entries(object).flat()]);
+const builders = {
+    named: (name) => named.get(name),
+    symbol: (key, description) => (key === undefined ? Symbol(description) : Symbol.for(key)),
+    bigint: BigInt,
+    wrapper: Object,
+    date: (time) => new Date(time),
+    regExp: (source, flags) => new RegExp(source, flags),
+    javaClass: kit.javaClassOf,
+    javaPrototype: (name) => kit.java().type(name).prototype,
+    javaDate(name, time, nanos) {
+        const date = kit.java().use(name)(time);
+        date.setNanos?.(nanos);
+        return date;
+    },
+    javaValue: (name, method, text) =>
+        (method === null ? kit.java().use(name)(text) : kit.java().use(name)[method](text)),
+    items: (...list) => list,
+    record: (...flat) => Object.fromEntries(kit.pairs(flat).map((e) => [e.key, e.value])),
+    error: (prototype, members) =>
+        Object.setPrototypeOf(kit.define(new Error(), members), prototype),
+    thrown(value) { throw value; },
+};
+
+const proxies = new WeakSet();
+const handleKey = Symbol('handle');
+const [plainShape, arrayShape, builtInShape, userFunctionShape] = [0, 1, 2, 3];
+
+const recipeOf = (value) => {
+    if (value instanceof Date)
+        return ['date', value.getTime()];
+    if (value instanceof RegExp)
+        return ['regExp', value.source, value.flags];
+    if (value instanceof String || value instanceof Number || value instanceof Boolean)
+        return ['wrapper', value.valueOf()];
+    const name = value[javaTag];
+    return typeof name === 'string' ? javaRecipe(value, name) : undefined;
+};
+// Returns the handle of a proxy, the recipe for a copy, null for bytes, or else the shape.
+const describe = (value) => {
+    if (names.has(value))
+        return ['named', names.get(value)];
+    if (typeof value === 'symbol')
+        return ['symbol', Symbol.keyFor(value), value.description];
+    if (typeof value === 'bigint')
+        return ['bigint', String(value)];
+    if (proxies.has(value))
+        return value[handleKey];
+    if (typeof value === 'function')
+        return value.fileName === 'script' ? userFunctionShape : builtInShape;
+    if (value instanceof JavaBytes)
+        return null;
+    return Recipe.partsOf(value) ?? recipeOf(value)
+        ?? (Array.isArray(value) ? arrayShape : plainShape);
+};
+
+// An error is made again in the calling realm, so that it has the caller's line number.
+const thrownRecipe = (error) => {
+    if (!(error instanceof Error) || proxies.has(error))
+        return new Recipe(['thrown', error]);
+    const keys = Object.getOwnPropertyNames(error).filter((key) => key !== 'stack');
+    const members = record(Object.fromEntries(keys.map((key) => [key, error[key]])));
+    return new Recipe(['thrown', new Recipe(['error', Object.getPrototypeOf(error), members])]);
+};
+const operations = {
+    ownKeys: (object) => items(Reflect.ownKeys(object)),
+    getOwnPropertyDescriptor(object, key) {
+        const found = Reflect.getOwnPropertyDescriptor(object, key);
+        return found && record(found);
+    },
+    apply: (object, self, ...args) => Reflect.apply(object, self, args),
+    construct: (object, ...args) => Reflect.construct(object, args),
+};
+const perform = (object, operation, ...args) => {
+    try {
+        return (operations[operation] ?? Reflect[operation])(object, ...args);
+    } catch (error) {
+        return thrownRecipe(error);
+    }
+};
+
+const sharedKey = (key) => {
+    if (typeof key === 'symbol' && !names.has(key) && Symbol.keyFor(key) === undefined)
+        throw new TypeError(String(key) + ' cannot be a key of a shared object');
+    return key;
+};
+// The target of a proxy is an empty stand-in, so properties must be reported as configurable.
+class Forwarder {
+    constructor(handle, shape) {
+        this.handle = handle;
+        this.shape = shape;
+    }
+    #ask(...args) { return this.handle.forward(false, ...args); }
+    #call(...args) { return this.handle.forward(this.shape === userFunctionShape, ...args); }
+    get(target, key) { return key === handleKey ? this.handle : this.#ask('get', key); }
+    set(target, key, value, receiver) {
+        return proxies.has(receiver) ? this.#ask('set', sharedKey(key), value)
+                                     : Reflect.set({}, key, value, receiver);
+    }
+    has(target, key) { return this.#ask('has', key); }
+    deleteProperty(target, key) { return this.#ask('deleteProperty', key); }
+    ownKeys() { return this.#ask('ownKeys'); }
+    getOwnPropertyDescriptor(target, key) {
+        const found = this.#ask('getOwnPropertyDescriptor', key);
+        if (this.shape === arrayShape && key === 'length')
+            return {...found, writable: true};
+        return found && {...found, configurable: true};
+    }
+    defineProperty(target, key, property) {
+        return this.#ask('defineProperty', sharedKey(key), record(property));
+    }
+    getPrototypeOf() { return this.#ask('getPrototypeOf'); }
+    setPrototypeOf(target, prototype) { return this.#ask('setPrototypeOf', prototype); }
+    preventExtensions() { throw new TypeError('Freeze or seal an object before sharing it'); }
+    apply(target, self, args) { return this.#call('apply', self, ...args); }
+    construct(target, args) { return this.#call('construct', ...args); }
+}
+// The handle refers to its proxy weakly, so that both are freed without the cycle collector.
+const proxyOf = (handle, shape) => {
+    let proxy = handle.proxy?.deref();
+    if (proxy === undefined) {
+        const target = shape === plainShape ? {} : shape === arrayShape ? [] : function() {}.bind();
+        proxy = new Proxy(target, new Forwarder(handle, shape));
+        proxies.add(proxy);
+        handle.proxy = new WeakRef(proxy);
+    }
+    return proxy;
+};
+
+// Whether a map holds the value as plain data without losing its class.
+const isPlainValue = (value) => !proxies.has(value)
+    && (value instanceof JavaBytes || value instanceof Date || value instanceof RegExp
+        || value instanceof String || value instanceof Number || value instanceof Boolean
+        || value[javaTag] === 'java.util.Date');
+
+const openResources =
+    /^java\.(io\.(File(Reader|Writer|(In|Out)putStream)|RandomAccessFile)|lang\.Process)$/;
+// Returns the class name of a value that ends with the run, or undefined.
+const refusal = (value) => {
+    if (typeof value === 'symbol')
+        return 'Symbol';
+    if (proxies.has(value))
+        return undefined;
+    if (value === globalThis.connectorMessage)
+        return 'ImmutableConnectorMessage';
+    if (value === globalThis.message && typeof value.getConnectorMessages === 'function')
+        return 'ImmutableMessage';
+    return openResources.test(value[javaTag]) ? value[javaTag] : undefined;
+};
+
+return {
+    describe,
+    rebuild: (builder, ...parts) => builders[builder](...parts),
+    perform,
+    proxyOf,
+    isPlainValue,
+    memberOf: (map, key) => (typeof map.containsKey === 'function' ? map.get(key) : map[key]),
+    refusal
+};
+})
