@@ -44,6 +44,7 @@ ScriptMaps sharedMaps(const CompiledChannel &parts)
     maps.globalChannel = parts.globalChannelMap;
     maps.global = parts.globalMap;
     maps.configuration = parts.configurationMap->current();
+    maps.serverId = parts.scriptServices.serverId;
     return maps;
 }
 
@@ -55,6 +56,7 @@ ScriptContext scriptContext(const CompiledChannel &parts)
     context.maps = sharedMaps(parts);
     context.destinations = parts.destinationNames;
     context.services = parts.scriptServices;
+    context.replacer = replaceValues;
     context.attachments = std::make_shared<ChannelAttachments>(parts, nullptr);
     context.report = [&parts](ErrorEventType type, const QString &error) {
         publishError(parts, type, error);
@@ -75,9 +77,6 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
     context.report = [&parts, &message](ErrorEventType type, const QString &error) {
         publishError(parts, message, type, error);
-    };
-    context.replacer = [maps = context.maps, &message](const QByteArray &text) {
-        return TemplateText(text).render({&message, maps});
     };
     // The message is being worked on for as long as this context exists, except while routing.
     std::shared_ptr<Attempt::Scope> work;

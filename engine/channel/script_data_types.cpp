@@ -7,6 +7,8 @@
 
 #include <QDateTime>
 
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
@@ -17,14 +19,31 @@ QByteArray prefixOf(ScriptDataTypes::Direction direction)
                                                                   : "deserializationProperties/";
 }
 
+bool isListProperty(const DataTypeInfo *type, const QByteArray &key)
+{
+    return type && std::ranges::any_of(type->properties, [&](const PropertySpec &spec) {
+               return spec.key == key
+                   && (spec.kind == PropertyKind::TextList
+                       || spec.kind == PropertyKind::NumberList);
+           });
+}
+
 Result<std::unique_ptr<DataType>> typeWith(const DataTypeRegistry &registry,
                                            const QString &dataType,
                                            ScriptDataTypes::Direction direction,
                                            const TextPairs &properties)
 {
     PropertyTree tree;
-    for (const auto &[name, value] : properties)
-        tree.set(prefixOf(direction) + name.toUtf8(), value.toUtf8());
+    for (const auto &[name, value] : properties) {
+        const QByteArray key = prefixOf(direction) + name.toUtf8();
+        if (!isListProperty(registry.find(dataType), key)) {
+            tree.set(key, value.toUtf8());
+        } else if (!value.trimmed().isEmpty()) { // Scripts separate the items with commas.
+            tree.set(key, {});
+            for (const QByteArray &item : value.toUtf8().split(','))
+                tree.find(key)->children.push_back({"item", {}, item.trimmed(), {}});
+        }
+    }
     return registry.create(dataType, tree);
 }
 
@@ -71,6 +90,16 @@ Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &data
     auto message = (*type)->deserialize(xml);
     return message ? Result<std::optional<QByteArray>>(std::optional(std::move(*message)))
                    : Result<std::optional<QByteArray>>(message.error());
+}
+
+Result<bool> RegistryDataTypes::requiresConversion(const QString &dataType, Direction direction,
+                                                   const TextPairs &properties) const
+{
+    const auto type = typeWith(m_registry, dataType, direction, properties);
+    if (!type)
+        return type.error();
+    return direction == Direction::Serialization ? (*type)->needsSerialization()
+                                                 : (*type)->needsDeserialization();
 }
 
 Result<QByteArray> RegistryDataTypes::withPixelData(const QByteArray &dicom,

@@ -20,6 +20,8 @@ public:
                                             const QByteArray &message) const override;
     Result<std::optional<QByteArray>> fromXml(const QString &dataType, const TextPairs &properties,
                                               const QByteArray &xml) const override;
+    Result<bool> requiresConversion(const QString &dataType, Direction direction,
+                                    const TextPairs &properties) const override;
     Result<QByteArray> withPixelData(const QByteArray &dicom,
                                      std::vector<QByteArray> pieces) const override;
     Result<int> frameCount(const QByteArray &dicom) const override;

@@ -96,10 +96,13 @@ set(runtime_parts
     runtime=host/runtime.js
     javaValues=host/java_values.js
     rhino=host/rhino.js
+    apiClasses=host/api_classes.js
+    messageApi=host/message_api.js
     scriptApi=host/script_api.js
     attachments=host/attachments.js
     utilities=host/utilities.js
     services=host/services.js
+    channelUtil=host/channel_util.js
     mail=host/mail.js
     dicom=host/dicom.js
     rowSet=host/row_set.js
@@ -108,6 +111,7 @@ set(runtime_parts
 set(java_parts
     sharing=sharing/sharing.js
     javaClasses=java/classes.js
+    oiePackages=host/oie_packages.js
     javaLang=java/lang.js
     javaFormat=java/format.js
     javaMath=java/math.js

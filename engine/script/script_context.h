@@ -54,6 +54,7 @@ struct ScriptMaps
     SharedMap *globalChannel = nullptr;
     SharedMap *global = nullptr;
     std::shared_ptr<const ValueMap> configuration;
+    QString serverId = {}; ///< Identifies the workspace that the maps belong to.
 
     /// Looks up `key` in the global channel, global and configuration maps, in that order. Returns
     /// a null Value if none has it.
@@ -95,8 +96,11 @@ public:
 /// Publishes an error event, which can trigger alerts. Must not block.
 using ScriptErrorReport = std::function<void(ErrorEventType type, const QString &error)>;
 
-/// Implements `replacer.replaceValues()`: expands `${...}` for the current message.
-using ScriptReplacer = std::function<QByteArray(const QByteArray &text)>;
+/// Implements `replacer.replaceValues()`: expands `${...}` with `variables`, the shared maps in
+/// `maps`, and `message`, which may be null.
+using ScriptReplacer =
+    std::function<QByteArray(const QByteArray &text, const ConnectorMessage *message,
+                             const ScriptMaps &maps, const ValueMap &variables)>;
 
 /// Identifies an enabled destination, so that scripts can refer to it by name.
 struct DestinationName

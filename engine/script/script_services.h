@@ -8,6 +8,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
+#include "engine/model/channel_state.h"
 #include "engine/model/value.h"
 #include "engine/script/script_access.h"
 
@@ -15,6 +16,7 @@
 #include <QString>
 
 #include <functional>
+#include <future>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -44,6 +46,10 @@ public:
     virtual Result<std::optional<QByteArray>> fromXml(const QString &dataType,
                                                       const TextPairs &properties,
                                                       const QByteArray &xml) const = 0;
+    /// Returns whether `properties` make a channel convert messages even if it has no steps. Fails
+    /// with Invalid.
+    virtual Result<bool> requiresConversion(const QString &dataType, Direction direction,
+                                            const TextPairs &properties) const = 0;
     /// Adds pixel data, whole or in fragments, to a DICOM file and returns it as Base64. Fails with
     /// Invalid.
     virtual Result<QByteArray> withPixelData(const QByteArray &dicom,
@@ -73,18 +79,24 @@ class ScriptChannels
 public:
     virtual ~ScriptChannels() = default;
 
-    struct Info
-    {
-        ChannelId id;
-        QString name;
-        QString state; ///< For example, "Started". Empty if not deployed.
-        qint64 received = 0, filtered = 0, sent = 0, errored = 0, queued = 0;
+    virtual std::vector<ChannelSnapshot> channels() const = 0;
+    enum class Operation {
+        Deploy,
+        Undeploy,
+        Start,
+        Stop,
+        Pause,
+        Resume,
+        Halt,
+        StartConnector,
+        StopConnector
     };
-    virtual std::vector<Info> channels() const = 0;
-    enum class Operation { Deploy, Undeploy, Start, Stop, Pause, Resume, Halt };
-    /// Queues the operation without waiting, since a script must not wait for its own channel.
-    /// Fails with NotFound.
-    virtual Result<void> operate(const ChannelId &channel, Operation operation) = 0;
+    /// Queues the operation and returns at once. `connector` applies to StartConnector and
+    /// StopConnector. The outcome is NotFound for an unknown channel.
+    virtual std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
+                                              MetaDataId connector) = 0;
+    /// Resets counters and waits for the commit. Fails with NotFound or Io.
+    virtual Result<void> resetStatistics(const ClearStatisticsRequest &request) = 0;
 };
 
 /// A database connection of a script or connector, closed on destruction. Methods fail with Invalid
@@ -178,6 +190,7 @@ struct ScriptServices
     ScriptDatabases *databases = nullptr;
     ScriptKeys *keys = nullptr;
     const ScriptMail *mail = nullptr;
+    QString serverId = {};
 };
 
 } // namespace millrace

@@ -108,8 +108,16 @@ struct Engine::Components
           store(std::move(messageStore))
     {}
 
+    ScriptServices scriptServices()
+    {
+        const auto id = store->configuration().setting(u"core"_s, u"server.id"_s);
+        return {&scriptDataTypes, &scriptChannels, &scriptDatabases,
+                &scriptKeys,      &mailer,         id && *id ? QString(**id) : QString()};
+    }
+
     Result<void> load()
     {
+        globalScripts.setServices(scriptServices());
         if (auto loaded = workspace.load(); !loaded)
             return loaded;
         if (auto loaded = certificates.load(); !loaded)
@@ -150,8 +158,7 @@ struct Engine::Components
                 .configurationMap = workspace.configurationValues(),
                 .scriptLimits = {},
                 .events = &events,
-                .scriptServices = {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys,
-                                   &mailer},
+                .scriptServices = scriptServices(),
                 .waits = waits,
                 .attempts = &attempts};
     }
@@ -186,7 +193,7 @@ struct Engine::Components
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
     // The only reference to a later member. Channels run scripts only while the deployer exists.
-    WorkspaceScriptChannels scriptChannels{repository, status, deployer};
+    WorkspaceScriptChannels scriptChannels{repository, status, deployer, *store};
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
     WorkspaceMailer mailer{workspace, globalMap};

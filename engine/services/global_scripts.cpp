@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/template_text.h"
 
 #include <QDateTime>
 
@@ -116,6 +117,9 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
     ScriptContext context;
     context.maps.global = &m_globalMap;
     context.maps.configuration = m_workspace.configurationValues().current();
+    context.maps.serverId = m_services.serverId;
+    context.services = m_services;
+    context.replacer = replaceValues;
     context.report = report;
     {
         const std::lock_guard lock(m_mutex);

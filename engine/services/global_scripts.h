@@ -24,6 +24,9 @@ public:
     GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace,
                   SharedMap &globalMap);
 
+    /// Sets the services that the scripts may use. Call it before the first script runs.
+    void setServices(ScriptServices services) { m_services = std::move(services); }
+
     /// Loads the scripts from the store. Fails with Io.
     Result<void> load();
     ChannelScripts texts() const;
@@ -49,6 +52,7 @@ private:
     EventBus &m_events;
     const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
+    ScriptServices m_services;
 
     mutable std::mutex m_mutex;
     ChannelScripts m_texts; ///< Guarded by m_mutex.

@@ -6,6 +6,7 @@
 #include "engine/services/channel_deployer.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/status_reporter.h"
+#include "engine/store/message_store.h"
 
 namespace millrace {
 
@@ -21,52 +22,47 @@ ChannelDeployer::Task taskOf(ScriptChannels::Operation operation)
     case ScriptChannels::Operation::Stop: return ChannelDeployer::Task::Stop;
     case ScriptChannels::Operation::Pause: return ChannelDeployer::Task::Pause;
     case ScriptChannels::Operation::Halt: return ChannelDeployer::Task::Halt;
+    case ScriptChannels::Operation::StartConnector: return ChannelDeployer::Task::StartConnector;
+    case ScriptChannels::Operation::StopConnector: return ChannelDeployer::Task::StopConnector;
     }
     return ChannelDeployer::Task::Stop;
 }
 
-// Returns the state as OIE's DeployedState prints it, such as "Started".
-QString deployedStateName(ChannelState state)
-{
-    if (state == ChannelState::Undeployed)
-        return {};
-    const QString name = channelStateName(state);
-    return name.left(1) + name.mid(1).toLower();
-}
-
 } // namespace
 
-std::vector<ScriptChannels::Info> WorkspaceScriptChannels::channels() const
+std::vector<ChannelSnapshot> WorkspaceScriptChannels::channels() const
 {
-    std::vector<Info> result;
-    for (const ChannelSnapshot &shot : m_status.snapshots()) {
-        const Counters &counters = shot.statistics.current;
-        result.push_back({shot.id, shot.name, deployedStateName(shot.state), counters.received,
-                          counters.filtered, counters.sent, counters.error, counters.queued});
-    }
-    return result;
+    return m_status.snapshots();
 }
 
-Result<void> WorkspaceScriptChannels::operate(const ChannelId &channel, Operation operation)
+std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &channel,
+                                                           Operation operation,
+                                                           MetaDataId connector)
 {
-    if (!m_repository.find(channel))
-        return noSuchChannel(channel);
+    const auto promise = std::make_shared<std::promise<Result<void>>>();
+    std::future<Result<void>> outcome = promise->get_future();
     const bool deploys = operation == Operation::Deploy
         || (taskOf(operation) == ChannelDeployer::Task::Start && !m_deployer.isDeployed(channel));
-    if (deploys && m_repository.needsReview(channel)) {
-        // Like any failed operation, this does not fail the script.
-        Log::warning("engine", u"A script can't deploy an imported channel before a user has"_s,
-                     {{"channelId", channel}});
-        return {};
+    if (deploys && m_repository.find(channel) && m_repository.needsReview(channel)) {
+        const QString refusal = u"A script can't deploy an imported channel before a user has"_s;
+        Log::warning("engine", refusal, {{"channelId", channel}});
+        promise->set_value(Error{ErrorCode::Invalid, refusal});
+        return outcome;
     }
-    m_deployer.post(
-        channel, taskOf(operation), ChannelDeployer::Scope::Alone, [](Result<void> done) {
-            if (!done)
-                Log::warning("engine",
-                             u"A channel operation requested by a script failed: %1"_s.arg(
-                                 done.error().message));
-        });
-    return {};
+    const auto done = [promise](const Result<void> &result) {
+        if (!result)
+            Log::warning("engine",
+                         u"A channel operation requested by a script failed: %1"_s.arg(
+                             result.error().message));
+        promise->set_value(result);
+    };
+    m_deployer.post(channel, taskOf(operation), ChannelDeployer::Scope::Alone, done, connector);
+    return outcome;
+}
+
+Result<void> WorkspaceScriptChannels::resetStatistics(const ClearStatisticsRequest &request)
+{
+    return m_store.clearStatistics(request);
 }
 
 } // namespace millrace

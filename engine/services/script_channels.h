@@ -7,6 +7,7 @@ namespace millrace {
 
 class ChannelDeployer;
 class ChannelRepository;
+class MessageStore;
 class StatusReporter;
 
 /// Gives ChannelUtil in scripts access to the workspace's channels. Thread-safe.
@@ -15,18 +16,21 @@ class WorkspaceScriptChannels final : public ScriptChannels
 public:
     /// The arguments must be valid whenever a script runs. The constructor does not use them.
     WorkspaceScriptChannels(const ChannelRepository &repository, const StatusReporter &status,
-                            ChannelDeployer &deployer)
-        : m_repository(repository), m_status(status), m_deployer(deployer)
+                            ChannelDeployer &deployer, MessageStore &store)
+        : m_repository(repository), m_status(status), m_deployer(deployer), m_store(store)
     {}
 
-    std::vector<Info> channels() const override;
-    /// Queues the operation without waiting for it. Fails with NotFound; later errors are logged.
-    Result<void> operate(const ChannelId &channel, Operation operation) override;
+    std::vector<ChannelSnapshot> channels() const override;
+    /// Also logs a failure, since scripts rarely read the outcome.
+    std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
+                                      MetaDataId connector) override;
+    Result<void> resetStatistics(const ClearStatisticsRequest &request) override;
 
 private:
     const ChannelRepository &m_repository;
     const StatusReporter &m_status;
     ChannelDeployer &m_deployer;
+    MessageStore &m_store;
 };
 
 } // namespace millrace

@@ -38,11 +38,15 @@ QByteArray patternNamed(const QByteArray &name)
     return name;
 }
 
-// A date, or milliseconds.
+// A date, a calendar, or milliseconds.
 std::optional<TemplateDate> dateOf(const TemplateValue &value)
 {
     if (const auto *date = value.get<TemplateDate>())
         return *date;
+    if (TemplateObject *object = value.object()) {
+        if (const TemplateCall time = object->call("getTimeInMillis", {}); time.value.isNumber())
+            return TemplateDate{time.value.toLong()};
+    }
     if (const std::optional<TemplateValue> number = value.number())
         return TemplateDate{number->toLong()};
     return std::nullopt;

@@ -51,7 +51,7 @@ class tst_ScriptDataTypes : public QObject
     {
         ScriptFixture f;
         f.context.services.dataTypes = &m_types;
-        f.context.replacer = [&f](const QByteArray &text) {
+        f.context.replacer = [&f](const QByteArray &text, const auto &...) {
             return QByteArray(text).replace("${k}", f.channelMap.value(u"k"_s).toText().toUtf8());
         };
         return f.returned(

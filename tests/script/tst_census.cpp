@@ -561,10 +561,10 @@ private Q_SLOTS:
             "(e) { return e; }",
             "TypeError: the Java class com.amazonaws.services.s3.AmazonS3ClientBuilder is not "
             "known");
-        row("com.mirth.connect.server.controllers.ChannelController",
-            "try { com.mirth.connect.server.controllers.ChannelController.getInstance(); } catch "
+        row("com.mirth.connect.server.controllers.MessageController",
+            "try { com.mirth.connect.server.controllers.MessageController.getInstance(); } catch "
             "(e) { return e; }",
-            "TypeError: the Java class com.mirth.connect.server.controllers.ChannelController is "
+            "TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
             "not known");
     }
     void classes() { check(); }

@@ -175,8 +175,8 @@ private Q_SLOTS:
              "<TypeError: the Java class com.amazonaws.services.s3.AmazonS3ClientBuilder is not "
              "known>"},
             {"unknown class, of the server",
-             "com.mirth.connect.server.controllers.ChannelController.getInstance();",
-             "<TypeError: the Java class com.mirth.connect.server.controllers.ChannelController is "
+             "com.mirth.connect.server.controllers.MessageController.getInstance();",
+             "<TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
              "not known>"},
             {"arrays",
              "var a = java.lang.reflect.Array.newInstance(java.lang.Byte.TYPE, 2); a[0] = 200; "

@@ -90,7 +90,7 @@ void TestScriptAttachments::expressions_data()
         "JSON.stringify([$('c')]);",
         "-1,[[-1,116]]");
     row("character sets",
-        "var a = new Attachment('i', '\xc3\xa9', 't', 'ISO-8859-1'); return a.getContent().length "
+        "var a = new Attachment('i', '\xc3\xa9', 'ISO-8859-1', 't'); return a.getContent().length "
         "+ a.getContentString('ISO-8859-1') + new "
         "java.lang.String('\xc3\xa9').getBytes('UTF-8').length;",
         "1\xc3\xa9"
@@ -163,7 +163,7 @@ void TestScriptAttachments::expressions_data()
         "AttachmentUtil.reAttachMessage('t', connectorMessage);",
         "the encoded/7/0|t/7/0");
     row("put back, bytes",
-        "var s = ''; [[], [false], [true, true]].forEach(function (more) {"
+        "var s = ''; [[], [false, false], [true, true]].forEach(function (more) {"
         " s += new java.lang.String(AttachmentUtil.reAttachMessage.apply(null, ['t', "
         "connectorMessage, 'UTF-8', false].concat(more))) + ' '; }); return s;",
         "t/7/0 t/7/2 t/7/1 ");

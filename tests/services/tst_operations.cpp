@@ -28,6 +28,7 @@ struct Make
     QByteArray deploy = "logger.info('up ' + channelName);";
     QByteArray undeploy = "logger.info('down ' + channelName);";
     QByteArray enabled = "true";
+    QByteArray postprocessor = {};
 };
 
 QByteArray escaped(QByteArray text)
@@ -50,6 +51,7 @@ QByteArray channelXml(const Make &make)
     xml.replace("channelMap.put('len', msg.length); msg = msg.toUpperCase();", escaped(make.step));
     xml.replace("<deployScript>return;", "<deployScript>" + escaped(make.deploy));
     xml.replace("<undeployScript>return;", "<undeployScript>" + escaped(make.undeploy));
+    xml.replace("<postprocessingScript>", "<postprocessingScript>" + escaped(make.postprocessor));
     if (const qsizetype old = xml.indexOf("<exportData>"); old >= 0)
         xml.remove(old, xml.indexOf("</exportData>") + 13 - old);
     xml.replace("</channel>",
@@ -129,6 +131,11 @@ private Q_SLOTS:
     void announcesAlertAndGlobalScriptChanges();
     void sharedMapsHoldNoLiveScriptObjects();
     void removedChannelLeavesNoState();
+    void userApiIsComplete();
+    void userApi_data();
+    void userApi();
+    void scriptsControlOtherChannels();
+    void globalScriptsHaveTheUserApi();
 
 private:
     void open(EngineOptions::Access access = EngineOptions::Access::Run)
@@ -505,6 +512,179 @@ void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
     QVERIFY(message);
     QCOMPARE(message->connectorMessages[0].processedRaw->data, QByteArray("a:x"));
     QCOMPARE(message->connectorMessages[0].encoded->data, QByteArray("a:x!"));
+}
+
+void tst_Operations::userApiIsComplete()
+{
+    QFile list(QStringLiteral(MILLRACE_TEST_DATA "/services/data/oie_user_api.txt"));
+    QFile check(QStringLiteral(MILLRACE_TEST_DATA "/services/data/check_user_api.js"));
+    QVERIFY(list.open(QIODevice::ReadOnly) && check.open(QIODevice::ReadOnly));
+    make({.name = u"a"_s,
+          .postprocessor = "var list = `" + list.readAll() + "`;" + check.readAll()});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    said();
+    QVERIFY(send(u"a"_s));
+    QCOMPARE(said().split(u", "_s),
+             (QStringList{u"missing: "_s,
+                          u"unsupported: ContextFactory.getClassLoader "
+                          "ContextFactory.getIsolatedClassLoader DICOMUtil.byteArrayToDicomObject "
+                          "DICOMUtil.convertDICOM DICOMUtil.convertDICOMToByteArray "
+                          "DICOMUtil.dicomObjectToByteArray and 162 of MirthCachedRowSet"_s,
+                          u"529 methods"_s}));
+}
+
+void tst_Operations::userApi_data()
+{
+    QTest::addColumn<QByteArray>("step");
+    QTest::addColumn<QByteArray>("postprocessor");
+    QTest::addColumn<QString>("expected");
+    const auto logged = [](const char *body) -> QByteArray {
+        return "logger.info((function () { try { " + QByteArray(body)
+            + " } catch (e) { return e; } })());";
+    };
+    const auto row = [&](const char *name, const char *body, const char *expected) {
+        QTest::newRow(name) << logged(body) << QByteArray() << QString::fromUtf8(expected);
+    };
+    const auto afterward = [&](const char *name, const char *body, const char *expected) {
+        QTest::newRow(name) << QByteArray("$c('k', 1);") << logged(body)
+                            << QString::fromUtf8(expected);
+    };
+    row("dates are calendars",
+        "var d = connectorMessage.getReceivedDate(); return [d.getTimeInMillis() > 0, "
+        "DateUtil.formatDate('yyyy', d.getTime()).length(), connectorMessage.getSendDate()];",
+        "true,4,");
+    row("IDs",
+        "var m = connectorMessage; return [m.getMetaDataId() === 0, m.messageId === 1, "
+        "m.getServerId().length(), connector];",
+        "true,true,36,Source");
+    row("content",
+        "var c = connectorMessage.getMessageContent(ContentType.RAW); return [c.content, "
+        "c.getContentType(), c.getMessageId(), ContentType.PROCESSED_RAW];",
+        "m,Raw,1,Processed Raw");
+    row("qualified names",
+        "importClass(com.mirth.connect.server.userutil.DateUtil); return '' + "
+        "com.mirth.connect.userutil.Status + (new com.mirth.connect.userutil.Response('a') "
+        "instanceof Response);",
+        "[JavaClass com.mirth.connect.userutil.Status]true");
+    row("extra argument", "return DateUtil.getCurrentDate('y', 'UTC');",
+        "InternalError: Can't find method "
+        "com.mirth.connect.server.userutil.DateUtil.getCurrentDate(string,string).");
+    row("unsupported method", "return DICOMUtil.convertDICOM('jpg', null, 1);",
+        "JavaException: java.lang.UnsupportedOperationException: "
+        "com.mirth.connect.server.userutil.DICOMUtil.convertDICOM(string,null,number) is not "
+        "supported");
+    row("states",
+        "var s = ChannelUtil.getConnectorState(channelId, 0); return [s, s.name(), s == "
+        "DeployedState.STARTED, s == 'Started', ChannelUtil.getConnectorState(channelId, 9)];",
+        "Started,STARTED,true,true,");
+    row("controllers",
+        "var f = com.mirth.connect.server.controllers.ControllerFactory.getFactory(); return "
+        "f.createChannelController().getChannelById(channelId).getName() + "
+        "f.createEngineController().getChannelStatus(channelId).getState();",
+        "aStarted");
+    row("controllers do not write",
+        "com.mirth.connect.server.controllers.ChannelController.getInstance().removeChannel('a');",
+        "JavaException: java.lang.UnsupportedOperationException: "
+        "com.mirth.connect.server.controllers.ChannelController.removeChannel(string) is not "
+        "supported");
+    row("Log4j",
+        "var l = org.apache.log4j.Logger.getLogger('mine'); l.info('x'); return l.getName();",
+        "x, mine");
+    row("JDBC connection",
+        "var c = DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', "
+        "'jdbc:sqlite::memory:', '', ''); var s = c.getConnection().prepareStatement('select 1'); "
+        "s.execute(); var r = s.getResultSet(); r.next(); return r.getInt(1) + ' ' + "
+        "s.getUpdateCount() + s.getMoreResults() + r.getBigDecimal(1).negate();",
+        "1 -1false-1");
+    row("attachment with a charset",
+        "var a = new Attachment('i', '\\u00e9', 'ISO-8859-1', 'text/plain'); return a.getType() + "
+        "a.getContent().length;",
+        "text/plain1");
+    row("mail timeout",
+        "var c = new SMTPConnection('h', '25', 7, true, 'TLS', 'u', 'p', 'f'); "
+        "return [c.getSocketTimeout(), c.getSecure(), c.getFrom()];",
+        "7,TLS,f");
+    row("raw message",
+        "var r = new RawMessage('a'); r.getSourceMap().put('k', 'v'); "
+        "r.clearMessage(); return r.getChannelMap() + ' ' + r.rawData;",
+        "{k=v} null");
+    row("encoding a range",
+        "return XmlUtil.encode(new java.lang.String('a<b>').toCharArray(), 1, 2);", "&lt;b");
+    row("replacer",
+        "$c('c', 'C'); $gc('h', 'H'); $g('g', 'G'); var t = '$!c$!h$!g$!v'; return "
+        "[replacer.replaceValues(t), replacer.replaceValues(t, connectorMessage), "
+        "replacer.replaceValues(t, {v: 'V'}), replacer.replaceValues(t, channelId, {v: 'V'}), "
+        "replacer.replaceValuesInMap({k: t}, connectorMessage)];",
+        "G,CHG,GV,HGV,{k=CHG}");
+    row("calendars in templates",
+        "var d = connectorMessage.getReceivedDate(); return replacer.replaceValues("
+        "'$message.receivedDate.timeInMillis $message.receivedDate.get(2) $date.format(\"yyyy\", "
+        "$message.receivedDate)', connectorMessage) == [d.getTimeInMillis(), d.get(2), "
+        "d.get(1)].join(' ');",
+        "true");
+    row("legacy serializer",
+        "var m = 'MSH|^~\\\\&|\\rPID|a~b'; return [SerializerFactory.getHL7Serializer(), "
+        "SerializerFactory.getHL7Serializer(false, false, true)].map(s => new "
+        "XML(s.toXML(m)).PID['PID.1'].length());",
+        "1,2");
+    afterward(
+        "merged message",
+        "var m = message.getMergedConnectorMessage(); return [m.getRawData(), "
+        "m.getResponseMap().containsKey('d1'), replacer.replaceValues('$k', message), message];",
+        "m,true,1.0,message 1");
+    afterward("response content",
+              "var m = message.getConnectorMessages().get(1); return [new "
+              "XML(m.getResponse().getContent()).status, m.getResponseData().getStatus(), "
+              "message.getDestinationNameMap().get(m.getConnectorName())];",
+              "SENT,SENT,d1");
+}
+
+void tst_Operations::userApi()
+{
+    QFETCH(QByteArray, step);
+    QFETCH(QByteArray, postprocessor);
+    QFETCH(QString, expected);
+    make({.name = u"a"_s, .step = step, .postprocessor = postprocessor});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    said();
+    QVERIFY(send(u"a"_s));
+    QCOMPARE(said(), expected);
+}
+
+void tst_Operations::scriptsControlOtherChannels()
+{
+    make({.name = u"a"_s, .step = "logger.info(eval(String(msg)));"});
+    make({.name = u"b"_s});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QVERIFY(send(u"b"_s));
+    said();
+    const auto evaluated = [this](const QByteArray &script) {
+        return send(u"a"_s, "var U = ChannelUtil; " + script) ? said() : QString();
+    };
+    QCOMPARE(evaluated("U.stopConnector('b', 0).get(); U.getChannelState('b')"), u"Paused"_s);
+    QCOMPARE(evaluated("U.startConnector('b', 0).get(); U.getConnectorState('b', 0)"),
+             u"Started"_s);
+    QCOMPARE(evaluated("U.resetStatistics('b', 1, [Status.SENT]).get(); [U.getSentCount('b', 1), "
+                       "U.getReceivedCount('b', 1), U.getSentCount('b')]"),
+             u"0,1,1"_s);
+    QCOMPARE(evaluated("U.resetStatistics('b').get(); U.getReceivedCount('b')"), u"0"_s);
+    QVERIFY(evaluated("try { U.stopConnector('b', 9).get(); } catch (e) { e }")
+                .contains(u"ExecutionException"_s));
+    QCOMPARE(evaluated("U.stopChannel('b').get(); U.getChannelState('b')"), u"Stopped"_s);
+    // A channel cannot stop before its script ends.
+    QVERIFY(evaluated("try { U.stopChannel('a').get(1); } catch (e) { e }")
+                .contains(u"TimeoutException"_s));
+}
+
+void tst_Operations::globalScriptsHaveTheUserApi()
+{
+    make({.name = u"a"_s, .deploy = "logger.info(replacer.replaceValues('$g'));"});
+    import(globalScriptsXml("$g('g', 'G'); logger.info(ChannelUtil.getChannelNames() + "
+                            "replacer.replaceValues('$g') + "
+                            "SerializerFactory.getSerializer('json').toJSON('1'));",
+                            {}));
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QCOMPARE(said(), u"[a]G1, G"_s);
 }
 
 void tst_Operations::anAlertIsSentToAChannel()

@@ -87,6 +87,8 @@ public:
             return TemplateValue(
                 std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope, m_configured)));
         const QString key = QString::fromLatin1(name);
+        if (m_scope.variables && m_scope.variables->contains(key))
+            return toTemplateValue(m_scope.variables->value(key));
         if (const ConnectorMessage *m = m_scope.message) {
             for (const ValueMap *map :
                  {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
@@ -122,7 +124,7 @@ private:
         if (!m)
             return std::nullopt;
         if (name == "message")
-            return messageTemplateValue(*m);
+            return messageTemplateValue(*m, m_scope.maps.serverId);
         if (name == "channelId")
             return TemplateValue(m->channelId);
         if (name == "channelName")
@@ -209,6 +211,12 @@ QByteArrayList TemplateText::variables() const
     QByteArrayList names = m_template->references();
     names.removeIf([&](const QByteArray &name) { return context.find(name).has_value(); });
     return names;
+}
+
+QByteArray replaceValues(const QByteArray &text, const ConnectorMessage *message,
+                         const ScriptMaps &maps, const ValueMap &variables)
+{
+    return TemplateText(text).render({message, maps, &variables});
 }
 
 } // namespace millrace

@@ -17,6 +17,7 @@ struct TemplateScope
 {
     const ConnectorMessage *message = nullptr; ///< Its maps and contents.
     ScriptMaps maps; ///< The global channel, global and configuration maps.
+    const ValueMap *variables = nullptr; ///< Searched before all maps.
 };
 
 /// A compiled connector property with `${references}` and Velocity directives. See
@@ -49,5 +50,9 @@ private:
     std::optional<VelocityTemplate> m_template;
     QString m_problem;
 };
+
+/// Parses and renders `text`. This is the ScriptReplacer of all scripts.
+QByteArray replaceValues(const QByteArray &text, const ConnectorMessage *message,
+                         const ScriptMaps &maps, const ValueMap &variables);
 
 } // namespace millrace

@@ -7,6 +7,10 @@
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
 
+#include <QDateTime>
+
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
@@ -28,10 +32,101 @@ protected:
     virtual std::optional<TemplateValue> property(const QByteArray &name) const = 0;
 };
 
+class CalendarObject final : public TemplateObject
+{
+public:
+    explicit CalendarObject(Timestamp time) : m_time(time) {}
+    QByteArray className() const override { return "java.util.GregorianCalendar"; }
+    QByteArray text() const override { return TemplateValue(TemplateDate{m_time}).text(); }
+
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        if (method == "getTime" && arguments.empty())
+            return TemplateCall::done(TemplateDate{m_time});
+        if (method == "getTimeInMillis" && arguments.empty())
+            return TemplateCall::done(qint64(m_time));
+        if (method != "get" || arguments.size() != 1 || !arguments[0].get<qint32>())
+            return {};
+        const QDateTime local = QDateTime::fromMSecsSinceEpoch(m_time);
+        switch (const qint32 field = *arguments[0].get<qint32>()) { // Calendar's constants
+        case 1: return TemplateCall::done(local.date().year());
+        case 2: return TemplateCall::done(local.date().month() - 1);
+        case 5: return TemplateCall::done(local.date().day());
+        case 6: return TemplateCall::done(local.date().dayOfYear());
+        case 7: return TemplateCall::done(local.date().dayOfWeek() % 7 + 1);
+        case 11: return TemplateCall::done(local.time().hour());
+        case 12: return TemplateCall::done(local.time().minute());
+        case 13: return TemplateCall::done(local.time().second());
+        case 14: return TemplateCall::done(local.time().msec());
+        default:
+            return TemplateCall::failed(
+                u"java.util.Calendar.get(%1) is not supported"_s.arg(field));
+        }
+    }
+
+private:
+    const Timestamp m_time;
+};
+
+class ContentObject final : public PropertiesObject
+{
+public:
+    ContentObject(const ConnectorMessage &message, Content content, QByteArray type)
+        : m_message(message), m_content(std::move(content)), m_type(std::move(type))
+    {}
+    QByteArray className() const override
+    {
+        return "com.mirth.connect.userutil.ImmutableMessageContent";
+    }
+
+protected:
+    std::optional<TemplateValue> property(const QByteArray &name) const override
+    {
+        if (name == "Content")
+            return TemplateValue(m_content.data);
+        if (name == "DataType")
+            return TemplateValue(m_content.dataType);
+        if (name == "ContentType")
+            return TemplateValue(m_type);
+        if (name == "MessageId")
+            return TemplateValue(m_message.messageId);
+        if (name == "MetaDataId")
+            return TemplateValue(qint32(m_message.metaDataId));
+        return std::nullopt;
+    }
+
+private:
+    const ConnectorMessage &m_message;
+    const Content m_content;
+    const QByteArray m_type;
+};
+
+// Returns a copy of `values` whose keys are in the order of a java.util.HashMap.
+TemplateValue toHashMap(const ValueMap &values)
+{
+    quint32 buckets = 16;
+    while (values.size() > qsizetype(buckets / 4 * 3))
+        buckets *= 2;
+    const auto bucketOf = [buckets](const QString &key) {
+        quint32 hash = 0;
+        for (const QChar c : key)
+            hash = 31 * hash + c.unicode();
+        return (hash ^ (hash >> 16)) & (buckets - 1);
+    };
+    QStringList keys = values.keys();
+    std::ranges::stable_sort(keys, {}, bucketOf);
+    auto map = std::make_shared<TemplateMap>();
+    for (const QString &key : std::as_const(keys))
+        map->put(key, toTemplateValue(values.value(key)));
+    return map;
+}
+
 class MessageObject final : public PropertiesObject
 {
 public:
-    explicit MessageObject(const ConnectorMessage &message) : m_message(message) {}
+    MessageObject(const ConnectorMessage &message, QString serverId)
+        : m_message(message), m_serverId(std::move(serverId))
+    {}
     QByteArray className() const override
     {
         return "com.mirth.connect.userutil.ValueReplacerConnectorMessage";
@@ -41,14 +136,6 @@ protected:
     std::optional<TemplateValue> property(const QByteArray &name) const override
     {
         const ConnectorMessage &m = m_message;
-        if (name == "EncodedData")
-            return content(m.encoded);
-        if (name == "RawData")
-            return content(m.raw);
-        if (name == "TransformedData")
-            return content(m.transformed);
-        if (name == "ProcessedRawData")
-            return content(m.processedRaw);
         if (name == "MessageId" || name == "Id")
             return TemplateValue(m.messageId);
         if (name == "MetaDataId")
@@ -59,20 +146,81 @@ protected:
             return TemplateValue(m.channelName);
         if (name == "ConnectorName")
             return TemplateValue(m.connectorName);
+        if (name == "ServerId")
+            return textOrNull(m_serverId);
         if (name == "ReceivedDate")
-            return TemplateValue(TemplateDate{m.receivedDate});
+            return calendar(m.receivedDate);
+        if (name == "SendDate")
+            return calendar(m.sendDate);
+        if (name == "ResponseDate")
+            return calendar(m.responseDate);
+        if (name == "SourceMap")
+            return toHashMap(m.sourceMap);
+        if (name == "ConnectorMap")
+            return toHashMap(m.connectorMap);
+        if (name == "ChannelMap")
+            return toHashMap(m.channelMap);
+        if (name == "ResponseMap")
+            return toHashMap(m.responseMap);
+        if (name == "ProcessingError")
+            return textOrNull(m.processingError);
+        if (name == "PostProcessorError")
+            return textOrNull(m.postprocessorError);
+        if (name == "ResponseError")
+            return textOrNull(m.responseError);
+        if (name == "ResponseData")
+            return m.response ? toTemplateValue(Value(*m.response)) : TemplateValue();
+        if (name == "ProcessedResponseData")
+            return m.processedResponse ? toTemplateValue(Value(*m.processedResponse))
+                                       : TemplateValue();
         if (name == "SendAttempts")
             return TemplateValue(qint32(m.sendAttempts));
         if (name == "Status") // QUEUED while sending, as in OIE.
             return TemplateValue(
                 statusName(m.status == MessageStatus::Received ? MessageStatus::Queued : m.status));
+        if (std::optional<TemplateValue> value = ofContent(name))
+            return value;
         return ofMetaData(name);
     }
 
 private:
-    static TemplateValue content(const std::optional<Content> &content)
+    static TemplateValue textOrNull(const QString &text)
     {
-        return content ? TemplateValue(content->data) : TemplateValue();
+        return text.isEmpty() ? TemplateValue() : TemplateValue(text);
+    }
+
+    static TemplateValue calendar(Timestamp time)
+    {
+        return time == 0 ? TemplateValue() : TemplateValue(std::make_shared<CalendarObject>(time));
+    }
+
+    // Returns a content object for a name such as "Raw", and its text for "RawData".
+    std::optional<TemplateValue> ofContent(const QByteArray &name) const
+    {
+        static constexpr struct
+        {
+            QByteArrayView name;
+            const char *type;
+            std::optional<Content> ConnectorMessage::*member;
+        } stages[] = {
+            {"Encoded", "Encoded", &ConnectorMessage::encoded},
+            {"Raw", "Raw", &ConnectorMessage::raw},
+            {"Transformed", "Transformed", &ConnectorMessage::transformed},
+            {"ProcessedRaw", "Processed Raw", &ConnectorMessage::processedRaw},
+            {"ResponseTransformed", "Response Transformed", &ConnectorMessage::responseTransformed},
+        };
+        const bool isText = name.endsWith("Data");
+        for (const auto &stage : stages) {
+            if (QByteArrayView(name).chopped(isText ? 4 : 0) != stage.name)
+                continue;
+            const std::optional<Content> &content = m_message.*stage.member;
+            if (!content)
+                return TemplateValue();
+            if (isText)
+                return TemplateValue(content->data);
+            return TemplateValue(std::make_shared<ContentObject>(m_message, *content, stage.type));
+        }
+        return std::nullopt;
     }
 
     // Returns metadata extracted by the data type; missing values are empty.
@@ -86,6 +234,7 @@ private:
     }
 
     const ConnectorMessage &m_message;
+    const QString m_serverId;
 };
 
 class ResponseObject final : public PropertiesObject
@@ -208,9 +357,9 @@ TemplateValue toTemplateValue(const Value &value)
     return std::visit(ToTemplate(), LiveObject::dataOf(value).variant());
 }
 
-TemplateValue messageTemplateValue(const ConnectorMessage &message)
+TemplateValue messageTemplateValue(const ConnectorMessage &message, const QString &serverId)
 {
-    return std::shared_ptr<TemplateObject>(std::make_shared<MessageObject>(message));
+    return std::shared_ptr<TemplateObject>(std::make_shared<MessageObject>(message, serverId));
 }
 
 } // namespace millrace

@@ -14,6 +14,6 @@ namespace millrace {
 /// text.
 TemplateValue toTemplateValue(const Value &value);
 /// Returns the `$message` object. `message` must outlive it.
-TemplateValue messageTemplateValue(const ConnectorMessage &message);
+TemplateValue messageTemplateValue(const ConnectorMessage &message, const QString &serverId);
 
 } // namespace millrace

@@ -26,8 +26,9 @@ class Attachment {
     #id;
     #type;
     #content;
-    // content: text or byte[]
-    constructor(id, content, type, charset) {
+    // (id, text or bytes, type) or (id, text, charset, type)
+    constructor(id, content, ...rest) {
+        const [charset, type] = rest.length > 1 ? rest : [undefined, ...rest];
         this.#id = text(id);
         this.#content =
             content === undefined || content === null ? null : bytesOf(content, charset);
@@ -56,7 +57,7 @@ class Attachment {
     set contentString(content) { this.setContentString(content); }
     toString() { return 'Attachment[id=' + this.#id + ', type=' + this.#type + ']'; }
 }
-Object.freeze(Attachment.prototype);
+Object.freeze(kit.api.checkMethods('Attachment', Attachment.prototype));
 Object.freeze(Attachment);
 
 const current = () => {

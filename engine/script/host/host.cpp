@@ -23,7 +23,7 @@ constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerabl
 
 constexpr std::array<const char *, hostHelperCount> helperNames{
     "kindOf",        "unwrap",         "javaDate",      "javaMap",     "javaList",  "javaBytes",
-    "javaException", "messageContent", "mergedMessage", "flatRows",    "resultMap", "passes",
+    "javaException", "messageContent", "calendar", "flatRows",    "resultMap", "passes",
     "verdict",       "outgoing",       "legacyRegExp",  "rawMessages", "sharing"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
@@ -34,6 +34,7 @@ constexpr std::array<const char *, mapKindCount> mapNames{
 constexpr const char *commonNames[] = {"channelId",
                                        "channelName",
                                        "connectorMessage",
+                                       "connector",
                                        "destinationSet",
                                        "msg",
                                        "tmp",
@@ -308,8 +309,10 @@ void Host::defineGlobals(const HostRun &run)
     }
     setGlobal("channelId", js::newString(m_context, c.channelId));
     setGlobal("channelName", js::newString(m_context, c.channelName));
-    if (c.connectorMessage)
+    if (c.connectorMessage) {
         setGlobal("connectorMessage", newConnectorMessageObject(m_context, *c.connectorMessage));
+        setGlobal("connector", js::newString(m_context, c.connectorMessage->connectorName));
+    }
     if (c.message)
         setGlobal("message", newMessageObject(m_context, *c.message));
     if (c.postprocessorResponse)

@@ -87,7 +87,7 @@ enum class HostHelper {
     JavaBytes,
     JavaException,
     MessageContent,
-    MergedMessage,
+    Calendar,
     FlatRows,
     ResultMap,
     Passes,

@@ -3,7 +3,7 @@
 (function(kit) {
 'use strict';
 
-const {native, javaException, text} = kit;
+const {native, api, javaException, text} = kit;
 const {Boolean, Number, Object, String} = kit.builtIns;
 
 const plain = (value) => (value === null || value === undefined ? '' : String(value));
@@ -26,9 +26,13 @@ class AttachmentEntry {
         Object.assign(this,
                       {name: plain(name), content: plain(content), mimeType: plain(mimeType)});
     }
+    equals(other) {
+        return other instanceof AttachmentEntry &&
+            ['name', 'content', 'mimeType'].every((key) => plain(this[key]) === plain(other[key]));
+    }
 }
 addTextAccessors(AttachmentEntry, ['name', 'content', 'mimeType']);
-Object.freeze(AttachmentEntry.prototype);
+Object.freeze(api.checkMethods('AttachmentEntry', AttachmentEntry.prototype));
 Object.freeze(AttachmentEntry);
 
 class SMTPConnection {
@@ -44,6 +48,8 @@ class SMTPConnection {
             socketTimeout: Number(socketTimeout || 60000)
         });
     }
+    getSocketTimeout() { return this.socketTimeout; }
+    setSocketTimeout(milliseconds) { this.socketTimeout = Number(milliseconds); }
     // (to, cc, from, subject, body, charset), (to, cc, from, subject, body) and (to, cc, subject,
     // body)
     send(to, cc, ...rest) {
@@ -69,7 +75,7 @@ addTextAccessors(SMTPConnection, ['host', 'port', 'secure', 'username', 'passwor
 SMTPConnection.prototype.isUseAuthentication = function() { return this.useAuthentication; };
 SMTPConnection.prototype.setUseAuthentication = function(
     value) { this.useAuthentication = Boolean(value); };
-Object.freeze(SMTPConnection.prototype);
+Object.freeze(api.checkMethods('SMTPConnection', SMTPConnection.prototype));
 
 const SMTPConnectionFactory = Object.freeze({
     createSMTPConnection(...settings) {
@@ -84,5 +90,14 @@ const SMTPConnectionFactory = Object.freeze({
                                   setting('From'), setting('Timeout'));
     },
 });
-return {AttachmentEntry, SMTPConnectionFactory};
+return {
+    AttachmentEntry,
+    SMTPConnectionFactory,
+    SMTPConnection: {
+        // With eight arguments, the third is the socket timeout.
+        construct: (host, port, ...rest) => new SMTPConnection(
+            host, port, ...(rest.length > 5 ? [...rest.slice(1), rest[0]] : rest)),
+        isInstance: (value) => value instanceof SMTPConnection,
+    },
+};
 })

@@ -19,6 +19,7 @@ struct View
     quint64 run = 0; // the run it belongs to
     const ConnectorMessage *connectorMessage = nullptr;
     const Message *message = nullptr;
+    std::unique_ptr<ConnectorMessage> merged = {}; // If set, `connectorMessage` points to it.
 };
 
 struct Classes
@@ -68,9 +69,13 @@ JSValue javaInteger(JSContext *context, int number)
     return newJavaBox(context, JavaKind::Integer, JS_NewInt32(context, number));
 }
 
-JSValue javaDate(JSContext *context, Timestamp time)
+JSValue calendar(JSContext *context, Timestamp time)
 {
-    return time == 0 ? JS_NULL : valueToScript(Host::of(context), Value(DateValue{time}));
+    if (time == 0)
+        return JS_NULL;
+    JSValueConst arguments[] = {JS_NewInt64(context, time)};
+    return JS_Call(context, Host::of(context).helper(HostHelper::Calendar), JS_UNDEFINED, 1,
+                   arguments);
 }
 
 JSValue contentText(JSContext *context, const std::optional<Content> &content)
@@ -78,16 +83,24 @@ JSValue contentText(JSContext *context, const std::optional<Content> &content)
     return content ? newJavaString(context, content->data) : JS_NULL;
 }
 
-// Creates the object that getRaw() and similar methods return.
-JSValue contentObject(JSContext *context, const std::optional<Content> &content)
+// Creates the ImmutableMessageContent of `owner`. Takes ownership of `content`, which is a string
+// or a Response. `type` names a constant of ContentType.
+JSValue contentObject(JSContext *context, JSValueConst owner, const char *type, JSValue content,
+                      const QString &dataType)
 {
-    if (!content)
-        return JS_NULL;
-    const js::Owned text(context, newJavaString(context, content->data));
-    const js::Owned type(context, newJavaString(context, content->dataType.toUtf8()));
-    JSValueConst arguments[] = {text, type};
-    return JS_Call(context, Host::of(context).helper(HostHelper::MessageContent), JS_UNDEFINED, 2,
+    const js::Owned owned(context, content);
+    const js::Owned typeName(context, JS_NewString(context, type));
+    const js::Owned dataTypeName(context, js::newString(context, dataType));
+    if (owned.isException() || typeName.isException() || dataTypeName.isException())
+        return JS_EXCEPTION;
+    JSValueConst arguments[] = {owner, typeName, owned, dataTypeName};
+    return JS_Call(context, Host::of(context).helper(HostHelper::MessageContent), JS_UNDEFINED, 4,
                    arguments);
+}
+
+JSValue responseOrNull(JSContext *context, const std::optional<Response> &response)
+{
+    return response ? newResponseObject(context, *response) : JS_NULL;
 }
 
 enum class Item {
@@ -115,7 +128,9 @@ enum class Item {
     Encoded,
     Sent,
     Response,
+    ResponseTransformed,
     ProcessedResponse,
+    ProcessedResponseData,
     SourceMap,
     ConnectorMap,
     ChannelMap,
@@ -124,7 +139,6 @@ enum class Item {
     PostprocessorError,
     ResponseError,
     ErrorCode,
-    ServerId,
 };
 
 JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKind kind,
@@ -148,34 +162,47 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     if (!v)
         return JS_EXCEPTION;
     const ConnectorMessage &m = *v->connectorMessage;
+    const auto stage = [&](const char *type, const std::optional<Content> &content) {
+        return content
+            ? contentObject(context, self, type, contentText(context, content), content->dataType)
+            : JS_NULL;
+    };
+    const auto responseStage = [&](const char *type, const std::optional<Response> &response,
+                                   const QString &dataType) {
+        return response
+            ? contentObject(context, self, type, newResponseObject(context, *response), dataType)
+            : JS_NULL;
+    };
     switch (Item(item)) {
-    case Item::MessageId:
-        return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
-    case Item::MetaDataId: return javaInteger(context, m.metaDataId);
+    case Item::MessageId: return JS_NewInt64(context, m.messageId);
+    case Item::MetaDataId: return JS_NewInt32(context, m.metaDataId);
     case Item::ChannelId: return newJavaString(context, m.channelId.toUtf8());
     case Item::ChannelName: return newJavaString(context, m.channelName.toUtf8());
     case Item::ConnectorName: return newJavaString(context, m.connectorName.toUtf8());
     case Item::Status: return JS_DupValue(context, Host::of(context).status(m.status));
-    case Item::SendAttempts: return javaInteger(context, m.sendAttempts);
+    case Item::SendAttempts: return JS_NewInt32(context, m.sendAttempts);
     case Item::OrderId: return javaInteger(context, m.orderId);
     case Item::ChainId: return javaInteger(context, m.chainId);
-    case Item::ReceivedDate: return javaDate(context, m.receivedDate);
-    case Item::SendDate: return javaDate(context, m.sendDate);
-    case Item::ResponseDate: return javaDate(context, m.responseDate);
+    case Item::ReceivedDate: return calendar(context, m.receivedDate);
+    case Item::SendDate: return calendar(context, m.sendDate);
+    case Item::ResponseDate: return calendar(context, m.responseDate);
     case Item::RawData: return contentText(context, m.raw);
     case Item::ProcessedRawData: return contentText(context, m.processedRaw);
     case Item::TransformedData: return contentText(context, m.transformed);
     case Item::EncodedData: return contentText(context, m.encoded);
     case Item::ResponseTransformedData: return contentText(context, m.responseTransformed);
-    case Item::Raw: return contentObject(context, m.raw);
-    case Item::ProcessedRaw: return contentObject(context, m.processedRaw);
-    case Item::Transformed: return contentObject(context, m.transformed);
-    case Item::Encoded: return contentObject(context, m.encoded);
-    case Item::Sent: return contentObject(context, m.sent);
-    case Item::Response:
-    case Item::ResponseData: return m.response ? newResponseObject(context, *m.response) : JS_NULL;
+    case Item::Raw: return stage("RAW", m.raw);
+    case Item::ProcessedRaw: return stage("PROCESSED_RAW", m.processedRaw);
+    case Item::Transformed: return stage("TRANSFORMED", m.transformed);
+    case Item::Encoded: return stage("ENCODED", m.encoded);
+    case Item::Sent: return stage("SENT", m.sent);
+    case Item::Response: return responseStage("RESPONSE", m.response, m.responseDataType);
+    case Item::ResponseData: return responseOrNull(context, m.response);
+    case Item::ResponseTransformed: return stage("RESPONSE_TRANSFORMED", m.responseTransformed);
     case Item::ProcessedResponse:
-        return m.processedResponse ? newResponseObject(context, *m.processedResponse) : JS_NULL;
+        return responseStage("PROCESSED_RESPONSE", m.processedResponse,
+                             m.processedResponseDataType);
+    case Item::ProcessedResponseData: return responseOrNull(context, m.processedResponse);
     case Item::SourceMap: return connectorMap(context, m, MapKind::Source, m.sourceMap);
     case Item::ConnectorMap: return connectorMap(context, m, MapKind::Connector, m.connectorMap);
     case Item::ChannelMap: return connectorMap(context, m, MapKind::Channel, m.channelMap);
@@ -184,7 +211,6 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     case Item::PostprocessorError: return errorText(context, m.postprocessorError);
     case Item::ResponseError: return errorText(context, m.responseError);
     case Item::ErrorCode: return javaInteger(context, m.errorCode());
-    case Item::ServerId: return JS_NULL;
     }
     return JS_UNDEFINED;
 }
@@ -232,6 +258,8 @@ constexpr Getter connectorMessageGetters[] = {
     {"getEncoded", "encoded", Item::Encoded},
     {"getSent", "sent", Item::Sent},
     {"getResponse", "response", Item::Response},
+    {"getResponseTransformed", "responseTransformed", Item::ResponseTransformed},
+    {"getProcessedResponseData", "processedResponseData", Item::ProcessedResponseData},
     {"getProcessedResponse", "processedResponse", Item::ProcessedResponse},
     {"getSourceMap", "sourceMap", Item::SourceMap},
     {"getConnectorMap", "connectorMap", Item::ConnectorMap},
@@ -253,9 +281,40 @@ enum class MessageItem {
     ChannelId,
     Processed,
     ReceivedDate,
+    OriginalId,
+    ImportId,
     ConnectorMessages,
     MergedConnectorMessage
 };
+
+JSValue idOrNull(JSContext *context, std::optional<MessageId> id)
+{
+    return id ? newJavaBox(context, JavaKind::Long, JS_NewInt64(context, *id)) : JS_NULL;
+}
+
+// Combines the source's raw content with the merged maps, which are the postprocessor's own maps.
+JSValue mergedConnectorMessage(JSContext *context, const Message &message)
+{
+    Host &host = Host::of(context);
+    storeLiveValues(host, LiveValues::Keep);
+    const ScriptContext &run = *host.run()->context;
+    auto merged = std::make_unique<ConnectorMessage>();
+    merged->messageId = message.messageId;
+    merged->channelId = message.channelId;
+    merged->channelName = run.channelName;
+    merged->receivedDate = message.receivedDate;
+    if (!message.connectorMessages.empty()) {
+        merged->raw = message.connectorMessages.front().raw;
+        merged->processedRaw = message.connectorMessages.front().processedRaw;
+    }
+    merged->sourceMap = run.maps.source ? *run.maps.source : ValueMap();
+    merged->channelMap = run.maps.channel ? *run.maps.channel : ValueMap();
+    merged->responseMap = run.maps.response ? *run.maps.response : ValueMap();
+    const JSValue object = newConnectorMessageObject(context, *merged);
+    if (auto *v = static_cast<View *>(JS_GetOpaque(object, classes().connectorMessage)))
+        v->merged = std::move(merged);
+    return object;
+}
 
 JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst *, int item)
 {
@@ -265,12 +324,12 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
     const Message &m = *v->message;
     Host &host = Host::of(context);
     switch (MessageItem(item)) {
-    case MessageItem::MessageId:
-        return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
+    case MessageItem::MessageId: return idOrNull(context, m.messageId);
+    case MessageItem::OriginalId: return idOrNull(context, m.originalId);
+    case MessageItem::ImportId: return idOrNull(context, m.importId);
     case MessageItem::ChannelId: return newJavaString(context, m.channelId.toUtf8());
-    case MessageItem::Processed:
-        return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, m.processed));
-    case MessageItem::ReceivedDate: return javaDate(context, m.receivedDate);
+    case MessageItem::Processed: return JS_NewBool(context, m.processed);
+    case MessageItem::ReceivedDate: return calendar(context, m.receivedDate);
     case MessageItem::ConnectorMessages: {
         const js::Owned list(context, JS_NewArray(context));
         uint32_t index = 0;
@@ -283,16 +342,7 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
         JSValueConst arguments[] = {list};
         return JS_Call(context, host.helper(HostHelper::JavaMap), JS_UNDEFINED, 1, arguments);
     }
-    case MessageItem::MergedConnectorMessage: {
-        // Combines the source message with the merged maps, which are the postprocessor's own maps.
-        const js::Owned source(
-            context,
-            m.connectorMessages.empty()
-                ? JS_NULL
-                : newConnectorMessageObject(context, m.connectorMessages.front()));
-        JSValueConst arguments[] = {source};
-        return JS_Call(context, host.helper(HostHelper::MergedMessage), JS_UNDEFINED, 1, arguments);
-    }
+    case MessageItem::MergedConnectorMessage: return mergedConnectorMessage(context, m);
     }
     return JS_UNDEFINED;
 }
@@ -308,6 +358,8 @@ constexpr MessageGetter messageGetters[] = {
     {"getChannelId", MessageItem::ChannelId},
     {"isProcessed", MessageItem::Processed},
     {"getReceivedDate", MessageItem::ReceivedDate},
+    {"getOriginalId", MessageItem::OriginalId},
+    {"getImportId", MessageItem::ImportId},
     {"getConnectorMessages", MessageItem::ConnectorMessages},
     {"getMergedConnectorMessage", MessageItem::MergedConnectorMessage},
 };
@@ -361,6 +413,20 @@ JSValue newConnectorMessageObject(JSContext *context, const ConnectorMessage &me
 JSValue newMessageObject(JSContext *context, const Message &message)
 {
     return newView(context, classes().message, nullptr, &message);
+}
+
+const ConnectorMessage *connectorMessageOf(JSContext *context, JSValueConst value)
+{
+    const View *v = view(context, value, classes().connectorMessage);
+    return v ? v->connectorMessage : nullptr;
+}
+
+void addMessagePrototypes(JSContext *context, JSValueConst native)
+{
+    JS_SetPropertyStr(context, native, "connectorMessagePrototype",
+                      JS_GetClassProto(context, classes().connectorMessage));
+    JS_SetPropertyStr(context, native, "messagePrototype",
+                      JS_GetClassProto(context, classes().message));
 }
 
 } // namespace millrace

@@ -18,4 +18,10 @@ void installMessageObjects(JSContext *context);
 JSValue newConnectorMessageObject(JSContext *context, const ConnectorMessage &message);
 JSValue newMessageObject(JSContext *context, const Message &message);
 
+/// Returns the message behind a connector message object. Throws and returns null for any other
+/// value, or if the object's run is over.
+const ConnectorMessage *connectorMessageOf(JSContext *context, JSValueConst value);
+/// Adds the prototypes of both objects to `native`, for message_api.js to complete.
+void addMessagePrototypes(JSContext *context, JSValueConst native);
+
 } // namespace millrace

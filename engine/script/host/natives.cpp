@@ -8,6 +8,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
+#include "engine/script/host/message_object.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
@@ -336,6 +337,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addAttachmentFunctions(context, native);
     addCodecFunctions(context, native);
     addMailFunctions(context, native);
+    addMessagePrototypes(context, native);
     addXmlFunctions(context, native);
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);

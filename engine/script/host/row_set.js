@@ -3,7 +3,7 @@
 (function(kit) {
 'use strict';
 
-const {native, javaException, JavaDate, JavaMap} = kit;
+const {native, api, javaException, JavaDate, JavaMap} = kit;
 const {Array, Date, Math, Number, Object, String, TypeError} = kit.builtIns;
 const {javaString, kindOfJava, javaNumberText} = native;
 
@@ -18,6 +18,9 @@ const dateOf = (value) => {
     const time = Date.parse(String(value).replace(' ', 'T'));
     return Number.isNaN(time) ? fail('No date: ' + value) : new JavaDate(time);
 };
+
+const javaObject = (className, value) => (value === null ? null : kit.java().use(className)(value));
+const sqlDate = (className, value) => javaObject(className, dateOf(value)?.getTime() ?? null);
 
 class RowSet {
     #columns;
@@ -74,23 +77,35 @@ class RowSet {
             : javaString(kindOfJava(value) === 'Double' ? javaNumberText(value.valueOf())
                                                         : String(value));
     }
+    getNString(column) { return this.getString(column); }
+    getByte(column) { return wholeOf(this.getObject(column)); }
     getInt(column) { return wholeOf(this.getObject(column)); }
     getLong(column) { return wholeOf(this.getObject(column)); }
     getShort(column) { return wholeOf(this.getObject(column)); }
     getDouble(column) { return numberOf(this.getObject(column)); }
     getFloat(column) { return numberOf(this.getObject(column)); }
-    getBigDecimal(column) { return this.getObject(column); }
+    getBigDecimal(column) { return javaObject('java.math.BigDecimal', this.getString(column)); }
     getBoolean(column) {
         const value = this.getObject(column);
         return value !== null &&
             ['true', 't', '1', 'y', 'yes'].includes(String(value).toLowerCase());
     }
-    getDate(column) { return dateOf(this.getObject(column)); }
+    getDate(column) { return sqlDate('java.sql.Date', this.getObject(column)); }
     getTime(column) { return dateOf(this.getObject(column)); }
-    getTimestamp(column) { return dateOf(this.getObject(column)); }
+    getTimestamp(column) { return sqlDate('java.sql.Timestamp', this.getObject(column)); }
     getBytes(column) {
         const value = this.getObject(column);
         return value === null || native.isBytes(value) ? value : native.bytes(String(value));
+    }
+    getBinaryStream(column) {
+        return javaObject('java.io.ByteArrayInputStream', this.getBytes(column));
+    }
+    getCharacterStream(column) {
+        return javaObject('java.io.StringReader', this.getString(column));
+    }
+    toCollection(column) {
+        const index = this.findColumn(column) - 1;
+        return kit.listOf(this.#rows.map((row) => row[index]));
     }
     getMetaData() {
         const columns = this.#columns;
@@ -101,7 +116,30 @@ class RowSet {
             {getColumnCount: () => columns.length, getColumnName: nameOf, getColumnLabel: nameOf});
     }
 }
-Object.freeze(RowSet.prototype);
+// A result is a read-only copy, so the methods that change or reload it are not supported.
+const valueTypes =
+    `Array AsciiStream BigDecimal BinaryStream Blob Boolean Byte Bytes CharacterStream
+    Clob Date Double Float Int Long NCharacterStream NClob NString Object Ref RowId SQLXML Short
+    String Time Timestamp`;
+const settings = `Command Concurrency DataSourceName EscapeProcessing FetchDirection FetchSize
+    KeyColumns MaxFieldSize MaxRows OriginalRow PageSize Password QueryTimeout ShowDeleted
+    SyncProvider TableName TransactionIsolation Type TypeMap URL Url Username`;
+const otherMethods = `${valueTypes.replace(/\w+/g, 'get$& set$& update$&')}
+    ${settings.replace(/\w+/g, 'get$& set$&')} acceptChanges addRowSetListener cancelRowUpdates
+    clearParameters clearWarnings columnUpdated commit createCopy createCopyNoConstraints
+    createCopySchema createShared deleteRow execute getCursorName getHoldability
+    getMatchColumnIndexes getMatchColumnNames getOriginal getRowSetWarnings getStatement
+    getUnicodeStream getWarnings insertRow isClosed isReadOnly isWrapperFor moveToCurrentRow
+    moveToInsertRow nextPage populate previousPage refreshRow release removeRowSetListener
+    restoreOriginal rollback rowDeleted rowInserted rowSetPopulated rowUpdated setMatchColumn
+    setMetaData setNull setReadOnly undoDelete undoInsert undoUpdate unsetMatchColumn unwrap
+    updateNull updateRow`;
+for (const name of otherMethods.split(/\s+/).filter((each) => !(each in RowSet.prototype))) {
+    const target = 'com.mirth.connect.server.userutil.MirthCachedRowSet.' + name;
+    kit.define(RowSet.prototype, {[name]: (...args) => api.unsupported(target, args)});
+}
+kit.define(RowSet.prototype, {get metaData() { return this.getMetaData(); }});
+Object.freeze(api.checkMethods('MirthCachedRowSet', RowSet.prototype));
 
 // Returns the rows of a Database Reader's script, each as alternating names and values.
 const flatRows = (result) => {
@@ -138,5 +176,5 @@ class ResultMap extends JavaMap {
 }
 Object.freeze(ResultMap.prototype);
 
-return {RowSet, ResultMap, flatRows};
+return {RowSet, MirthCachedRowSet: RowSet, ResultMap, flatRows};
 })

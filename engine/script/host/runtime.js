@@ -76,6 +76,8 @@ const kit = {
 };
 parts.javaValues(kit);
 parts.rhino(kit);
+parts.apiClasses(kit);
+parts.messageApi(kit);
 parts.scriptApi(kit);
 const {
     define,
@@ -145,7 +147,7 @@ const onDemand = (part) => {
 };
 const attachments = onDemand(parts.attachments);
 const dicom = onDemand((all) => parts.dicom({...all, attachments: attachments()}));
-const java = onDemand((all) => native.part('javaClasses')({...all, attachments: attachments()}));
+const java = onDemand((all) => native.part('javaClasses')(all));
 kit.java = java;
 kit.javaStream = (items, isNumeric) => java().part('javaStream').stream(items, isNumeric);
 // importPackage() and importClass() define globals that last until the end of the run.
@@ -161,6 +163,7 @@ const utilities = onDemand(parts.utilities);
 const xmlJson = onDemand(parts.xmlJson);
 const services = onDemand(parts.services);
 kit.rowSet = onDemand(parts.rowSet);
+kit.channelUtil = onDemand(parts.channelUtil);
 const mail = onDemand(parts.mail);
 lazily('Packages', () => java().Packages);
 for (const name of ['java', 'javax', 'com', 'org'])
@@ -178,26 +181,30 @@ const lazyNames = [
     [
         utilities,
         [
-            'contextFactory', 'ContextFactory', 'EncryptionUtil', 'FileUtil', 'HashUtil',
-            'HTTPUtil', 'NCPDPUtil', 'MessageHeaders', 'MessageParameters', 'ContentType',
-            'AuthenticationResult', 'AuthStatus'
+            'EncryptionUtil', 'EncryptedData', 'FileUtil', 'HashUtil', 'HTTPUtil', 'NCPDPUtil',
+            'MessageHeaders', 'MessageParameters', 'AuthenticationResult', 'AuthStatus',
+            'contextFactory'
         ]
     ],
     [xmlJson, ['XmlUtil', 'JsonUtil']],
-    [mail, ['AttachmentEntry', 'SMTPConnectionFactory']],
+    [mail, ['AttachmentEntry', 'SMTPConnection', 'SMTPConnectionFactory']],
     [dicom, ['DICOMUtil']],
-    [
-        services,
-        [
-            'SerializerFactory', 'ACKGenerator', 'ChannelUtil', 'DatabaseConnectionFactory',
-            'replacer'
-        ]
-    ],
+    [kit.channelUtil, ['ChannelUtil', 'DeployedState', 'Future']],
+    [kit.rowSet, ['MirthCachedRowSet']],
+    [services, ['SerializerFactory', 'ACKGenerator', 'DatabaseConnection', 'replacer']],
 ];
 for (const [part, names] of lazyNames) {
-    for (const name of names)
-        lazily(name, () => part()[name]);
+    for (const name of names) {
+        if (kit.api.has(name))
+            kit.api.provide(name, () => part()[name]);
+        else
+            lazily(name, () => part()[name]);
+    }
 }
+for (const [name] of kit.api.qualifiedNames())
+    lazily(name, () => kit.api.classNamed(name));
+// As in OIE, an instance hides this class.
+lazily('DatabaseConnectionFactory', () => services().DatabaseConnectionFactory);
 
 const kindOf = (value) => {
     if (value.isJavaMap === true)
@@ -249,14 +256,12 @@ return {
     javaList: (items) => listOf(items),
     javaBytes: (buffer) => new JavaBytes(buffer),
     javaException,
-    messageContent: (content, dataType) => Object.freeze({
-        getContent: () => content,
-        getDataType: () => dataType,
-        content,
-        dataType,
-        toString: () => String(content),
-    }),
-    mergedMessage: (source) => source,
+    messageContent: (...args) => new kit.MessageContent(...args),
+    calendar: (time) => {
+        const calendar = java().use('java.util.Calendar').getInstance();
+        calendar.setTimeInMillis(time);
+        return calendar;
+    },
     flatRows: (result) => kit.rowSet().flatRows(result),
     resultMap: (flat) => new (kit.rowSet().ResultMap)(flat),
     // A rule passes if its result == true. An XML result never passes.

@@ -4,7 +4,8 @@
 (function(kit) {
 'use strict';
 
-const {native, base, define, isXml, text, javaException, JavaBytes, JavaDate} = kit;
+const {native, base, define, isXml, JavaBytes, JavaDate} = kit;
+const {provide, checkMethods, addProperties, unsupported} = kit.api;
 const {javaString, isJava, kindOfJava} = native;
 const {Array, Boolean, Date, Number, Object, String, Symbol} = kit.builtIns;
 const {XML} = base;
@@ -26,6 +27,8 @@ const logger = Object.freeze({
     isTraceEnabled: () => false,
     isDebugEnabled: () => false,
     isInfoEnabled: () => true,
+    isWarnEnabled: () => true,
+    isErrorEnabled: () => true,
     getName: () => javaString(native.loggerName()),
     getClass: () => kit.javaClassOf('org.apache.log4j.Logger'),
 });
@@ -141,7 +144,7 @@ const keepDestinations = (keep) => {
         native.setDestinationSet(kept);
     return kept.length !== now.length;
 };
-const destinationSet = Object.freeze({
+const destinationSet = Object.freeze(checkMethods('DestinationSet', {
     remove(values) {
         const ids = asIds(values);
         return keepDestinations((id) => !ids.includes(id));
@@ -151,7 +154,7 @@ const destinationSet = Object.freeze({
         return keepDestinations((id) => ids.includes(id));
     },
     removeAll() { return keepDestinations(() => false); },
-});
+}));
 
 // A message for a channel, as JavaScript Readers return it and the router takes it.
 let partsOf; // content, destinations, source map
@@ -166,42 +169,73 @@ class RawMessage {
         this.setDestinationMetaDataIds(destinationMetaDataIds);
         this.setSourceMap(sourceMap);
     }
-    isBinary() { return this.#content instanceof JavaBytes; }
-    getRawData() { return this.isBinary() ? null : javaString(this.#content); }
-    getRawBytes() { return this.isBinary() ? this.#content : null; }
+    isBinary() { return native.javaBoolean(this.#content instanceof JavaBytes); }
+    getRawData() { return typeof this.#content === 'string' ? javaString(this.#content) : null; }
+    getRawBytes() { return this.#content instanceof JavaBytes ? this.#content : null; }
+    clearMessage() { this.#content = null; }
     getDestinationMetaDataIds() {
         return this.#destinations === null
             ? null
             : kit.listOf(Array.from(this.#destinations, (id) => native.javaInteger(Number(id))));
     }
     setDestinationMetaDataIds(ids) { this.#destinations = ids === undefined ? null : ids; }
-    getSourceMap() { return this.#sourceMap; }
-    setSourceMap(map) { this.#sourceMap = map === null || map === undefined ? {} : map; }
+    getSourceMap() { return this.#sourceMap ??= kit.java().use('java.util.HashMap')(); }
+    setSourceMap(map) { this.#sourceMap = map; }
+    // The names that OIE used before version 3.0.2.
+    getChannelMap() { return this.getSourceMap(); }
+    setChannelMap(map) { this.setSourceMap(map); }
     static {
-        partsOf = (message) => [message.#content,
+        partsOf = (message) => [message.#content ?? '',
                                 message.#destinations === null
                                     ? null
                                     : Array.from(message.#destinations, Number),
-                                message.#sourceMap];
+                                message.#sourceMap ?? {}];
     }
 }
-Object.freeze(RawMessage.prototype);
+Object.freeze(addProperties(checkMethods('RawMessage', RawMessage.prototype)));
 
 const route = (byId) => (channel, content, sourceMap) => native.route(
     byId, String(channel),
     partsOf(content instanceof RawMessage ? content : new RawMessage(content, null, sourceMap)));
-const router = Object.freeze({routeMessage: route(false), routeMessageByChannelId: route(true)});
-const alerts = Object.freeze({sendAlert: (message) => native.alert(String(message))});
+const router = Object.freeze(
+    checkMethods('VMRouter', {routeMessage: route(false), routeMessageByChannelId: route(true)}));
+const alerts = Object.freeze(
+    checkMethods('AlertSender', {sendAlert: (message) => native.alert(String(message))}));
 
-const Status = Object.freeze(define(native.Status, {
-    valueOf: (name) => {
-        if (native.Status.hasOwnProperty(name))
-            return native.Status[name];
-        throw javaException('java.lang.IllegalArgumentException',
-                            'No enum constant com.mirth.connect.userutil.Status.' + name);
-    },
-    values: () => Object.values(native.Status),
-}));
+// A class with one instance, which acts on the running script's channel.
+const provideInstance = (name, instance) => provide(
+    name, () => ({
+              construct(...args) {
+                  const id = args.length > 0 ? String(args[0]?.getChannelId?.() ?? args[0]) : null;
+                  return id === null || id === native.runIds()[1]
+                      ? instance
+                      : unsupported('new ' + name, args, 'the argument refers to another channel');
+              },
+              isInstance: (value) => value === instance,
+          }));
+provideInstance('VMRouter', router);
+provideInstance('AlertSender', alerts);
+provideInstance('DestinationSet', destinationSet);
+
+const {Status} = native;
+provide('RawMessage', () => RawMessage);
+provide('ResponseFactory', () => ({
+                               getSentResponse: responseOf(Status.SENT),
+                               getErrorResponse: responseOf(Status.ERROR),
+                               getFilteredResponse: responseOf(Status.FILTERED),
+                               getQueuedResponse: responseOf(Status.QUEUED),
+                           }));
+provide('UUIDGenerator', () => ({getUUID: () => javaString(native.uuid())}));
+const DateUtil = {
+    getCurrentDate: (pattern) => javaString(native.formatDate(String(pattern), Date.now())),
+    formatDate: (pattern, date) =>
+        javaString(native.formatDate(String(pattern), Number(date.getTime()))),
+    getDate: (pattern, text) => new JavaDate(native.parseDate(String(pattern), String(text))[0]),
+    convertDate: (from, to, text) =>
+        javaString(native.formatDate(String(to), native.parseDate(String(from), String(text))[0])),
+};
+provide('DateUtil', () => DateUtil);
+
 const api = {
     logger,
     validate,
@@ -210,26 +244,7 @@ const api = {
     getArrayOrXmlLength,
     router,
     alerts,
-    RawMessage,
-    Status,
-    Response: native.Response,
     __steps,
-    ResponseFactory: Object.freeze({
-        getSentResponse: responseOf(Status.SENT),
-        getErrorResponse: responseOf(Status.ERROR),
-        getFilteredResponse: responseOf(Status.FILTERED),
-        getQueuedResponse: responseOf(Status.QUEUED),
-    }),
-    UUIDGenerator: Object.freeze({getUUID: () => javaString(native.uuid())}),
-    DateUtil: Object.freeze({
-        getCurrentDate: (pattern) => javaString(native.formatDate(String(pattern), Date.now())),
-        formatDate: (pattern, date) =>
-            javaString(native.formatDate(String(pattern), Number(date.getTime()))),
-        getDate: (pattern, text) =>
-            new JavaDate(native.parseDate(String(pattern), String(text))[0]),
-        convertDate: (from, to, text) => javaString(
-            native.formatDate(String(to), native.parseDate(String(from), String(text))[0])),
-    }),
     newStringOrUndefined: (value) =>
         (value === null || value === undefined ? value : new String(value)),
     newBooleanOrUndefined: (value) =>
@@ -240,5 +255,5 @@ const api = {
 Object.values(api).forEach(Object.freeze);
 define(base, api);
 
-Object.assign(kit, {destinationSet, RawMessage, partsOf, Status});
+Object.assign(kit, {destinationSet, RawMessage, partsOf, logger});
 })

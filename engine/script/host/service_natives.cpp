@@ -4,6 +4,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
+#include "engine/script/host/message_object.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/run_control.h"
@@ -94,6 +95,22 @@ JSValue convert(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return *result ? js::newUtf8(context, **result) : JS_NULL;
 }
 
+// requiresConversion(name, flat properties, isToXml)
+JSValue requiresConversion(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const ScriptDataTypes *types = dataTypes(context);
+    QString name;
+    const std::optional<TextPairs> properties = textPairsFromScript(context, argv[1]);
+    if (!types || !properties || !js::toQString(context, argv[0], name))
+        return JS_EXCEPTION;
+    using enum ScriptDataTypes::Direction;
+    const Result<bool> required = types->requiresConversion(
+        name, JS_ToBool(context, argv[2]) ? Serialization : Deserialization, *properties);
+    return required
+        ? JS_NewBool(context, *required)
+        : throwJava(context, "java.lang.IllegalArgumentException", required.error().message);
+}
+
 // joinPixelData(base64, array of byte arrays): Base64
 JSValue joinPixelData(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -164,67 +181,188 @@ JSValue acknowledgement(JSContext *context, JSValueConst, int argc, JSValueConst
                   : throwJava(context, "java.lang.Exception", result.error().message);
 }
 
-// channelList(): arrays of id, name, state (empty: not deployed), received, filtered, sent,
-// errored, queued.
+// Returns [state, received, filtered, sent, errored, queued].
+JSValue statusToScript(JSContext *context, ChannelState state, const Counters &counts)
+{
+    return js::newArray(context,
+                        {js::newString(context, channelStateName(state)),
+                         JS_NewInt64(context, counts.received),
+                         JS_NewInt64(context, counts.filtered), JS_NewInt64(context, counts.sent),
+                         JS_NewInt64(context, counts.error), JS_NewInt64(context, counts.queued)});
+}
+
+// channelList(): each channel as [id, name, description, revision, status, connectors], and each
+// enabled connector as [metadata ID, name, status].
 JSValue channelList(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     const ScriptChannels *all = channels(context);
     if (!all)
         return JS_EXCEPTION;
-    const JSValue list = JS_NewArray(context);
+    js::Owned list(context, JS_NewArray(context));
     uint32_t index = 0;
-    for (const ScriptChannels::Info &info : all->channels()) {
-        const JSValue row = JS_NewArray(context);
-        uint32_t column = 0;
-        for (const QString &text : {info.id, info.name, info.state})
-            JS_DefinePropertyValueUint32(context, row, column++, js::newString(context, text),
-                                         JS_PROP_C_W_E);
-        for (const qint64 count :
-             {info.received, info.filtered, info.sent, info.errored, info.queued})
-            JS_DefinePropertyValueUint32(context, row, column++, JS_NewInt64(context, count),
-                                         JS_PROP_C_W_E);
+    for (const ChannelSnapshot &channel : all->channels()) {
+        js::Owned connectors(context, JS_NewArray(context));
+        uint32_t count = 0;
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            if (!connector.enabled)
+                continue;
+            const JSValue row = js::newArray(
+                context,
+                {JS_NewInt32(context, connector.metaDataId), js::newString(context, connector.name),
+                 statusToScript(context, connector.state, connector.statistics.current)});
+            JS_DefinePropertyValueUint32(context, connectors, count++, row, JS_PROP_C_W_E);
+        }
+        const JSValue row = js::newArray(
+            context,
+            {js::newString(context, channel.id), js::newString(context, channel.name),
+             js::newString(context, channel.description), JS_NewInt32(context, channel.revision),
+             statusToScript(context, channel.state, channel.statistics.current),
+             connectors.release()});
         JS_DefinePropertyValueUint32(context, list, index++, row, JS_PROP_C_W_E);
     }
-    return list;
+    return list.release();
 }
 
-// operateChannel(id, operation)
-JSValue operateChannel(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+using OperationOutcome = std::shared_future<Result<void>>;
+
+JSClassID operationClass()
+{
+    static const JSClassID id = [] {
+        JSClassID created = 0;
+        return JS_NewClassID(&created);
+    }();
+    return id;
+}
+
+void finalizeOperation(JSRuntime *, JSValue value)
+{
+    delete static_cast<OperationOutcome *>(JS_GetOpaque(value, operationClass()));
+}
+
+// operateChannel(id, operation, metadata ID): a handle for operationOutcome().
+JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     using Operation = ScriptChannels::Operation;
-    static constexpr std::array<std::pair<const char *, Operation>, 7> operations{
+    static constexpr std::array<std::pair<const char *, Operation>, 9> operations{
         {{"deploy", Operation::Deploy},
          {"undeploy", Operation::Undeploy},
          {"start", Operation::Start},
          {"stop", Operation::Stop},
          {"pause", Operation::Pause},
          {"resume", Operation::Resume},
-         {"halt", Operation::Halt}}};
+         {"halt", Operation::Halt},
+         {"startConnector", Operation::StartConnector},
+         {"stopConnector", Operation::StopConnector}}};
     ScriptChannels *all = channels(context);
     QString id;
     QByteArray name;
-    if (!all || argc < 2 || !js::toQString(context, argv[0], id)
-        || !js::toUtf8(context, argv[1], name))
+    int32_t connector = 0;
+    if (!all || !js::toQString(context, argv[0], id) || !js::toUtf8(context, argv[1], name)
+        || JS_ToInt32(context, &connector, argv[2]) < 0)
         return JS_EXCEPTION;
     const auto found = std::find_if(operations.begin(), operations.end(),
                                     [&](const auto &row) { return name == row.first; });
     if (found == operations.end())
         return JS_ThrowTypeError(context, "unknown channel operation");
-    const Result<void> done = withRealmLent([&] { return all->operate(id, found->second); });
-    return done ? JS_UNDEFINED : throwJava(context, "java.lang.Exception", done.error().message);
+    js::Owned handle(context, JS_NewObjectClass(context, int(operationClass())));
+    if (!handle.isException())
+        JS_SetOpaque(handle, new OperationOutcome(all->operate(id, found->second, connector)));
+    return handle.release();
 }
 
-// replaceValues(text)
-JSValue replaceValues(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+// operationOutcome(handle): undefined while it runs, null after success, otherwise the error.
+JSValue operationOutcome(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const auto *outcome = static_cast<const OperationOutcome *>(
+        JS_GetOpaque2(context, argv[0], operationClass()));
+    if (!outcome)
+        return JS_EXCEPTION;
+    if (outcome->wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+        return JS_UNDEFINED;
+    const Result<void> &result = outcome->get();
+    return result ? JS_NULL : js::newString(context, result.error().message);
+}
+
+// resetStatistics(id, metadata ID or null, status names separated by commas): null or the error.
+JSValue resetStatistics(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    ScriptChannels *all = channels(context);
+    ClearStatisticsRequest request;
+    int32_t connector = 0;
+    QString names;
+    if (!all || !js::toQString(context, argv[0], request.channelId)
+        || JS_ToInt32(context, &connector, argv[1]) < 0 || !js::toQString(context, argv[2], names))
+        return JS_EXCEPTION;
+    if (!JS_IsNull(argv[1])) {
+        request.connectors = std::vector<MetaDataId>{connector};
+        request.channelTotals = false;
+    }
+    std::erase_if(request.statuses, [wanted = names.split(u',')](MessageStatus status) {
+        return !wanted.contains(statusName(status));
+    });
+    const Result<void> done = request.statuses.empty() ? Result<void>()
+                                                       : all->resetStatistics(request);
+    return done ? JS_NULL : js::newString(context, done.error().message);
+}
+
+// replaceValues(text, connector message or null, whether to use the global channel map, variables
+// as a flat array)
+JSValue replaceScriptValues(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     const ScriptContext *c = runContext(context);
     QByteArray text;
-    if (!c || argc < 1 || !js::toUtf8(context, argv[0], text))
+    if (!c || !js::toUtf8(context, argv[0], text))
         return JS_EXCEPTION;
     if (!c->replacer)
         return notHere(context);
-    storeLiveValues(Host::of(context), LiveValues::Keep); // Make in-place changes visible.
-    return js::newUtf8(context, c->replacer(text));
+    const ConnectorMessage *message = nullptr;
+    if (!JS_IsNull(argv[1])) {
+        message = connectorMessageOf(context, argv[1]);
+        if (!message)
+            return JS_EXCEPTION;
+    }
+    Host &host = Host::of(context);
+    ValueMap variables;
+    for (uint32_t i = 0;; i += 2) {
+        const js::Owned key(context, JS_GetPropertyUint32(context, argv[3], i));
+        if (JS_IsUndefined(key))
+            break;
+        const js::Owned item(context, JS_GetPropertyUint32(context, argv[3], i + 1));
+        QString name;
+        const std::optional<Value> value = js::toQString(context, key, name)
+            ? valueFromScript(host, item)
+            : std::nullopt;
+        if (!value)
+            return JS_EXCEPTION;
+        variables.insert(name, *value);
+    }
+    storeLiveValues(host, LiveValues::Keep); // Make in-place changes visible.
+    ScriptMaps maps = c->maps;
+    if (!JS_ToBool(context, argv[2]))
+        maps.globalChannel = nullptr;
+    return js::newUtf8(context, c->replacer(text, message, maps, variables));
+}
+
+// runIds(): [server ID, channel ID], which a script cannot overwrite.
+JSValue runIds(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    const ScriptContext *c = runContext(context);
+    if (!c)
+        return JS_EXCEPTION;
+    return js::newArray(
+        context, {js::newString(context, c->maps.serverId), js::newString(context, c->channelId)});
+}
+
+// destinations(): the enabled destinations as a flat array of names and metadata IDs.
+JSValue enabledDestinations(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    const ScriptContext *c = runContext(context);
+    if (!c)
+        return JS_EXCEPTION;
+    TextPairs pairs;
+    for (const DestinationName &destination : c->destinations)
+        pairs.emplace_back(destination.name, QString::number(destination.metaDataId));
+    return pairsToScript(context, pairs);
 }
 
 // encryptionKey()
@@ -264,6 +402,9 @@ std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst fl
 
 void addServiceFunctions(JSContext *context, JSValueConst native)
 {
+    const JSClassDef operation{"Operation", finalizeOperation, nullptr, nullptr, nullptr};
+    if (!JS_IsRegisteredClass(JS_GetRuntime(context), operationClass()))
+        JS_NewClass(JS_GetRuntime(context), operationClass(), &operation);
     addNatives(context, native,
                {{"dataTypeExists", dataTypeExists, 1},
                 {"dataTypeDefaults", dataTypeDefaults, 2},
@@ -273,8 +414,13 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"messageMetaData", messageMetaData, 2},
                 {"acknowledgement", acknowledgement, 6},
                 {"channelList", channelList, 0},
-                {"operateChannel", operateChannel, 2},
-                {"replaceValues", replaceValues, 1},
+                {"requiresConversion", requiresConversion, 3},
+                {"operateChannel", operateChannel, 3},
+                {"operationOutcome", operationOutcome, 1},
+                {"resetStatistics", resetStatistics, 3},
+                {"replaceValues", replaceScriptValues, 4},
+                {"runIds", runIds, 0},
+                {"destinations", enabledDestinations, 0},
                 {"encryptionKey", encryptionKey, 0}});
 }
 

@@ -1,56 +1,83 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SerializerFactory, ACKGenerator, ChannelUtil, DatabaseConnectionFactory and replacer; see
+// SerializerFactory, ACKGenerator, DatabaseConnectionFactory and replacer; see
 // script_services.h. Loaded on first use by runtime.js.
 (function(kit) {
 'use strict';
 
-const {native, isXml, text, javaException, listOf} = kit;
-const {Array, Object, String} = kit.builtIns;
+const {native, api, isXml, text, listOf} = kit;
+const {Array, Number, Object, String} = kit.builtIns;
 const {javaString} = native;
 
 const markup = (value) => (isXml(value) ? value.toXMLString() : String(value));
-const flat = (map) => {
-    if (map === null || map === undefined)
-        return [];
-    const pairs = typeof map.entrySet === 'function'
-        ? Array.from(map.entrySet(), (entry) => [entry.getKey(), entry.getValue()])
-        : Object.entries(map);
-    return pairs.flatMap(([key, value]) => [String(key), String(value)]);
-};
-const javaMapOf = (values) => {
+const entriesOf = (map) => (typeof map.entrySet === 'function'
+                                ? Array.from(map.entrySet(), (e) => [e.getKey(), e.getValue()])
+                                : Object.entries(map));
+// Returns names and values alternately. A null value means the default and is left out.
+const flat = (map) =>
+    entriesOf(map ?? {})
+        .filter(([, value]) => value !== null && value !== undefined)
+        .flatMap(
+            ([key,
+              value]) => [String(key), Array.isArray(value) ? value.join(',') : String(value)]);
+const javaMapOf = (pairs) => {
     const map = kit.java().Maps.map();
-    for (let i = 0; i < values.length; i += 2)
-        map.put(values[i], text(values[i + 1]));
+    for (const [key, value] of pairs)
+        map.put(key, value);
     return map;
 };
+const pairsOf = (values) => kit.pairs(values).map(({key, value}) => [key, value]);
 
 // Serializers
 
+const typeName = (dataType) => String(dataType).toUpperCase();
 const serializer = (dataType, serialization, deserialization) => {
-    const type = String(dataType);
+    const type = typeName(dataType);
     if (!native.dataTypeExists(type))
         return null;
     const reading = flat(serialization), writing = flat(deserialization);
-    const metaData = (message) => javaMapOf(native.messageMetaData(type, markup(message)));
-    return Object.freeze({
-        toXML: (message) => text(native.convert(type, reading, true, markup(message))),
-        fromXML: (message) => text(native.convert(type, writing, false, markup(message))),
-        getMetaDataFromMessage: metaData,
-        populateMetaData: (message, map) => { map.putAll(metaData(message)); },
-    });
+    const metaData = (message) => javaMapOf(pairsOf(native.messageMetaData(type, markup(message))));
+    const json = (message) => (type === 'JSON' ? text(message) : null);
+    return Object.freeze(api.checkedMethods(
+        'com.mirth.connect.model.converters.IMessageSerializer',
+        `toXML:1 fromXML:1 toJSON:1 fromJSON:1 isSerializationRequired:1 getMetaDataFromMessage:1
+        populateMetaData:2 !transformWithoutSerializing`,
+        {
+            toXML: (message) => text(native.convert(type, reading, true, markup(message))),
+            fromXML: (message) => text(native.convert(type, writing, false, markup(message))),
+            toJSON: json,
+            fromJSON: json,
+            isSerializationRequired: (toXml) => native.requiresConversion(
+                type, toXml.valueOf() ? reading : writing, toXml.valueOf()),
+            getMetaDataFromMessage: metaData,
+            populateMetaData: (message, map) => { map.putAll(metaData(message)); },
+        }));
 };
-const SerializerFactory = Object.freeze({
+const defaults = (isSerialization) => (dataType) => {
+    const pairs = pairsOf(native.dataTypeDefaults(typeName(dataType), isSerialization));
+    const typed = (value) => (value === 'true' || value === 'false' ? value === 'true' : value);
+    return pairs.length === 0 ? null : javaMapOf(pairs.map(([key, value]) => [key, typed(value)]));
+};
+const SerializerFactory = {
     getSerializer: serializer,
-    getDefaultSerializationProperties: (dataType) =>
-        javaMapOf(native.dataTypeDefaults(String(dataType), true)),
-    getDefaultDeserializationProperties: (dataType) =>
-        javaMapOf(native.dataTypeDefaults(String(dataType), false)),
-    getHL7Serializer: () => serializer('HL7V2'),
-    getX12Serializer: () => serializer('EDI/X12'),
-    getEDISerializer: () => serializer('EDI/X12'),
-    getNCPDPSerializer: () => serializer('NCPDP'),
-    getXMLSerializer: () => serializer('XML'),
-});
+    getDefaultSerializationProperties: defaults(true),
+    getDefaultDeserializationProperties: defaults(false),
+    // The remaining methods are deprecated in OIE, and have defaults of their own.
+    getHL7Serializer(useStrictParser = false, useStrictValidation = false,
+                     handleRepetitions = false, convertLineBreaks = true,
+                     handleSubcomponents = false) {
+        const strictness = {useStrictParser, useStrictValidation};
+        const reading = {handleRepetitions, convertLineBreaks, handleSubcomponents};
+        return serializer('HL7V2', {...strictness, ...reading, stripNamespaces: false}, strictness);
+    },
+    getX12Serializer: (inferX12Delimiters) => serializer('EDI/X12', {inferX12Delimiters}),
+    getEDISerializer: (segmentDelimiter, elementDelimiter, subelementDelimiter) => serializer(
+        'EDI/X12',
+        {segmentDelimiter, elementDelimiter, subelementDelimiter, inferX12Delimiters: false}),
+    getNCPDPSerializer(segmentDelimiter, groupDelimiter, fieldDelimiter, useStrictValidation) {
+        const delimiters = {segmentDelimiter, groupDelimiter, fieldDelimiter};
+        return serializer('NCPDP', delimiters, {...delimiters, useStrictValidation});
+    },
+};
 
 // generateAckResponse(message, code, text), (message, dataType, code, text, dateFormat, error) and
 // (message, isXML, …)
@@ -65,92 +92,21 @@ const ACKGenerator = Object.freeze({
     },
 });
 
-// Channels
-
-const channels = () =>
-    native.channelList().map(([id, name, state, received, filtered, sent, errored, queued]) =>
-                                 ({id, name, state, received, filtered, sent, errored, queued}));
-const find = (idOrName) => {
-    const wanted = String(idOrName);
-    const all = channels();
-    return all.find((channel) => channel.id === wanted)
-        || all.find((channel) => channel.name === wanted) || null;
-};
-const isDeployed = (channel) => channel !== null && channel.state !== '';
-const deployed = (idOrName) => {
-    const found = find(idOrName);
-    return isDeployed(found) ? found : null;
-};
-const names = (list) => listOf(list.map((channel) => javaString(channel.name)));
-const ids = (list) => listOf(list.map((channel) => javaString(channel.id)));
-// A completed future. The operation itself continues asynchronously.
-const posted = Object.freeze({
-    get: () => null,
-    getQuietly: () => null,
-    isDone: () => true,
-    isCancelled: () => false,
-    cancel: () => false
-});
-const operation = (word, pick) => (idOrName) => {
-    const channel = pick(idOrName);
-    if (channel === null)
-        throw javaException('java.lang.Exception', 'There is no such channel: ' + idOrName);
-    native.operateChannel(channel.id, word);
-    return posted;
-};
-const count = (key) => (idOrName, metaDataId) => {
-    if (metaDataId !== undefined)
-        throw javaException('java.lang.UnsupportedOperationException',
-                            'The counters of a single connector are not to be had in scripts');
-    const channel = deployed(idOrName);
-    return channel ? native.javaLong(channel[key]) : null;
-};
-const ChannelUtil = Object.freeze({
-    getChannelNames: () => names(channels()),
-    getChannelIds: () => ids(channels()),
-    getChannelName: (id) => {
-        const found = find(id);
-        return found && text(found.name);
-    },
-    getDeployedChannelNames: () => names(channels().filter(isDeployed)),
-    getDeployedChannelIds: () => ids(channels().filter(isDeployed)),
-    getDeployedChannelName: (id) => {
-        const found = deployed(id);
-        return found && text(found.name);
-    },
-    getDeployedChannelId: (name) => {
-        const found = deployed(name);
-        return found && text(found.id);
-    },
-    getChannelState: (idOrName) => {
-        const found = deployed(idOrName);
-        return found && text(found.state);
-    },
-    isChannelDeployed: (idOrName) => deployed(idOrName) !== null,
-    startChannel: operation('start', deployed),
-    stopChannel: operation('stop', deployed),
-    pauseChannel: operation('pause', deployed),
-    resumeChannel: operation('resume', deployed),
-    haltChannel: operation('halt', deployed),
-    deployChannel: operation('deploy', find),
-    undeployChannel: operation('undeploy', deployed),
-    getReceivedCount: count('received'),
-    getFilteredCount: count('filtered'),
-    getSentCount: count('sent'),
-    getErrorCount: count('errored'),
-    getQueuedCount: count('queued'),
-});
-
 // Databases
 
 class DatabaseConnection {
     #connection;
     #address;
+    #jdbc = null;
     constructor(driver, url, user, password, properties) {
         this.#address = url;
         this.#connection = native.connectDatabase(driver, url, user, password, properties);
     }
     getAddress() { return javaString(this.#address); }
+    // Returns the java.sql.Connection, which also keeps track of the commit mode.
+    getConnection() {
+        return this.#jdbc ??= new (kit.java().part('javaSql').Connection)(this.#connection);
+    }
     executeCachedQuery(statement, parameters) {
         return new (kit.rowSet().RowSet)(this.#connection.query(String(statement), parameters));
     }
@@ -161,29 +117,102 @@ class DatabaseConnection {
         return new (kit.rowSet().RowSet)(
             this.#connection.insertedKeys(String(statement), parameters));
     }
-    setAutoCommit(isOn) { this.#connection.setAutoCommit(isOn); }
+    setAutoCommit(isOn) { this.getConnection().setAutoCommit(isOn); }
     commit() { this.#connection.commit(); }
     rollback() { this.#connection.rollback(); }
-    close() { this.#connection.close(); }
+    close() { (this.#jdbc ?? this.#connection).close(); }
 }
-Object.freeze(DatabaseConnection.prototype);
+Object.freeze(
+    api.addProperties(api.checkMethods('DatabaseConnection', DatabaseConnection.prototype)));
 const plainOr = (value) => (value === null || value === undefined ? '' : String(value));
-const DatabaseConnectionFactory = Object.freeze({
+const connectWith = (driver, address, properties) => {
+    const {user, password, ...others} = Object.fromEntries(pairsOf(flat(properties)));
+    return new DatabaseConnection(driver, plainOr(address), plainOr(user), plainOr(password),
+                                  flat(others));
+};
+const DatabaseConnectionFactory = Object.freeze(api.checkMethods('DatabaseConnectionFactory', {
     // (driver, address), (driver, address, user, password), (driver, address, properties)
     createDatabaseConnection(driver, address, user, password) {
         if (arguments.length === 3)
-            return new DatabaseConnection(plainOr(driver), plainOr(address), '', '', flat(user));
+            return connectWith(plainOr(driver), address, user);
         return new DatabaseConnection(plainOr(driver), plainOr(address), plainOr(user),
                                       plainOr(password), []);
     },
-    createConnection(
-        ...rest) { return DatabaseConnectionFactory.createDatabaseConnection(...rest); },
+    createConnection: (...args) =>
+        DatabaseConnectionFactory.createDatabaseConnection(...args).getConnection(),
     // Drivers are built in.
     initializeDriver() {},
-});
+}));
 
-const replacer =
-    Object.freeze({replaceValues: (template) => text(native.replaceValues(String(template)))});
+// Templates
 
-return {SerializerFactory, ACKGenerator, ChannelUtil, DatabaseConnectionFactory, replacer};
+const replacerClass = 'com.mirth.connect.server.util.TemplateValueReplacer';
+const isText = (value) => typeof value === 'string' || native.kindOfJava(value) === 'String';
+const variablesOf = (map) => entriesOf(map).flatMap(([key, value]) => [String(key), value]);
+// Returns a function that expands a template. `scope` is empty, a connector message, a message, a
+// map, or a channel ID that may be followed by a channel name and a map.
+const expander = (method, scope) => {
+    const [first, ...rest] = scope;
+    let message = null, variables = [];
+    if (isText(first)) {
+        if (String(first) !== native.runIds()[1])
+            api.unsupported(replacerClass + '.' + method, ['', ...scope],
+                            'the channel ID is that of another channel');
+        variables = [
+            'channelId', first,
+            ...rest.flatMap((item) => (isText(item) ? ['channelName', item] : variablesOf(item)))
+        ];
+    } else if (rest.length > 0 || first === null) {
+        api.unsupported(replacerClass + '.' + method, ['', ...scope]);
+    } else if (native.messagePrototype.isPrototypeOf(first)) {
+        message = first.getMergedConnectorMessage();
+    } else if (native.connectorMessagePrototype.isPrototypeOf(first)) {
+        message = first;
+    } else if (first !== undefined) {
+        variables = variablesOf(first);
+    }
+    const seesChannel = message !== null || isText(first);
+    return (template) => (template === null ? null
+                                            : text(native.replaceValues(markup(template), message,
+                                                                        seesChannel, variables)));
+};
+const replaceValuesInMap = (map, ...scope) => {
+    const expand = expander('replaceValuesInMap', scope);
+    return javaMapOf(entriesOf(map).map(([key, value]) => [key, expand(value)]));
+};
+const replacer = Object.freeze(api.checkedMethods(
+    replacerClass, `replaceValues:1,2,3,4 replaceValuesInMap:1,2 replaceValuesInList:1,2,3
+    replaceKeysAndValuesInMap:2,3 replaceURLValues:2 hasReplaceableValues:1 getCount`,
+    {
+        replaceValues: (template, ...scope) =>
+            (template?.isJavaMap === true ? replaceValuesInMap(template, ...scope)
+                                          : expander('replaceValues', scope)(template)),
+        replaceValuesInMap,
+        replaceValuesInList(list, ...scope) {
+            const expand = expander('replaceValuesInList', scope);
+            for (let i = 0; i < list.length; ++i)
+                list[i] = expand(list[i]);
+        },
+        replaceKeysAndValuesInMap(map, ...scope) {
+            const expand = expander('replaceKeysAndValuesInMap', scope);
+            return javaMapOf(entriesOf(map).map(
+                ([key, values]) => [expand(key), listOf(Array.from(values, expand))]));
+        },
+        replaceURLValues: (url, message) => expander('replaceURLValues', [message])(
+            kit.java().use('java.net.URLDecoder').decode(url ?? '', 'UTF-8')),
+        hasReplaceableValues: (template) => String(template ?? '').includes('$'),
+        getCount: () => Number(native.replaceValues('${COUNT}', null, false, [])),
+    }));
+
+return {
+    SerializerFactory,
+    ACKGenerator,
+    DatabaseConnectionFactory,
+    DatabaseConnection: {
+        // (address, properties), optionally after a driver object, which is not needed.
+        construct: (...args) => connectWith('', ...args.slice(isText(args[0]) ? 0 : 1)),
+        isInstance: (value) => value instanceof DatabaseConnection,
+    },
+    replacer,
+};
 })

@@ -3,7 +3,7 @@
 (function(kit) {
 'use strict';
 
-const {native, text, listOf} = kit;
+const {native, api, text, listOf} = kit;
 const {Array, Map, Math, Number, Object, String, Symbol, TypeError} = kit.builtIns;
 const {javaString} = native;
 
@@ -78,14 +78,23 @@ const decrypted = (header, bytes) => {
     return native.cipher(false, cipherName, native.encryptionKey(), native.bytesOfBase64(found[2]),
                          bytes);
 };
+class EncryptedData {
+    #header;
+    #bytes;
+    constructor(header, bytes) {
+        this.#header = text(header);
+        this.#bytes = bytes;
+    }
+    getHeader() { return this.#header; }
+    getEncryptedData() { return this.#bytes; }
+}
+Object.freeze(api.addProperties(api.checkMethods('EncryptedData', EncryptedData.prototype)));
 const EncryptionUtil = Object.freeze({
-    // Returns a string for a string, and an object with getHeader() and getEncryptedData() for
-    // bytes.
+    // Returns a string for a string, and EncryptedData for bytes.
     encrypt(data) {
         const [header, bytes] = encrypted(bytesOf(data, 'UTF-8'));
-        return native.isBytes(data)
-            ? Object.freeze({getHeader: () => javaString(header), getEncryptedData: () => bytes})
-            : javaString(header + plainBase64(bytes));
+        return native.isBytes(data) ? new EncryptedData(header, bytes)
+                                    : javaString(header + plainBase64(bytes));
     },
     // (text) or (header, bytes)
     decrypt(data, bytes) {
@@ -215,8 +224,10 @@ class MessageParameters extends MultiMap {
 kit.define(MessageHeaders.prototype, {[kit.multiMapKind]: 'Headers'});
 kit.define(MessageParameters.prototype, {[kit.multiMapKind]: 'Parameters'});
 
-const AuthStatus =
-    Object.freeze({CHALLENGED: 'CHALLENGED', SUCCESS: 'SUCCESS', FAILURE: 'FAILURE'});
+api.checkMethods('MessageHeaders', MessageHeaders.prototype);
+api.checkMethods('MessageParameters', MessageParameters.prototype);
+
+const AuthStatus = api.enumeration('AuthStatus', 'CHALLENGED SUCCESS FAILURE');
 
 // What the authentication script of a listener returns.
 class AuthenticationResult {
@@ -240,7 +251,7 @@ class AuthenticationResult {
     static Failure() { return new AuthenticationResult(AuthStatus.FAILURE); }
     getStatus() { return this.status; }
     setStatus(status) {
-        if (!Object.values(AuthStatus).includes(status))
+        if (!AuthStatus.isInstance(status))
             throw kit.javaException('java.lang.IllegalArgumentException', 'Not an AuthStatus');
         this.status = status;
     }
@@ -258,6 +269,7 @@ class AuthenticationResult {
         this.responseHeaders.get(name).add(String(value));
     }
 }
+api.checkMethods('AuthenticationResult', AuthenticationResult.prototype);
 
 // Returns whether a script's result accepts the request, and the headers for the response.
 const verdictOf = (result) => {
@@ -287,33 +299,14 @@ const NCPDPUtil = Object.freeze({
     },
 });
 
-const mimeTypes = {
-    PLAIN: 'text/plain',
-    HTML: 'text/html',
-    CSV: 'text/csv',
-    XML: 'text/xml',
-    JSON: 'application/json',
-    RTF: 'application/rtf',
-    PDF: 'application/pdf',
-    DICOM: 'image/dicom',
-    JPEG: 'image/jpeg',
-    PNG: 'image/png'
-};
-
-const ContentType = {};
-for (const [name, mime] of Object.entries(mimeTypes))
-    ContentType[name] = javaString(mime);
-Object.freeze(ContentType);
-
-// Class loaders are not supported. The names exist only to give a clear error.
-const noLoaders = () => { throw new TypeError('Java class loaders are not supported'); };
-const ContextFactory =
-    Object.freeze({getClassLoader: noLoaders, getIsolatedClassLoader: noLoaders});
+// No Java resources are loaded.
+const contextFactory = Object.freeze(
+    api.checkMethods('ContextFactory', {getResourceIds: () => javaClass('java.util.HashSet')()}));
 
 return {
-    contextFactory: ContextFactory,
-    ContextFactory,
+    contextFactory,
     EncryptionUtil,
+    EncryptedData,
     FileUtil,
     HashUtil,
     HTTPUtil,
@@ -322,7 +315,6 @@ return {
     MessageParameters,
     AuthenticationResult,
     AuthStatus,
-    verdictOf,
-    ContentType
+    verdictOf
 };
 })

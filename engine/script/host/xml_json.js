@@ -14,10 +14,13 @@ const isNull = (source) => source === null || source === undefined;
 return {
     XmlUtil: Object.freeze({
         prettyPrint: (xml) => (isNull(xml) ? null : call('XmlUtil.prettyPrint', markup(xml))),
-        encode(source) {
+        // (text) or (characters, start, length)
+        encode(source, ...range) {
             if (isNull(source))
                 throw javaException('java.lang.NullPointerException', 'null');
-            return call('XmlUtil.encode', source);
+            return call('XmlUtil.encode',
+                        range.length > 0 ? kit.java().use('java.lang.String')(source, ...range)
+                                         : source);
         },
         decode: (source) => call('XmlUtil.decode', source),
         toJson: (xml, ...flags) => call('XmlUtil.toJson', markup(xml), flags),

@@ -25,6 +25,12 @@ const {Array, Map, Math, Number, Object, Proxy, Set, String, Symbol, TypeError} 
 const files = new Map(
     Object
         .entries({
+            oiePackages: [
+                'com.mirth.connect.userutil', 'com.mirth.connect.server.userutil',
+                'com.mirth.connect.plugins.httpauth.userutil',
+                'com.mirth.connect.server.controllers', 'org.apache.log4j',
+                'org.apache.logging.log4j'
+            ],
             javaLang: ['java.lang', 'java.lang.reflect'],
             javaMath: ['java.math'],
             javaUtil: ['java.util'],
@@ -438,7 +444,11 @@ const java = Object.freeze({
     interfaces: defineInterfaces,
     throwables: defineThrowables,
     enumeration: defineEnum,
-    alias: (name, type) => { classes.set(name, type); },
+    alias: (name, type) => {
+        classes.set(name, type);
+        if (!names.has(type))
+            names.set(type, name);
+    },
     use: (name) => find(name),
     type: (name) => (find(name), types.get(name)),
     known: (name) => classes.has(name),
@@ -466,16 +476,6 @@ const java = Object.freeze({
     text: (value) => (value === null || value === undefined ? null : javaString(String(value))),
 });
 
-for (const [name, type] of Object.entries({
-         'com.mirth.connect.userutil.Status': kit.Status,
-         'com.mirth.connect.userutil.Response': native.Response,
-         'com.mirth.connect.server.userutil.RawMessage': kit.RawMessage,
-         'com.mirth.connect.userutil.Attachment': kit.attachments.Attachment,
-         'com.mirth.connect.server.userutil.Attachment': kit.attachments.Attachment,
-         'com.mirth.connect.server.userutil.AttachmentUtil': kit.attachments.AttachmentUtil,
-     }))
-    classes.set(name, type);
-
 const listOrItems = (items) =>
     java.list(items.length === 1 && Array.isArray(items[0]) ? items[0] : items);
 return {
@@ -486,13 +486,7 @@ return {
     JavaImporter,
     JavaAdapter,
     importInto,
-    Lists: Object.freeze({
-        list(...items) {
-            if (items.length > 1)
-                throw new TypeError('Lists.list takes one value or one list');
-            return listOrItems(items);
-        },
-    }),
+    Lists: Object.freeze({list: (...items) => listOrItems(items)}),
     Maps: Object.freeze({
         map(key, value) {
             const HashMap = find('java.util.HashMap');

@@ -115,6 +115,12 @@ class Statement {
         return java.array(batch.map(([sql, parameters]) => this.update_(sql, parameters, false)));
     }
     getResultSet() { return this.#rows; }
+    // A statement has one result, so this only discards it.
+    getMoreResults() {
+        this.#rows = null;
+        this.#count = -1;
+        return false;
+    }
     getUpdateCount() { return this.#count; }
     getGeneratedKeys() {
         return this.#generated || sqlError('The statement was not made with RETURN_GENERATED_KEYS');
@@ -284,4 +290,5 @@ java.define({
     'org.sqlite.JDBC': class {},
     'org.postgresql.util.PGobject': PGobject,
 });
+return {Connection};
 })

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes OIE's user API available by qualified name, and defines the parts of OIE's controllers and
+// of Log4j that only read or log. Loaded by java/classes.js.
+(function(kit) {
+'use strict';
+
+const {native, java, api, text, listOf} = kit;
+const {Object, Proxy, String, Symbol} = kit.builtIns;
+
+for (const [name, qualifiedName] of api.qualifiedNames())
+    java.alias(qualifiedName, api.classNamed(name));
+java.alias('com.mirth.connect.userutil.Attachment', api.classNamed('Attachment'));
+
+// Creates an object with `methods`. Calling any other method throws an error that names it.
+const partial = (className, methods, target = {}) => {
+    const list = Object.entries(methods).map(([name, {length}]) => `${name}:${length}`).join(' ');
+    api.addProperties(Object.assign(target, api.checkedMethods(className, list, methods)));
+    const isMethodName = (key) => typeof key === 'string' && /^[a-z]+[A-Z]/.test(key)
+        && !['toJSON', 'entrySet'].includes(key);
+    return new Proxy(Object.freeze(target), {
+        get: (object, key) => (key in object || !isMethodName(key)
+                                   ? object[key]
+                                   : (...args) => api.unsupported(className + '.' + key, args)),
+    });
+};
+const defineClass = (name, statics, construct) => {
+    const type = function(...args) {
+        return construct && args.length === 0 ? construct() : api.unsupported('new ' + name, args);
+    };
+    type[Symbol.toPrimitive] = () => `[JavaClass ${name}]`;
+    java.alias(name, partial(name, statics, type));
+};
+const setOf = (items, key) =>
+    java.use('java.util.HashSet')(listOf(items.map((item) => text(item[key]))));
+
+const {channels, deployedChannels, findBy} = kit.channelUtil();
+const channelModel = (channel) => channel && partial('com.mirth.connect.model.Channel', {
+                                      getId: () => text(channel.id),
+                                      getName: () => text(channel.name),
+                                      getDescription: () => text(channel.description),
+                                      getRevision: () => native.javaInteger(channel.revision),
+                                  });
+const channelModels = (list, ids) =>
+    listOf(list.filter(({id}) => ids === null || ids.contains(text(id))).map(channelModel));
+const dashboardStatus = (channel, status = channel) =>
+    channel && partial('com.mirth.connect.model.DashboardStatus', {
+        getChannelId: () => text(channel.id),
+        getName: () => text(status.name),
+        getState: () => status.state,
+        getQueued: () => native.javaLong(status.queued),
+        getMetaDataId: () => (status === channel ? null : native.javaInteger(status.metaDataId)),
+        getChildStatuses: () =>
+            listOf((status.connectors ?? []).map((each) => dashboardStatus(channel, each))),
+    });
+
+const controllerPackage = 'com.mirth.connect.server.controllers.';
+const controllers = {
+    ChannelController: {
+        getChannelById: (id) => channelModel(findBy(channels(), 'id', id)),
+        getChannelByName: (name) => channelModel(findBy(channels(), 'name', name)),
+        getDeployedChannelById: (id) => channelModel(findBy(deployedChannels(), 'id', id)),
+        getDeployedChannelByName: (name) => channelModel(findBy(deployedChannels(), 'name', name)),
+        getChannelIds: () => setOf(channels(), 'id'),
+        getChannelNames: () => setOf(channels(), 'name'),
+        getChannels: (ids) => channelModels(channels(), ids),
+        getDeployedChannels: (ids) => channelModels(deployedChannels(), ids),
+    },
+    EngineController: {
+        getDeployedIds: () => setOf(deployedChannels(), 'id'),
+        isDeployed: (id) => findBy(deployedChannels(), 'id', id) !== null,
+        getChannelStatus: (id) => dashboardStatus(findBy(deployedChannels(), 'id', id)),
+        getChannelStatusList: () => listOf(deployedChannels().map((each) => dashboardStatus(each))),
+    },
+    ConfigurationController: {
+        getServerId: () => text(native.runIds()[0]),
+        getConfigurationMap: () => configurationMap,
+    },
+};
+const creators = {};
+for (const [name, methods] of Object.entries(controllers)) {
+    const controller = partial(controllerPackage + name, methods);
+    creators['create' + name] = () => controller;
+    defineClass(controllerPackage + name, {getInstance: () => controller});
+}
+const factory = partial(controllerPackage + 'ControllerFactory', creators);
+defineClass(controllerPackage + 'ControllerFactory', {getFactory: () => factory});
+defineClass(controllerPackage + 'DefaultControllerFactory', {getFactory: () => factory},
+            () => factory);
+
+// Every logger writes to the log of scripts.
+const getLogger = (owner) => Object.freeze({
+    ...kit.logger,
+    getName: () => text(typeof owner.getName === 'function' ? owner.getName()
+                                                            : java.nameOf(owner) || String(owner)),
+});
+for (const name of ['org.apache.log4j.Logger', 'org.apache.log4j.LogManager',
+                    'org.apache.logging.log4j.LogManager'])
+    defineClass(name, {getLogger});
+})
