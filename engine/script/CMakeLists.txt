@@ -94,6 +94,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
 # The JavaScript runtime is embedded as text. runtime.js loads the other parts by these names.
 set(runtime_parts
     runtime=host/runtime.js
+    javaCalls=host/java_calls.js
     javaValues=host/java_values.js
     rhino=host/rhino.js
     apiClasses=host/api_classes.js

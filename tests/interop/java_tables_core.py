@@ -167,6 +167,7 @@ EXCLUDED = [
     r"java\.util\.stream\.\w+\.(generate|iterate|hashCode)\(",
     r"(java\.lang\.StringBu\w+|.*\.(ArrayDeque|\w+Queue|String(Joiner|Tokenizer)|Scanner|Formatter|Random|Pattern|Matcher|TimeUnit|RoundingMode"
     r"|MathContext|Atomic\w+|Base64\S*|BaseEncoding))\.hashCode\(",
+    r".*\.(StringTokenizer|Scanner|Random|Matcher|Base64\S*|\w*Stream)\.toString\(\)",
     # These wait, or use files, system properties or the standard streams.
     r".*\.(sleep|timedWait|timedJoin|take)\(", r".*Queue\.(poll|offer)\(.*TimeUnit", r"java\.util\.Formatter\.new\(java\.lang\.String",
     r"java\.lang\.\w+\.get(Integer|Long|Boolean)\(",

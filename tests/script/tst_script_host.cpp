@@ -463,9 +463,10 @@ private Q_SLOTS:
                                     << u"true,false"_s << u"[1]"_s;
         QTest::newRow("all") << QByteArray("destinationSet.removeAll(), destinationSet.remove(1)")
                              << u"true,false"_s << u"[]"_s;
-        QTest::newRow("read") << QByteArray(
-            "sourceMap.get('destinationSet').contains(2), '' + sourceMap.get('destinationSet')")
-                              << u"true,[1, 2]"_s << u"[1,2]"_s;
+        QTest::newRow("read") << QByteArray("[2, new java.lang.Integer(2)].map(id => "
+                                            "sourceMap.get('destinationSet').contains(id)), "
+                                            "'' + sourceMap.get('destinationSet')")
+                              << u"false,true,[1, 2]"_s << u"[1,2]"_s;
     }
     void destinationSet()
     {

@@ -35,6 +35,7 @@ const define = (target, members) => {
     return target;
 };
 const {javaString, isJava, kindOfJava} = native;
+const {checked, unsupported} = kit.calls;
 const isXml = (value) => native.isXml(value);
 const text = (value) => (value === null || value === undefined ? null : javaString(String(value)));
 
@@ -69,6 +70,8 @@ const javaClassOf = (name) => {
     if (!javaClasses.has(name)) {
         javaClasses.set(name, Object.freeze({
             [javaTag]: 'java.lang.Class',
+            name: javaString(name),
+            simpleName: javaString(name.slice(name.lastIndexOf('.') + 1)),
             getName: () => javaString(name),
             getTypeName: () => javaString(name),
             getCanonicalName: () => javaString(name),
@@ -117,6 +120,8 @@ const javaText = (value) => {
     return String(value);
 };
 const same = (a, b) => {
+    if (isJava(a) && isJava(b) && kindOfJava(a) !== kindOfJava(b))
+        return false;
     if (isJava(a))
         a = a.valueOf();
     if (isJava(b))
@@ -145,6 +150,12 @@ const call = (value, ...methods) => {
         throw new TypeError('Cannot convert ' + String(value) + ' to a function object');
     return (...args) => value[method](...args);
 };
+// Double.compare(): -0.0 is less than 0.0, and NaN is greater than everything else.
+const compareNumbers = (a, b) => (a < b                                                ? -1
+                                      : a > b                                          ? 1
+                                      : Object.is(a, b)                                ? 0
+                                      : Number.isNaN(a) || Object.is(b, -0) && a === 0 ? 1
+                                                                                       : -1);
 // Java's natural order.
 const kindIn = (value) => kindOfJava(value)
     || {string: 'String', number: 'Double', boolean: 'Boolean'}[typeof value] || 'Object';
@@ -158,7 +169,7 @@ const compare = (a, b) => {
         throw javaException('java.lang.ClassCastException',
                             'class java.lang.' + kindIn(a) + ' cannot be cast to class java.lang.'
                                 + kindIn(b));
-    return x < y ? -1 : x > y ? 1 : 0;
+    return typeof x === 'number' ? compareNumbers(x, y) : x < y ? -1 : x > y ? 1 : 0;
 };
 // QuickJS prints some BigInt values with a leading zero.
 const digitsOf = (value, radix) => value.toString(radix).replace(/^(-?)0+(?=.)/, '$1');
@@ -208,6 +219,8 @@ const iteratorOf = (items, removeAt) => {
     };
 };
 
+// Some subclasses give push() Java's meaning.
+const {push} = Array.prototype;
 class JavaList extends Array {
     static get[Symbol.species]() { return Array; }
     #at(index, limit) {
@@ -228,13 +241,12 @@ class JavaList extends Array {
     }
     add(first, second) {
         if (arguments.length > 1)
-            this.splice(this.#at(first, this.length + 1), 0, boxed(second));
-        else
-            this.push(boxed(first));
+            return void this.splice(this.#at(first, this.length + 1), 0, boxed(second));
+        push.call(this, boxed(first));
         return true;
     }
     append(value) {
-        this.push(boxed(value));
+        this.add(value);
         return this;
     }
     addAll(first, second) {
@@ -243,10 +255,10 @@ class JavaList extends Array {
                     ...items);
         return items.length > 0;
     }
-    contains(value) { return this.some((item) => same(item, value)); }
+    contains(value) { return this.indexOf(value) >= 0; }
     containsAll(values) { return Array.from(values).every((value) => this.contains(value)); }
-    indexOf(value) { return this.findIndex((item) => same(item, value)); }
-    lastIndexOf(value) { return this.findLastIndex((item) => same(item, value)); }
+    indexOf(value) { return this.findIndex((item) => same(item, boxed(value))); }
+    lastIndexOf(value) { return this.findLastIndex((item) => same(item, boxed(value))); }
     remove(value) {
         if (typeof value === 'number')
             return this.splice(this.#at(value, this.length), 1)[0];
@@ -259,7 +271,7 @@ class JavaList extends Array {
         const kept = Array.from(this).filter(wanted), changed = kept.length !== this.length;
         this.length = 0;
         for (const item of kept)
-            this.push(item);
+            push.call(this, item);
         return changed;
     }
     removeIf(test) { return this.#keep((item) => !call(test, 'test')(item)); }
@@ -277,18 +289,20 @@ class JavaList extends Array {
     clear() { this.length = 0; }
     forEach(action) { super.forEach(call(action, 'accept')); }
     sort(comparator) {
-        return super.sort(comparator === null || comparator === undefined
-                              ? compare
-                              : call(comparator, 'compare'));
+        super.sort(comparator === null || comparator === undefined ? compare
+                                                                   : call(comparator, 'compare'));
     }
     subList(from, to) {
-        if (!(from >= 0 && to <= this.length && from <= to))
+        if (from >= 0 && to <= this.length && from > to)
+            throw javaException('java.lang.IllegalArgumentException',
+                                'fromIndex(' + from + ') > toIndex(' + to + ')');
+        if (!(from >= 0 && to <= this.length))
             throw javaException('java.lang.IndexOutOfBoundsException',
                                 'fromIndex: ' + from + ', toIndex: ' + to
                                     + ', size: ' + this.length);
         return listOf(Array.from(this).slice(from, to));
     }
-    toArray() { return new JavaArray(Array.from(this)); }
+    toArray(target) { return filledArray(Array.from(this), target); }
     iterator() { return iteratorOf(this, (index) => this.splice(index, 1)); }
     listIterator() { return this.iterator(); }
     stream() { return kit.javaStream(Array.from(this)); }
@@ -309,6 +323,14 @@ class JavaList extends Array {
     toString() { return javaString('[' + Array.from(this, javaText).join(', ') + ']'); }
     [Symbol.toPrimitive]() { return '[' + Array.from(this, javaText).join(', ') + ']'; }
 }
+checked('java.util.List', JavaList.prototype, {subList: 'int int', toArray: ' | Object[]'});
+// Collection.toArray(), which uses the given array if the items fit.
+const filledArray = (items, target) => {
+    if (!(target instanceof JavaArray) || target.length < items.length)
+        return new JavaArray(items);
+    [...items, null].slice(0, target.length).forEach((item, i) => { target[i] = item; });
+    return target;
+};
 // An Object[] or String[]. It is not a JavaScript array but has the same methods.
 class JavaArray {
     constructor(items) {
@@ -364,7 +386,7 @@ const mapMembers = (entriesOf) => ({
     containsValue(value) { return entriesOf(this).some((e) => same(e.value, value)); },
     toString() { return '{' + entriesOf(this).map(String).join(', ') + '}'; },
     toJSON() { return Object.fromEntries(entriesOf(this).map((e) => [String(e.key), e.value])); },
-    getOrDefault(key, value) { return this.containsKey(key) ? this.get(key) : value; },
+    getOrDefault(key, value) { return this.containsKey(key) ? this.get(key) : boxed(value); },
     putAll(other) {
         for (const e of other.entrySet ? other.entrySet() : pairs(Object.entries(other).flat()))
             this.put(e.getKey(), e.getValue());
@@ -444,36 +466,83 @@ const compareTexts = (a, b) => {
     }
     return a.length - b.length;
 };
+// Character.isWhitespace(), as the inside of a character class.
+const whitespace =
+    '\\t-\\r\\x1c-\\x20\\u1680\\u2000-\\u2006\\u2008-\\u200a\\u2028\\u2029\\u205f\\u3000';
+const isWhitespace = (c) => whitespacePattern.test(c);
+const whitespacePattern = new RegExp('[' + whitespace + ']');
+const stripStart = (value, test = isWhitespace) => {
+    let from = 0;
+    while (from < value.length && test(value[from]))
+        ++from;
+    return value.slice(from);
+};
+const stripEnd = (value, test = isWhitespace) => {
+    let to = value.length;
+    while (to > 0 && test(value[to - 1]))
+        --to;
+    return value.slice(0, to);
+};
+// Character's case mappings, which never change the number of characters.
+const upperChar = (c) => (c.toUpperCase().length === c.length ? c.toUpperCase() : c);
+const lowerChar = (c) => c.toLowerCase().slice(0, c.length);
+const foldCase = (value) =>
+    (/[^\0-\x7f]/.test(value) ? Array.from(value, (c) => lowerChar(upperChar(c))).join('')
+                              : value.toLowerCase());
+// Returns `value` unless the locale has case rules of its own.
+const inLocale = (method, value, locale) =>
+    (locale !== undefined && /^(tr|az|lt)(_|$)/.test(String(locale)) ? unsupported(method, [locale])
+                                                                     : value);
+const searched = (part) => (typeof part === 'string'            ? part
+                                : part >= 0 && part <= 0x10ffff ? String.fromCodePoint(part)
+                                                                : null);
+const outOfText = (index) => {
+    throw javaException('java.lang.StringIndexOutOfBoundsException',
+                        'String index out of range: ' + index);
+};
+const stringSignatures = {
+    'charAt codePointAt repeat': 'int',
+    equalsIgnoreCase: 'String?',
+    'compareTo compareToIgnoreCase endsWith concat': 'String',
+    'contains contentEquals': 'String',
+    startsWith: 'String | String int',
+    'indexOf lastIndexOf': 'String | int | String int | int int',
+    substring: 'int | int int',
+    subSequence: 'int int',
+    'toUpperCase toLowerCase': ' | object',
+    replace: 'String String | char char | RegExp any',
+    'replaceAll replaceFirst': 'String String | RegExp any',
+    matches: 'String | RegExp',
+    split: 'String | String int | RegExp | RegExp int',
+    regionMatches: 'int String int int | boolean int String int int',
+    getBytes: ' | String',
+};
 const stringMethods = {
     length() { return String(this).length; },
     isEmpty() { return String(this).length === 0; },
     charAt(index) {
         const code = String(this).charCodeAt(index);
-        if (Number.isNaN(code))
-            throw javaException('java.lang.StringIndexOutOfBoundsException',
-                                'String index out of range: ' + index);
-        return code;
+        return Number.isNaN(code) ? outOfText(index) : code;
     },
+    codePointAt(index) { return String(this).codePointAt(index) ?? outOfText(index); },
     equals(other) {
         return (typeof other === 'string' || kindOfJava(other) === 'String')
             && String(this) === String(other);
     },
-    equalsIgnoreCase(other) {
-        return other !== null && other !== undefined
-            && String(this).toLowerCase() === String(other).toLowerCase();
+    equalsIgnoreCase(
+        other) { return other !== null && foldCase(String(this)) === foldCase(other); },
+    compareTo(other) { return compareTexts(String(this), other); },
+    contains(part) { return String(this).includes(part); },
+    startsWith(part, from = 0) {
+        return from >= 0 && from <= String(this).length && String(this).startsWith(part, from);
     },
-    compareTo(other) { return compareTexts(String(this), String(other)); },
-    contains(part) { return String(this).includes(String(part)); },
-    startsWith(part, from) { return String(this).startsWith(String(part), from); },
-    endsWith(part) { return String(this).endsWith(String(part)); },
-    indexOf(part, from) {
-        return String(this).indexOf(typeof part === 'number' ? String.fromCodePoint(part) : part,
-                                    from);
-    },
+    endsWith(part) { return String(this).endsWith(part); },
+    indexOf(
+        part,
+        from) { return searched(part) === null ? -1 : String(this).indexOf(searched(part), from); },
     lastIndexOf(part, from) {
-        const wanted = typeof part === 'number' ? String.fromCodePoint(part) : part;
-        return from === undefined ? String(this).lastIndexOf(wanted)
-                                  : String(this).lastIndexOf(wanted, from);
+        return searched(part) === null || from < 0 ? -1
+                                                   : String(this).lastIndexOf(searched(part), from);
     },
     substring(begin, end) {
         const value = String(this);
@@ -483,16 +552,27 @@ const stringMethods = {
                                 'begin ' + begin + ', end ' + last + ', length ' + value.length);
         return javaString(value.substring(begin, last));
     },
-    toUpperCase() { return javaString(String(this).toUpperCase()); },
-    toLowerCase() { return javaString(String(this).toLowerCase()); },
+    toUpperCase(locale) {
+        return javaString(
+            inLocale('java.lang.String.toUpperCase', String(this), locale).toUpperCase());
+    },
+    toLowerCase(locale) {
+        return javaString(
+            inLocale('java.lang.String.toLowerCase', String(this), locale).toLowerCase());
+    },
     trim() { return javaString(String(this).replace(/^[\0-\x20]+|[\0-\x20]+$/g, '')); },
     concat(other) { return javaString(String(this) + String(other)); },
-    repeat(count) { return javaString(String(this).repeat(count)); },
+    repeat(count) {
+        if (count < 0)
+            throw javaException('java.lang.IllegalArgumentException',
+                                'count is negative: ' + count);
+        return javaString(String(this).repeat(count));
+    },
     intern() { return this; },
     replace(target, replacement) {
         if (regExp(target))
             return javaString(String(this).replace(target, replacement));
-        return javaString(String(this).split(String(target)).join(String(replacement)));
+        return javaString(String(this).replaceAll(target, () => replacement));
     },
     replaceAll(pattern, replacement) {
         if (regExp(pattern))
@@ -522,24 +602,28 @@ const stringMethods = {
         return new JavaArray(parts.map((part) => javaString(part)));
     },
     hashCode() { return textHash(String(this)); },
-    isBlank() { return /^\s*$/.test(String(this)); },
-    strip() { return javaString(String(this).trim()); },
-    stripLeading() { return javaString(String(this).trimStart()); },
-    stripTrailing() { return javaString(String(this).trimEnd()); },
+    isBlank() { return stripStart(String(this)) === ''; },
+    strip() { return javaString(stripEnd(stripStart(String(this)))); },
+    stripLeading() { return javaString(stripStart(String(this))); },
+    stripTrailing() { return javaString(stripEnd(String(this))); },
     subSequence(begin, end) { return this.substring(begin, end); },
-    compareToIgnoreCase(
-        other) { return compareTexts(String(this).toLowerCase(), String(other).toLowerCase()); },
+    compareToIgnoreCase(other) { return compareTexts(foldCase(String(this)), foldCase(other)); },
     contentEquals(other) { return String(this) === String(other); },
     regionMatches(...args) {
         const ignoresCase = typeof args[0] === 'boolean' ? args.shift() : false;
         const [start, other, from, length] = args;
-        const a = String(this).substr(start, length), b = String(other).substr(from, length);
-        return a.length === length && (ignoresCase ? a.toLowerCase() === b.toLowerCase() : a === b);
+        if (start < 0 || from < 0 || start + length > String(this).length
+            || from + length > other.length)
+            return false;
+        const a = String(this).substr(start, length), b = other.substr(from, length);
+        return ignoresCase ? foldCase(a) === foldCase(b) : a === b;
     },
     toCharArray() { return JavaChars.from(String(this).split(''), (c) => c.charCodeAt(0)); },
     chars() { return kit.javaStream(String(this).split('').map((c) => c.charCodeAt(0)), true); },
     lines() {
-        return kit.javaStream(String(this).split(/\r\n|\n|\r/).map((line) => javaString(line)));
+        const lines = String(this).split(/\r\n|\n|\r/);
+        return kit.javaStream(
+            (lines.at(-1) === '' ? lines.slice(0, -1) : lines).map((line) => javaString(line)));
     },
     formatted(...args) { return kit.java().use('java.lang.String').format(this, ...args); },
     get class() { return this.getClass(); },
@@ -547,38 +631,46 @@ const stringMethods = {
     getClass() { return javaClassOf('java.lang.String'); },
 };
 const prototypes = native.javaPrototypes;
-define(prototypes.String, stringMethods);
+define(prototypes.String, checked('java.lang.String', stringMethods, stringSignatures));
 Object.setPrototypeOf(prototypes.String, String.prototype);
+// Java's cast of a double to an integer type.
+const saturated = (number, limit) => Math.max(-limit, Math.min(limit - 1, Math.trunc(number))) || 0;
 for (const kind of ['Double', 'Integer', 'Long']) {
-    define(prototypes[kind], {
-        intValue() {
-            return Math.max(-2147483648, Math.min(2147483647, Math.trunc(this.valueOf())));
-        },
-        longValue() { return Math.trunc(this.valueOf()); },
-        doubleValue() { return Number(this.valueOf()); },
-        floatValue() { return Math.fround(this.valueOf()); },
-        shortValue() { return this.valueOf() << 16 >> 16; },
-        byteValue() { return this.valueOf() << 24 >> 24; },
-        isNaN() { return Number.isNaN(this.valueOf()); },
-        isInfinite() { return Math.abs(this.valueOf()) === Infinity; },
-        equals(other) { return kindOfJava(other) === kind && other.valueOf() === this.valueOf(); },
-        compareTo(other) { return Math.sign(this.valueOf() - other.valueOf()); },
-        hashCode() { return hashOf(this); },
-        getClass() { return javaClassOf('java.lang.' + kind); },
-        get class() { return this.getClass(); },
-    });
+    const intOf = (box) =>
+        (kind === 'Double' ? saturated(box.valueOf(), 2 ** 31) : box.valueOf() | 0);
+    define(prototypes[kind],
+           checked('java.lang.' + kind, {
+               intValue() { return intOf(this); },
+               longValue() { return saturated(this.valueOf(), 2 ** 63); },
+               doubleValue() { return Number(this.valueOf()); },
+               floatValue() { return Math.fround(this.valueOf()); },
+               shortValue() { return intOf(this) << 16 >> 16; },
+               byteValue() { return intOf(this) << 24 >> 24; },
+               isNaN() { return Number.isNaN(this.valueOf()); },
+               isInfinite() { return Math.abs(this.valueOf()) === Infinity; },
+               equals(other) {
+                   return kindOfJava(other) === kind && Object.is(other.valueOf(), this.valueOf());
+               },
+               compareTo(other) { return compareNumbers(this.valueOf(), other); },
+               hashCode() { return hashOf(this); },
+               getClass() { return javaClassOf('java.lang.' + kind); },
+               get class() { return this.getClass(); },
+           },
+                   {compareTo: 'double'}));
     // Script numbers come back from maps as Double and must keep methods such as toFixed().
     Object.setPrototypeOf(prototypes[kind],
                           kind === 'Double' ? Number.prototype : Object.prototype);
 }
-define(prototypes.Boolean, {
-    booleanValue() { return this.valueOf(); },
-    equals(other) { return kindOfJava(other) === 'Boolean' && other.valueOf() === this.valueOf(); },
-    compareTo(other) { return Number(this.valueOf()) - Number(other.valueOf()); },
-    hashCode() { return hashOf(this); },
-    getClass() { return javaClassOf('java.lang.Boolean'); },
-    get class() { return this.getClass(); },
-});
+define(prototypes.Boolean, checked('java.lang.Boolean', {
+           booleanValue() { return this.valueOf(); },
+           equals(other) {
+               return kindOfJava(other) === 'Boolean' && other.valueOf() === this.valueOf();
+           },
+           compareTo(other) { return Number(this.valueOf()) - Number(other.valueOf()); },
+           hashCode() { return hashOf(this); },
+           getClass() { return javaClassOf('java.lang.Boolean'); },
+           get class() { return this.getClass(); },
+       }));
 define(String.prototype, {
     equals(
         other) { return other !== null && other !== undefined && String(this) === String(other); },
@@ -603,6 +695,19 @@ Object.assign(kit, {
     boxed,
     call,
     compare,
+    compareNumbers,
+    saturated,
+    texts: Object.freeze({
+        whitespace,
+        isWhitespace,
+        stripStart,
+        stripEnd,
+        upperChar,
+        lowerChar,
+        foldCase,
+        inLocale,
+        compareTexts
+    }),
     digitsOf,
     unsignedOf,
     hashOf,
@@ -612,6 +717,7 @@ Object.assign(kit, {
     JavaBytes,
     JavaChars,
     listOf,
+    filledArray,
     entry,
     pairs,
     mapMembers,

@@ -74,6 +74,7 @@ const kit = {
     base,
     builtIns
 };
+parts.javaCalls(kit);
 parts.javaValues(kit);
 parts.rhino(kit);
 parts.apiClasses(kit);

@@ -15,10 +15,13 @@ const {
     JavaBytes,
     JavaChars,
     listOf,
+    boxed,
     javaText,
     javaClassOf
 } = kit;
-const {javaString, javaDouble, javaBoolean, isJava, kindOfJava} = native;
+const {javaString, isJava, kindOfJava} = native;
+const {unsupported, cannotConvert, int, long, char, isNumber, argumentCheck, signaturesOf} =
+    kit.calls;
 const {Array, Map, Math, Number, Object, Proxy, Set, String, Symbol, TypeError} = kit.builtIns;
 
 // Maps each package to the file that defines its classes.
@@ -103,39 +106,14 @@ const fail = (className, message) => { throw javaException(className, message); 
 
 // Argument conversions that follow Java's rules.
 const string = (value) => (value === null || value === undefined ? null : String(value));
-const cannotConvert =
-    (value, name) => { throw new TypeError('Cannot convert ' + String(value) + ' to ' + name); };
-const whole = (name, low, high) => (value) => {
-    const number = Math.trunc(Number(value));
-    return number >= low && number <= high ? number : cannotConvert(value, name);
-};
-const int = whole('int', -2147483648, 2147483647);
-const long = whole('long', -9223372036854775808, 9223372036854775807);
-const char = (value) => {
-    if (typeof value === 'number' || ['Double', 'Integer', 'Long'].includes(kindOfJava(value)))
-        return Math.trunc(Number(value)) & 0xffff;
-    return String(value).length === 1 ? String(value).charCodeAt(0) : cannotConvert(value, 'char');
-};
 const isString = (value) => typeof value === 'string' || kindOfJava(value) === 'String'
     || value instanceof kit.builtIns.String;
-const isNumber = (value) =>
-    typeof value === 'number' || ['Double', 'Integer', 'Long'].includes(kindOfJava(value));
 const bytes = (value) => {
     if (value instanceof JavaBytes)
         return value;
     if (value !== null && typeof value === 'object' && typeof value.length === 'number')
         return new JavaBytes(Array.from(value, Number));
     return cannotConvert(value, 'byte[]');
-};
-// Boxes a primitive, as passing it to a Java Object parameter does.
-const boxed = (value) => {
-    if (typeof value === 'string')
-        return javaString(value);
-    if (typeof value === 'number')
-        return javaDouble(value);
-    if (typeof value === 'boolean')
-        return javaBoolean(value);
-    return value === undefined ? null : value;
 };
 // Accepts a function in place of a single-method interface.
 const callback = (value, ...methods) => {
@@ -150,15 +128,18 @@ const callback = (value, ...methods) => {
 
 // Returned strings are boxed. Methods whose names end in _ are internal and are not wrapped.
 const returned = (value) => (typeof value === 'string' ? javaString(value) : value);
-const wrapped = (method) => function(...args) { return returned(method.apply(this, args)); };
-const wrapMethods = (holder, skip) => {
+const wrapped = (name, method, signatures) => {
+    const check = argumentCheck(name, method, signatures);
+    return function(...args) { return returned(method.apply(this, check(args))); };
+};
+const wrapMethods = (className, holder, signatures, skip) => {
     for (const name of Object.getOwnPropertyNames(holder)) {
         const method = Object.getOwnPropertyDescriptor(holder, name).value;
         if (typeof method !== 'function' || skip.includes(name) || name.endsWith('_'))
             continue;
         if (name === 'toString' && !Object.hasOwn(holder, Symbol.toPrimitive))
             define(holder, {[Symbol.toPrimitive]() { return method.call(this); }});
-        define(holder, {[name]: wrapped(method)});
+        define(holder, {[name]: wrapped(className + '.' + name, method, signatures[name])});
     }
 };
 // d.time is d.getTime(), and d.time = 0 is d.setTime(0).
@@ -196,7 +177,12 @@ const facade = (name, construct, statics, isInstance) => {
     const ownText =
         Object.hasOwn(statics, 'toString') ? statics.toString : undefined; // Integer.toString(5)
     define(type, {
-        toString: (...args) => (ownText && args.length > 0 ? ownText(...args) : text()),
+        toString: (...args) => (args.length === 0 ? text()
+                                    : ownText     ? ownText(...args)
+                                                  : unsupported(name + '.toString', args)),
+        ...(Object.hasOwn(statics, 'valueOf') ? {} : {
+            valueOf: (...args) => (args.length === 0 ? type : unsupported(name + '.valueOf', args))
+        }),
         [Symbol.toPrimitive]: text,
         get class() {
             throw new TypeError('Java class "' + name
@@ -207,17 +193,18 @@ const facade = (name, construct, statics, isInstance) => {
     names.set(type, name);
     return Object.freeze(type);
 };
-const staticsOf = (type) => {
+const staticsOf = (className, type, signatures) => {
     const statics = {};
     for (const name of Object.getOwnPropertyNames(type)) {
         if ([
                 'length', 'name', 'prototype', 'arguments', 'caller', 'isInstance', 'implements',
-                'construct'
+                'construct', 'signatures'
             ].includes(name))
             continue;
         const {value} = Object.getOwnPropertyDescriptor(type, name);
-        statics[name] =
-            typeof value === 'function' && !classesOfTypes.has(value) ? wrapped(value) : value;
+        statics[name] = typeof value === 'function' && !classesOfTypes.has(value)
+            ? wrapped(className + '.' + name, value, signatures[name])
+            : value;
     }
     return statics;
 };
@@ -227,6 +214,8 @@ const classesOfTypes = new Map(); // Maps types to facades, for nested classes.
 // - `implements` lists the interfaces for instanceof.
 // - `construct` replaces the constructor; null forbids construction.
 // - `isInstance` recognizes values that are not objects of the class.
+// - `signatures` lists the implemented overloads by method, or by `new` (see host/java_calls.js).
+// A call with more arguments than the method has parameters is refused.
 const defineClasses = (table) => {
     for (const [name, type] of Object.entries(table)) {
         const prototype = type.prototype;
@@ -236,7 +225,8 @@ const defineClasses = (table) => {
                 originalLength.set(value, value.length);
         }
         addBeanProperties(prototype);
-        wrapMethods(prototype, ['constructor', 'valueOf', 'toJSON']);
+        const signatures = signaturesOf(Object.hasOwn(type, 'signatures') ? type.signatures : {});
+        wrapMethods(name, prototype, signatures, ['constructor', 'valueOf', 'toJSON']);
         define(
             prototype,
             {[javaTag]: name, class: javaClassOf(name), getClass() { return javaClassOf(name); }});
@@ -247,7 +237,10 @@ const defineClasses = (table) => {
         const construct =
             Object.hasOwn(type, 'construct') ? type.construct : (...args) => new type(...args);
         const isInstance = type.isInstance || ((value) => value instanceof type);
-        const made = facade(name, construct, staticsOf(type), isInstance);
+        const check = argumentCheck(
+            'new ' + name, Object.hasOwn(type, 'construct') ? construct : type, signatures.new);
+        const made = facade(name, construct && ((...args) => construct(...check(args))),
+                            staticsOf(name, type, signatures), isInstance);
         classes.set(name, made);
         classesOfTypes.set(type, made);
         types.set(name, type);
@@ -319,7 +312,10 @@ const defineEnum = (name, constants, Members = class {}) => {
         ordinal() { return this.#ordinal; }
         toString() { return this.#name; }
         equals(other) { return this === other; }
-        compareTo(other) { return this.#ordinal - other.ordinal(); }
+        compareTo(other) {
+            return other instanceof type ? this.#ordinal - other.#ordinal
+                                         : unsupported(name + '.compareTo', [other]);
+        }
         toJSON() { return this.#name; }
         hashCode() { return identityHash(this); }
     };
@@ -335,6 +331,7 @@ const defineEnum = (name, constants, Members = class {}) => {
     define(type, {
         values: () => new JavaArray(values),
         valueOf: (key) => values.find((value) => String(value) === String(key))
+            || (isNumber(key) && unsupported(name + '.valueOf', [key]))
             || fail('java.lang.IllegalArgumentException', 'No enum constant ' + name + '.' + key),
     });
     defineClasses({[name]: type});
@@ -467,6 +464,7 @@ const java = Object.freeze({
     boxed,
     callback,
     cannotConvert,
+    unsupported,
     isString,
     isNumber,
     array: (items) => new JavaArray(items),

@@ -13,8 +13,9 @@ java.throwables({
     'org.apache.commons.io.FileExistsException': 'java.io.IOException'
 });
 
-const bytesOf = (value) =>
-    (java.isString(value) ? native.bytes(String(value), 'UTF-8') : java.bytes(value));
+const bytesOf = (value) => (java.isString(value) || java.isNumber(value) || kit.isXml(value)
+                                ? native.bytes(String(value), 'UTF-8')
+                                : java.bytes(value));
 const hexOf = (bytes) =>
     Array.from(bytes, (byte) => (byte & 0xff).toString(16).padStart(2, '0')).join('');
 const asciiBytes = (text) => native.bytes(text, 'ISO-8859-1');
@@ -22,17 +23,24 @@ const asciiBytes = (text) => native.bytes(text, 'ISO-8859-1');
 // commons-codec
 const base64Text = (value) =>
     (java.isString(value) ? String(value) : native.textOfBytes(java.bytes(value), 'ISO-8859-1'));
+// Decoding stops at the padding.
+const decodedBase64 = (value) =>
+    (value === null ? null : native.bytesOfBase64(base64Text(value).split('=', 1)[0]));
+const chunks = (text, line) => (line > 0 && text !== '' ? text + '\r\n' : text);
 class Base64 {
+    static signatures = {'decode decodeBase64': 'String? | byte[]', encode: 'byte[]'};
     #url;
     #line;
     constructor(first) {
         this.#url = first === true;
-        this.#line = java.isNumber(first) ? int(first) : 0;
+        this.#line = typeof first === 'boolean' ? 76
+            : java.isNumber(first)              ? Math.max(0, int(first)) & ~3
+                                                : 0;
     }
     static encodeBase64(bytes, chunked, url) {
+        const line = chunked ? 76 : 0;
         return asciiBytes(
-            native.base64(java.bytes(bytes), url ? 'url' : 'plain', chunked ? 76 : 0, !url)
-            + (chunked ? '\r\n' : ''));
+            chunks(native.base64(java.bytes(bytes), url ? 'url' : 'plain', line, !url), line));
     }
     static encodeBase64Chunked(bytes) { return Base64.encodeBase64(bytes, true); }
     static encodeBase64String(bytes) { return native.base64(java.bytes(bytes), 'plain', 0, true); }
@@ -42,20 +50,21 @@ class Base64 {
     static encodeBase64URLSafeString(bytes) {
         return native.base64(java.bytes(bytes), 'url', 0, false);
     }
-    static decodeBase64(value) { return native.bytesOfBase64(base64Text(value)); }
+    static decodeBase64(value) { return decodedBase64(value); }
     static isBase64(value) {
         return /^[A-Za-z0-9+\/_=\s-]*$/.test(java.isNumber(value) ? String.fromCharCode(value)
                                                                   : base64Text(value));
     }
     static isArrayByteBase64(value) { return Base64.isBase64(value); }
     #text(bytes) {
-        return native.base64(java.bytes(bytes), this.#url ? 'url' : 'plain', this.#line, !this.#url)
-            + (this.#line > 0 ? '\r\n' : '');
+        return chunks(
+            native.base64(java.bytes(bytes), this.#url ? 'url' : 'plain', this.#line, !this.#url),
+            this.#line);
     }
     encode(bytes) { return asciiBytes(this.#text(bytes)); }
     encodeToString(bytes) { return this.#text(bytes); }
     encodeAsString(bytes) { return this.#text(bytes); }
-    decode(value) { return native.bytesOfBase64(base64Text(value)); }
+    decode(value) { return decodedBase64(value); }
 }
 const decodedHex = (value) => {
     const text = value instanceof JavaChars ? String.fromCharCode(...value) : String(value);
@@ -91,15 +100,18 @@ for (const [name, algorithm] of [['md5', 'MD5'], ['sha', 'SHA-1'], ['sha1', 'SHA
         [name + 'Hex']: (value) => hexOf(native.digest(algorithm, readable(value))),
     });
 }
+const hmac = (algorithm, key, value) =>
+    (key === null || bytesOf(key).length === 0
+         ? fail('java.lang.IllegalArgumentException', key === null ? 'Null key' : 'Empty key')
+         : native.hmac(algorithm, bytesOf(key), bytesOf(value ?? '')));
 class HmacUtils {
     static construct = null;
 }
 for (const [name, algorithm] of [['Md5', 'MD5'], ['Sha1', 'SHA-1'], ['Sha256', 'SHA-256'],
                                  ['Sha384', 'SHA-384'], ['Sha512', 'SHA-512']]) {
     define(HmacUtils, {
-        ['hmac' + name]: (key, value) => native.hmac(algorithm, bytesOf(key), bytesOf(value)),
-        ['hmac' + name + 'Hex']: (key, value) =>
-            hexOf(native.hmac(algorithm, bytesOf(key), bytesOf(value))),
+        ['hmac' + name]: (key, value) => hmac(algorithm, key, value),
+        ['hmac' + name + 'Hex']: (key, value) => hexOf(hmac(algorithm, key, value)),
     });
 }
 
@@ -361,7 +373,18 @@ class FileUtils {
 const lastSlash = (path) => Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\'));
 const fileName = (path) => String(path).slice(lastSlash(String(path)) + 1);
 const dot = (path) => (fileName(path).includes('.') ? String(path).lastIndexOf('.') : -1);
+// Refuses a path that starts with a drive, a host or a home folder.
+const unixPath = (method, path) =>
+    (/^(~|.?:|\\|\/[\/\\])/.test(path ?? '')
+         ? java.unsupported('org.apache.commons.io.FilenameUtils.' + method, [path])
+         : path);
 class FilenameUtils {
+    static signatures = {
+        'getName getExtension getBaseName removeExtension getPath getFullPath': 'String?',
+        'getFullPathNoEndSeparator normalize separatorsToUnix': 'String?',
+        'concat wildcardMatch': 'String? String?',
+        isExtension: 'String? any...',
+    };
     static construct = null;
     static getName(path) { return path === null ? null : fileName(path); }
     static getExtension(path) {
@@ -375,28 +398,47 @@ class FilenameUtils {
     }
     static #withoutExtension(path) { return dot(path) < 0 ? path : path.slice(0, dot(path)); }
     static getPath(path) {
-        return String(path).replace(/^\//, '').slice(
-            0, lastSlash(String(path).replace(/^\//, '')) + 1);
+        const rest = unixPath('getPath', path)?.replace(/^\//, '');
+        return rest?.slice(0, lastSlash(rest) + 1) ?? null;
     }
-    static getFullPath(path) { return String(path).slice(0, lastSlash(String(path)) + 1); }
+    static getFullPath(path) {
+        return unixPath('getFullPath', path)?.slice(0, lastSlash(path) + 1) ?? null;
+    }
     static getFullPathNoEndSeparator(path) {
-        return String(path).slice(
-            0, Math.max(lastSlash(String(path)), String(path).startsWith('/') ? 1 : 0));
+        return unixPath('getFullPathNoEndSeparator', path)
+                   ?.slice(0, Math.max(lastSlash(path), path.startsWith('/') ? 1 : 0))
+            ?? null;
     }
-    static isExtension(path, extensions) {
-        const wanted = java.isString(extensions) ? [extensions] : Array.from(extensions);
-        return wanted.map(String).includes(String(FilenameUtils.getExtension(path)));
+    static isExtension(path, ...extensions) {
+        const wanted =
+            extensions.flatMap((item) => (item instanceof kit.JavaList ? Array.from(item, String)
+                                                                       : String(item ?? '')));
+        return path !== null
+            && (wanted.length > 0 ? wanted : ['']).includes(FilenameUtils.getExtension(path));
     }
     static concat(base, path) {
-        return String(path).startsWith('/') ? FilenameUtils.normalize(path)
-                                            : FilenameUtils.normalize(base + '/' + path);
+        if (unixPath('concat', path) === null || path.startsWith('/'))
+            return FilenameUtils.normalize(path);
+        return base === null ? null : FilenameUtils.normalize(base.replace(/[^\/]$/, '$&/') + path);
     }
+    // Returns null for a path that leaves its root.
     static normalize(path) {
-        return String(use('java.nio.file.Paths').get(String(path)).normalize())
-            + (String(path).endsWith('/') && String(path) !== '/' ? '/' : '');
+        if (unixPath('normalize', path) === null)
+            return null;
+        const kept = [], names = path.split(/[\/\\]/);
+        for (const name of names) {
+            if (name === '..' && kept.pop() === undefined)
+                return null;
+            if (!['', '.', '..'].includes(name))
+                kept.push(name);
+        }
+        const isFolder = kept.length > 0 && ['', '.', '..'].includes(names.at(-1));
+        return (path.startsWith('/') ? '/' : '') + kept.join('/') + (isFolder ? '/' : '');
     }
-    static separatorsToUnix(path) { return String(path).replace(/\\/g, '/'); }
+    static separatorsToUnix(path) { return path?.replace(/\\/g, '/') ?? null; }
     static wildcardMatch(path, pattern) {
+        if (path === null || pattern === null)
+            return path === pattern;
         return new kit.builtIns
             .RegExp('^'
                         + String(pattern)
@@ -468,19 +510,33 @@ class Hashing {
         return hashFunction((bytes) => native.hmac('SHA-256', java.bytes(key), bytes));
     }
 }
-const encoding = (encode, decode) =>
-    Object.freeze({encode: (bytes) => java.text(encode(java.bytes(bytes))), decode});
+const encoding = (name, pattern, encode, decode) =>
+    Object.freeze(kit.calls.checked('com.google.common.io.BaseEncoding', {
+        encode: (bytes) => java.text(encode(java.bytes(bytes))),
+        decode(text) {
+            const digits = name === 'base16' ? text : text.replace(/=+$/, '');
+            return pattern.test(digits) && digits.length % (name === 'base16' ? 2 : 4) !== 1
+                ? decode(digits)
+                : fail('java.lang.IllegalArgumentException', 'The text is not valid ' + name);
+        },
+        toString: () =>
+            java.text(`BaseEncoding.${name}()` + (name === 'base16' ? '' : ".withPadChar('=')")),
+        [kit.builtIns.Symbol.toPrimitive]() { return String(this.toString()); },
+    },
+                                    {decode: 'String'}));
 class BaseEncoding {
     static construct = null;
     static base64() {
-        return encoding((bytes) => native.base64(bytes, 'plain', 0, true),
-                        (text) => native.bytesOfBase64(String(text)));
+        return encoding('base64', /^[A-Za-z0-9+\/]*$/,
+                        (bytes) => native.base64(bytes, 'plain', 0, true), native.bytesOfBase64);
     }
     static base64Url() {
-        return encoding((bytes) => native.base64(bytes, 'url', 0, true),
-                        (text) => native.bytesOfBase64(String(text)));
+        return encoding('base64Url', /^[\w-]*$/, (bytes) => native.base64(bytes, 'url', 0, true),
+                        native.bytesOfBase64);
     }
-    static base16() { return encoding((bytes) => hexOf(bytes).toUpperCase(), decodedHex); }
+    static base16() {
+        return encoding('base16', /^[0-9A-F]*$/, (bytes) => hexOf(bytes).toUpperCase(), decodedHex);
+    }
 }
 
 java.define({

@@ -5,39 +5,104 @@
 
 const {native, java, define, javaText, JavaThrowable, same} = kit;
 const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
-const {fail, int} = java;
+const {fail, int, unsupported} = java;
+const {
+    whitespace,
+    isWhitespace,
+    stripStart,
+    stripEnd,
+    upperChar,
+    lowerChar,
+    foldCase,
+    inLocale,
+    compareTexts
+} = kit.texts;
+const stringUtils = 'org.apache.commons.lang3.StringUtils';
 
 const absent = (value) => value === null || value === undefined;
 const text = (value) => (absent(value) ? null : String(value));
 // Wraps a string function so that it returns null for null.
 const onText = (f) => (value, ...rest) => (absent(value) ? null : f(String(value), ...rest));
 const isEmpty = (value) => absent(value) || String(value) === '';
-const isBlank = (value) => absent(value) || /^[\s\x1c-\x1f]*$/.test(String(value));
+const isBlank = (value) => absent(value) || stripStart(String(value)) === '';
+const spaces = new RegExp('[' + whitespace + ']+', 'g');
+const trimmed = (value) => value.replace(/^[\0-\x20]+|[\0-\x20]+$/g, '');
 const pad = (value, size, fill) => (isEmpty(fill) ? ' ' : String(fill))
                                        .repeat(Math.max(0, size - value.length))
                                        .slice(0, Math.max(0, size - value.length));
 const itemText = (item) => (absent(item)                   ? ''
                                 : typeof item === 'number' ? String(item)
                                                            : javaText(item));
-const joined = (items, separator, from, to) =>
-    Array.from(items)
-        .slice(from === undefined ? 0 : int(from), to === undefined ? undefined : int(to))
-        .map(itemText)
-        .join(absent(separator) ? '' : String(separator));
-const separated = (value, separators, keepEmpty) => {
-    const set = absent(separators)
-        ? /[\s]/
-        : new RegExp('[' + String(separators).replace(/[\\\]^-]/g, '\\$&') + ']');
-    return java.array(value.split(set).filter((part) => keepEmpty || part !== '').map(java.text));
+const joined = (items, separator, from = 0, to) => {
+    const all = items instanceof kit.JavaChars
+        ? Array.from(items, (code) => String.fromCharCode(code))
+        : Array.from(items);
+    if (from < 0 || from > all.length || to > all.length)
+        unsupported(stringUtils + '.join', [items, separator, from, to]);
+    return all.slice(from, to < 0 ? 0 : to).map(itemText).join(separator ?? '');
 };
-const changeFirst = (change) =>
-    onText((value) => (value === '' ? value
-                                    : String.fromCodePoint(change(value).codePointAt(0))
-                               + value.slice(value.codePointAt(0) > 0xffff ? 2 : 1)));
+const separated = (value, separators, keepEmpty) => {
+    const set = new RegExp(
+        '[' + (absent(separators) ? whitespace : separators.replace(/[\\\]^-]/g, '\\$&')) + ']');
+    return java.array(
+        value === '' ? []
+                     : value.split(set).filter((part) => keepEmpty || part !== '').map(java.text));
+};
+const changeFirst = (change) => onText((value) => value.replace(/^./su, change));
+const changeCase = (name, method) =>
+    onText((value, locale) => inLocale(stringUtils + '.' + name, value, locale)[method]());
+// Wraps a test of two strings so that null matches only null.
+const onBoth = (test) => (a, b) => (absent(a) || absent(b) ? absent(a) && absent(b) : test(a, b));
+const abbreviated = (value, marker, width) => {
+    if (value === '' || isEmpty(marker))
+        return marker === '' && width > 0 ? value.slice(0, width) : value;
+    if (width <= marker.length)
+        fail('java.lang.IllegalArgumentException',
+             'Minimum abbreviation width is ' + (marker.length + 1));
+    return value.length <= width ? value : value.slice(0, width - marker.length) + marker;
+};
 const findAll = (value, part) =>
     (isEmpty(value) || isEmpty(part) ? 0 : String(value).split(String(part)).length - 1);
 
 class StringUtils {
+    static signatures = {
+        'isEmpty isBlank isNotEmpty isNotBlank isNumeric isNumericSpace isAlpha isAlphanumeric':
+            'CharSequence?',
+        'isAllUpperCase isAllLowerCase isWhitespace length': 'CharSequence?',
+        'isAnyBlank isAnyEmpty isNoneBlank isAllBlank': 'CharSequence?...',
+        'trim trimToEmpty trimToNull deleteWhitespace capitalize uncapitalize swapCase reverse':
+            'String?',
+        'chop normalizeSpace stripAccents getDigits': 'String?',
+        'defaultString strip chomp': 'String? | String? String?',
+        'defaultIfEmpty defaultIfBlank': 'CharSequence? CharSequence?',
+        'containsIgnoreCase startsWith endsWith startsWithIgnoreCase equals equalsIgnoreCase':
+            'CharSequence? CharSequence?',
+        'stripStart stripEnd substringBeforeLast removeEnd difference compare splitByWholeSeparator':
+            'String? String?',
+        'substringBefore substringAfter substringAfterLast remove removeStart wrap':
+            'String? String? | String? char',
+        'split splitPreserveAllTokens': 'String? | String? String? | String? char',
+        'leftPad rightPad center': 'String? int | String? int String? | String? int char',
+        'left right rotate': 'String? int',
+        mid: 'String? int int',
+        substring: 'String? int | String? int int',
+        substringBetween: 'String? String? | String? String? String?',
+        'contains countMatches': 'CharSequence? CharSequence? | CharSequence? char',
+        containsAny:
+            'CharSequence? char[] | CharSequence? Object[] | CharSequence? CharSequence? | CharSequence? CharSequence?...',
+        'indexOf lastIndexOf':
+            'CharSequence? CharSequence? | CharSequence? char | CharSequence? CharSequence? int | CharSequence? char int',
+        ordinalIndexOf: 'CharSequence? CharSequence? int',
+        equalsAny: 'CharSequence? CharSequence?...',
+        replace: 'String? String? String? | String? String? String? int',
+        replaceOnce: 'String? String? String?',
+        replaceChars: 'String? String? String? | String? char char',
+        replaceEach: 'String? Object[]? Object[]?',
+        'upperCase lowerCase': 'String? | String? object',
+        repeat: 'String? int | char int | String? String? int',
+        abbreviate: 'String? int | String? String? int | String? int int',
+        joinWith: 'String? any...',
+    };
     static construct = null;
     static EMPTY = '';
     static SPACE = ' ';
@@ -64,11 +129,9 @@ define(StringUtils, {
         (absent(value) ? (fallback === undefined ? '' : text(fallback)) : String(value)),
     defaultIfEmpty: (value, fallback) => (isEmpty(value) ? text(fallback) : String(value)),
     defaultIfBlank: (value, fallback) => (isBlank(value) ? text(fallback) : String(value)),
-    trim: onText((value) => value.replace(/^[\0-\x20]+|[\0-\x20]+$/g, '')),
-    trimToEmpty: (value) =>
-        (absent(value) ? '' : String(value).replace(/^[\0-\x20]+|[\0-\x20]+$/g, '')),
-    trimToNull: (value) =>
-        (isBlank(value) ? null : String(value).replace(/^[\0-\x20]+|[\0-\x20]+$/g, '')),
+    trim: onText(trimmed),
+    trimToEmpty: (value) => trimmed(value ?? ''),
+    trimToNull: (value) => (absent(value) ? null : trimmed(value) || null),
     strip: onText((value, set) => stripped(value, set, true, true)),
     stripStart: onText((value, set) => stripped(value, set, true, false)),
     stripEnd: onText((value, set) => stripped(value, set, false, true)),
@@ -104,34 +167,34 @@ define(StringUtils, {
                                                      : value.slice(value.lastIndexOf(String(part))
                                                                    + String(part).length))),
     substringBetween: onText((value, open, close) => {
+        if (open === null || close === null)
+            return null;
         const start = value.indexOf(String(open)),
               end = value.indexOf(String(close === undefined ? open : close),
                                   start + String(open).length);
         return start < 0 || end < 0 ? null : value.slice(start + String(open).length, end);
     }),
-    contains: (value, part) => !absent(value) && !absent(part)
-        && String(value).includes(java.isNumber(part) ? String.fromCharCode(part) : String(part)),
-    containsIgnoreCase: (value, part) => !absent(value) && !absent(part)
-        && String(value).toLowerCase().includes(String(part).toLowerCase()),
-    containsAny: (value, ...parts) => !isEmpty(value)
-        && (parts.length === 1 ? Array.from(String(parts[0])) : parts.map(String))
-               .some((part) => String(value).includes(part)),
-    startsWith: (value, part) =>
-        (absent(value) || absent(part) ? absent(value) && absent(part)
-                                       : String(value).startsWith(String(part))),
-    endsWith: (value, part) =>
-        (absent(value) || absent(part) ? absent(value) && absent(part)
-                                       : String(value).endsWith(String(part))),
-    startsWithIgnoreCase: (value, part) => !absent(value) && !absent(part)
-        && String(value).toLowerCase().startsWith(String(part).toLowerCase()),
+    contains: (value, part) => !absent(value) && !absent(part) && value.includes(part),
+    containsIgnoreCase: (value, part) =>
+        !absent(value) && !absent(part) && foldCase(value).includes(foldCase(part)),
+    containsAny(value, ...parts) {
+        const one = parts.length === 1 ? parts[0] : parts;
+        const wanted = one instanceof kit.JavaChars ? String.fromCharCode(...one) : one ?? [];
+        return !isEmpty(value)
+            && Array.from(wanted).some((part) => !absent(part) && value.includes(String(part)));
+    },
+    startsWith: onBoth((value, part) => value.startsWith(part)),
+    endsWith: onBoth((value, part) => value.endsWith(part)),
+    startsWithIgnoreCase: onBoth((value, part) => foldCase(value).startsWith(foldCase(part))),
     indexOf: (value, part, from) =>
-        (absent(value) || absent(part)
-             ? -1
-             : String(value).indexOf(java.isNumber(part) ? String.fromCharCode(part) : String(part),
-                                     from)),
-    lastIndexOf: (value, part) =>
-        (absent(value) || absent(part) ? -1 : String(value).lastIndexOf(String(part))),
+        (absent(value) || absent(part) ? -1 : value.indexOf(part, from)),
+    lastIndexOf: (value, part, from) =>
+        (absent(value) || absent(part) || from < 0 ? -1 : value.lastIndexOf(part, from)),
     ordinalIndexOf: (value, part, which) => {
+        if (absent(value) || absent(part) || which <= 0)
+            return -1;
+        if (part === '')
+            return 0;
         let at = -1;
         for (let i = 0; i < int(which); ++i) {
             at = String(value).indexOf(String(part), at + 1);
@@ -141,36 +204,39 @@ define(StringUtils, {
         return at;
     },
     countMatches: findAll,
-    equals: (a, b) => (absent(a) || absent(b) ? absent(a) && absent(b) : String(a) === String(b)),
-    equalsIgnoreCase: (a, b) =>
-        (absent(a) || absent(b) ? absent(a) && absent(b)
-                                : String(a).toLowerCase() === String(b).toLowerCase()),
+    equals: onBoth((a, b) => a === b),
+    equalsIgnoreCase: onBoth((a, b) => foldCase(a) === foldCase(b)),
     equalsAny: (value, ...others) =>
         others.some((other) => (absent(value) ? absent(other)
                                               : !absent(other) && String(value) === String(other))),
-    compare: (a, b) => kit.compare(text(a), text(b)),
-    replace: onText(
-        (value, part, by) =>
-            (isEmpty(part) || absent(by) ? value : value.split(String(part)).join(String(by)))),
-    replaceOnce: onText((value, part, by) => (
-                            isEmpty(part) ? value : value.replace(String(part), () => String(by)))),
-    replaceChars: onText((value, from, to) => Array
-                                                  .from(value,
-                                                        (c) => {
-                                                            const at = String(from).indexOf(c);
-                                                            return at < 0
-                                                                ? c
-                                                                : String(absent(to) ? '' : to)[at]
-                                                                    || '';
-                                                        })
-                                                  .join('')),
+    compare: (a, b) => (absent(a) || absent(b) ? absent(b) - absent(a) : compareTexts(a, b)),
+    replace: onText((value, part, by, most = -1) =>
+                        (isEmpty(part) || absent(by)
+                             ? value
+                             : value.replaceAll(part, () => (most === 0 ? part : (--most, by))))),
+    replaceOnce: (value, part, by) => StringUtils.replace(value, part, by, 1),
+    replaceChars: onText((value, from, to) => value.replace(/./gs,
+                                                            (c) => {
+                                                                const at = (from ?? '').indexOf(c);
+                                                                return at < 0
+                                                                    ? c
+                                                                    : (to ?? '').charAt(at);
+                                                            })),
+    // Replaces in one pass, so that a replacement is not searched again.
     replaceEach: onText((value, from, to) => {
-        let result = value;
-        Array.from(from).forEach((part, i) => {
-            if (!isEmpty(part))
-                result = result.split(String(part)).join(String(to[i]));
-        });
-        return result;
+        if (value === '' || !from?.length || !to?.length)
+            return value;
+        if (from.length !== to.length)
+            fail('java.lang.IllegalArgumentException',
+                 "Search and Replace array lengths don't match: " + from.length + ' vs '
+                     + to.length);
+        const pairs = Array.from(from, (part, i) => [text(part), text(to[i])])
+                          .filter(([part, by]) => part && by !== null);
+        const pattern =
+            pairs.map(([part]) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|');
+        return pattern === '' ? value
+                              : value.replace(new RegExp(pattern, 'g'),
+                                              (found) => pairs.find(([part]) => part === found)[1]);
     }),
     remove: onText((value, part) => (isEmpty(part) ? value : value.split(String(part)).join(''))),
     removeStart: onText((value, part) => (!isEmpty(part) && value.startsWith(String(part))
@@ -179,97 +245,125 @@ define(StringUtils, {
     removeEnd: onText((value, part) => (!isEmpty(part) && value.endsWith(String(part))
                                             ? value.slice(0, value.length - String(part).length)
                                             : value)),
-    deleteWhitespace: onText((value) => value.replace(/\s/g, '')),
-    upperCase: onText((value) => value.toUpperCase()),
-    lowerCase: onText((value) => value.toLowerCase()),
-    capitalize: changeFirst((value) => value.toUpperCase()),
-    uncapitalize: changeFirst((value) => value.toLowerCase()),
+    deleteWhitespace: onText((value) => value.replace(spaces, '')),
+    upperCase: changeCase('upperCase', 'toUpperCase'),
+    lowerCase: changeCase('lowerCase', 'toLowerCase'),
+    capitalize: changeFirst(upperChar),
+    uncapitalize: changeFirst(lowerChar),
     swapCase: onText(
         (value) =>
-            Array.from(value, (c) => (c === c.toUpperCase() ? c.toLowerCase() : c.toUpperCase()))
-                .join('')),
+            Array.from(value, (c) => (c === lowerChar(c) ? upperChar(c) : lowerChar(c))).join('')),
     reverse: onText((value) => Array.from(value).reverse().join('')),
     repeat: (value, ...rest) =>
         (absent(value) ? null
              : rest.length === 2
-             ? new Array(Math.max(0, int(rest[1]))).fill(String(value)).join(String(rest[0]))
+             ? new Array(Math.max(0, int(rest[1]))).fill(String(value)).join(rest[0] ?? '')
              : String(value).repeat(Math.max(0, int(rest[0])))),
-    chomp: onText((value) => value.replace(/(\r\n|\n|\r)$/, '')),
+    chomp: onText((value, end) => (end === undefined ? value.replace(/(\r\n|\n|\r)$/, '')
+                                                     : StringUtils.removeEnd(value, end))),
     chop: onText((value) => value.replace(/(\r\n|[\s\S])$/, '')),
-    normalizeSpace: onText((value) => value.trim().replace(/\s+/g, ' ')),
-    abbreviate:
-        onText((value, width) => (value.length <= int(width)
-                                      ? value
-                                      : value.slice(0, Math.max(0, int(width) - 3)) + '...')),
+    normalizeSpace: onText((value) => trimmed(value.replace(spaces, ' ').replace(/\u00a0/g, ' '))),
+    abbreviate: onText((value, first, width) =>
+                           (width === undefined ? abbreviated(value, '...', first)
+                                : typeof first === 'number'
+                                ? unsupported(stringUtils + '.abbreviate', [value, first, width])
+                                : abbreviated(value, first, width))),
     length: (value) => (absent(value) ? 0 : String(value).length),
     split: onText((value, separators) => separated(value, separators, false)),
     splitPreserveAllTokens: onText((value, separators) => separated(value, separators, true)),
-    splitByWholeSeparator:
-        onText((value, separator) => java.array(
-                   value.split(String(separator)).filter((part) => part !== '').map(java.text))),
-    join(first, ...rest) {
-        if (absent(first))
+    splitByWholeSeparator: onText(
+        (value, separator) =>
+            (isEmpty(separator) || value === ''
+                 ? separated(value, null, false)
+                 : java.array(value.split(separator)
+                                  .filter((part, i, all) => part !== '' || i === all.length - 1)
+                                  .map(java.text)))),
+    // The arguments are either a collection and a separator, or the items themselves.
+    join(...args) {
+        const [first, separator, from, to] = args;
+        if (first === null && args.length <= 2)
             return null;
-        // The arguments are either an iterable and a separator, or the items themselves.
-        return typeof first === 'object' && !native.isJava(first)
-                && typeof first[kit.builtIns.Symbol.iterator] === 'function'
-            ? joined(first, rest[0], rest[1], rest[2])
-            : [first, ...rest].map(itemText).join('');
+        if (typeof first !== 'object' || first === null || native.isJava(first) || kit.isXml(first)
+            || typeof first[kit.builtIns.Symbol.iterator] !== 'function')
+            return args.map((item) => (absent(item) ? '' : javaText(item))).join('');
+        if (args.length === 3 || args.length > 4
+            || (args.length === 1 && kit.builtIns.ArrayBuffer.isView(first)))
+            unsupported(stringUtils + '.join', args);
+        return joined(first,
+                      java.isNumber(separator) ? String.fromCharCode(separator) : text(separator),
+                      from && int(from), to && int(to));
     },
-    joinWith: (separator, ...items) => joined(items, separator),
-    stripAccents: onText((value) => value.normalize('NFD').replace(/\p{Mn}/gu, '')),
+    joinWith: (separator, ...items) =>
+        items.map((item) => (absent(item) ? '' : javaText(item))).join(separator ?? ''),
+    stripAccents: onText((value) => value.normalize('NFD')
+                                        .replace(/[\u0300-\u036f]/g, '')
+                                        .replace(/\u0141/g, 'L')
+                                        .replace(/\u0142/g, 'l')),
     difference: (a, b) => {
+        if (absent(a) || absent(b))
+            return a ?? b;
         let i = 0;
         while (i < String(a).length && String(a)[i] === String(b)[i])
             ++i;
         return String(b).slice(i);
     },
-    getDigits: onText((value) => value.replace(/\D/g, '')),
-    wrap: onText((value, by) => by + value + by),
+    getDigits: onText((value) => value.replace(/\P{Nd}/gu, '')),
+    wrap: onText((value, by) =>
+                     (value === '' || isEmpty(by) || by === '\0' ? value : by + value + by)),
     rotate: onText((value, by) => {
         const n = value.length, shift = n ? ((int(by) % n) + n) % n : 0;
         return value.slice(n - shift) + value.slice(0, n - shift);
     }),
 });
 const stripped = (value, set, start, end) => {
-    const inSet = (c) => (absent(set) ? /[\s\x1c-\x1f]/.test(c) : String(set).includes(c));
-    let from = 0, to = value.length;
-    while (start && from < to && inSet(value[from]))
-        ++from;
-    while (end && to > from && inSet(value[to - 1]))
-        --to;
-    return value.slice(from, to);
+    const inSet = absent(set) ? isWhitespace : (c) => set.includes(c);
+    const rest = start ? stripStart(value, inSet) : value;
+    return end ? stripEnd(rest, inSet) : rest;
 };
 
-const numberPattern = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/;
-const whole = (name) => (value, fallback = 0) => {
+const parsedOr = (name, method) => (value, fallback = 0) => {
     try {
-        return java.use('java.lang.' + name)['parse' + (name === 'Integer' ? 'Int' : name)](value);
+        return java.use('java.lang.' + name)[method](value);
     } catch (error) {
-        return Number(fallback);
+        if (!error.javaException)
+            throw error;
+        return fallback;
     }
 };
-const real = (value, fallback = 0) =>
-    (!absent(value) && numberPattern.test(String(value).trim()) ? Number(String(value))
-                                                                : Number(fallback));
+const extreme = (pick) => (...args) => {
+    const values = args.length === 1 && typeof args[0] === 'object' ? args[0] : args;
+    return values.length > 0 ? pick(...values)
+                             : fail('java.lang.IllegalArgumentException', 'Array cannot be empty.');
+};
 class NumberUtils {
+    static signatures = {
+        'toInt toShort toByte': 'String? | String? int',
+        toLong: 'String? | String? long',
+        toDouble: 'String? | String? double',
+        toFloat: 'String? | String? float',
+        'isDigits isParsable isCreatable isNumber createInteger createDouble createBigDecimal':
+            'String?',
+        'max min': 'number[] | double...',
+        compare: 'long long',
+    };
     static construct = null;
 }
 define(NumberUtils, {
-    toInt: whole('Integer'),
-    toLong: whole('Long'),
-    toShort: whole('Short'),
-    toByte: whole('Byte'),
-    toDouble: real,
-    toFloat: real,
+    toInt: parsedOr('Integer', 'parseInt'),
+    toLong: parsedOr('Long', 'parseLong'),
+    toShort: parsedOr('Short', 'parseShort'),
+    toByte: parsedOr('Byte', 'parseByte'),
+    toDouble: parsedOr('Double', 'parseDouble'),
+    toFloat: parsedOr('Float', 'parseFloat'),
     isDigits: (value) => !isEmpty(value) && /^\p{Nd}+$/u.test(String(value)),
-    isParsable: (value) => !isEmpty(value) && /^-?(\d+|\d*\.\d+)$/.test(String(value)),
+    isParsable: (value) => !isEmpty(value) && /^-?\p{Nd}*\.?\p{Nd}+$/u.test(String(value)),
     isCreatable: (value) => !isEmpty(value)
-        && /^[+-]?(0[xX#][0-9a-fA-F]+|#[0-9a-fA-F]+|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?[fFdD]?|\d+[lL])$/
-               .test(String(value)),
+        && !/^[+-]?0(?![0-7]*$)\d[^.]*$/.test(value) // A leading zero means octal.
+        && /^[+-]?(0[xX][0-9a-fA-F]+|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?[fFdD]?|\d+[lL])$/.test(
+            String(value)),
     isNumber: (value) => NumberUtils.isCreatable(value),
-    max: (...values) => Math.max(...(values.length === 1 ? values[0] : values)),
-    min: (...values) => Math.min(...(values.length === 1 ? values[0] : values)),
+    max: extreme(Math.max),
+    min: extreme(Math.min),
     compare: (a, b) => Math.sign(a - b),
     createInteger: (value) => (absent(value) ? null : java.use('java.lang.Integer').decode(value)),
     createDouble: (value) => (absent(value) ? null : java.use('java.lang.Double').valueOf(value)),
@@ -280,6 +374,14 @@ define(NumberUtils, {
 const alike = (array, items) =>
     (kit.builtIns.ArrayBuffer.isView(array) ? new array.constructor(items) : java.array(items));
 class ArrayUtils {
+    static signatures = {
+        'contains indexOf add removeElement': 'Object[]? Object? | number[] double',
+        'isEmpty isNotEmpty getLength reverse toString': 'Object[]? | number[] | char[]',
+        addAll: 'Object[]? Object?... | number[] number[] | number[] double...',
+        subarray: 'Object[]? int int | number[] int int | char[] int int',
+        remove: 'Object[] int | number[] int | char[] int',
+        toArray: 'Object?...',
+    };
     static construct = null;
 }
 define(ArrayUtils, {
@@ -315,11 +417,10 @@ define(ArrayUtils, {
         const at = ArrayUtils.indexOf(array, value);
         return at < 0 ? array : ArrayUtils.remove(array, at);
     },
-    reverse: (array) => { Array.from(array).reverse().forEach((item, i) => { array[i] = item; }); },
-    toString: (array) => (absent(array) ? '{}' : '{' + Array.from(array, itemText).join(',') + '}'),
+    reverse: (
+        array) => { Array.from(array ?? []).reverse().forEach((item, i) => { array[i] = item; }); },
+    toString: (array) => (absent(array) ? '{}' : '{' + joined(array, ',') + '}'),
     toArray: (...items) => java.array(items),
-    toObject: (array) => java.array(Array.from(array, java.boxed)),
-    toPrimitive: (array) => java.array(Array.from(array)),
 });
 
 const thrown = (value) => (value instanceof JavaThrowable     ? value
@@ -425,10 +526,15 @@ const unescaped = (value) =>
                                                     : Object.hasOwn(entities, name) ? entities[name]
                                                                                     : all));
 const xmlEscaped = (value) => native.escapeXml(value, '&<>"\'');
+const controlsEscaped = (value) => value.replace(/[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f]/g,
+                                                 (c) => '&#' + c.charCodeAt(0) + ';');
+// Only the common entities of HTML 4 are built in.
+const knownHtml = (method, value, unknown) => (
+    unknown ? unsupported('org.apache.commons.lang3.StringEscapeUtils.' + method, [value]) : value);
 const names =
     Object.fromEntries(Object.entries(entities).map(([name, c]) => [c, '&' + name + ';']));
 const unicode = (value) => value.replace(
-    /[^\x20-\x7e]/g, (c) => '\\u' + c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0'));
+    /[^\x20-\x7f]/g, (c) => '\\u' + c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0'));
 const backslashed = (value, also) => unicode(value.replace(
     new RegExp('[\\\\"\\b\\f\\n\\r\\t' + also + ']', 'g'),
     (c) => ({'\b': '\\b', '\f': '\\f', '\n': '\\n', '\r': '\\r', '\t': '\\t'}[c] || '\\' + c)));
@@ -437,17 +543,27 @@ class StringEscapeUtils {
 }
 define(StringEscapeUtils, {
     escapeXml: onText(xmlEscaped),
-    escapeXml10:
-        onText((value) => xmlEscaped(value.replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, ''))),
-    escapeXml11: onText(xmlEscaped),
+    escapeXml10: onText((value) => controlsEscaped(xmlEscaped(
+                            value.replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, '')))),
+    escapeXml11:
+        onText((value) => controlsEscaped(xmlEscaped(value.replace(/[\0\ufffe\uffff]/g, '')))),
     unescapeXml:
         onText((value) => value.replace(/&(amp|lt|gt|quot|apos|#\d+|#[xX][0-9a-fA-F]+);/g,
                                         (all, name) => (name === 'apos' ? "'" : unescaped(all)))),
-    escapeHtml4:
-        onText((value) => value.replace(/[&<>"\u00a0-\u00ff\u2013-\u2122]/g, (c) => names[c] || c)),
+    escapeHtml4: onText(
+        (value) => value.replace(
+            /[&<>"\u00a0-\u00ff\u0152\u0153\u0160\u0161\u0178\u0192\u02c6\u02dc\u0391-\u03d6\u2002-\u2666]/g,
+            (c) => names[c] || knownHtml('escapeHtml4', c, true))),
     escapeHtml3: onText((value) => value.replace(/[&<>"\u00a0-\u00ff]/g, (c) => names[c] || c)),
-    unescapeHtml4: onText(unescaped),
-    unescapeHtml3: onText(unescaped),
+    unescapeHtml4: onText((value) => unescaped(knownHtml(
+                              'unescapeHtml4', value,
+                              (value.match(/&[a-zA-Z]\w+;/g) ?? [])
+                                  .some((name) => name !== '&apos;'
+                                            && !Object.hasOwn(entities, name.slice(1, -1)))))),
+    unescapeHtml3:
+        onText((value) => value.replace(
+                   /&#?\w+;/g,
+                   (all) => (all[1] === '#' || unescaped(all) <= '\u00ff' ? unescaped(all) : all))),
     escapeCsv:
         onText((value) => (/[,"\r\n]/.test(value) ? '"' + value.replace(/"/g, '""') + '"' : value)),
     unescapeCsv:
@@ -458,10 +574,14 @@ define(StringEscapeUtils, {
     escapeEcmaScript: onText((value) => backslashed(value, "/'")),
     unescapeJava: onText(
         (value) => value.replace(
-            /\\(?:u+([0-9a-fA-F]{4})|(.))/gs,
-            (all, code, c) => (code ? String.fromCharCode(Number('0x' + code))
-                                    : {b: '\b', f: '\f', n: '\n', r: '\r', t: '\t'}[c] || c))),
+            /\\(?:u+([0-9a-fA-F]{4})|([0-3][0-7]{2}|[0-7]{1,2})|([bfnrt\\]))?/g,
+            (all, code, octal, c = '') =>
+                (code || octal ? String.fromCharCode(Number(code ? '0x' + code : '0o' + octal))
+                               : {b: '\b', f: '\f', n: '\n', r: '\r', t: '\t'}[c] || c))),
 });
+StringEscapeUtils.signatures = {
+    [Object.getOwnPropertyNames(StringEscapeUtils).join(' ')]: 'String?'
+};
 const random = (length, chars) =>
     Array.from({length: int(length)}, () => chars[Math.floor(Math.random() * chars.length)])
         .join('');
@@ -476,10 +596,16 @@ define(RandomStringUtils, {
     random: (length, chars) => random(length, absent(chars) ? letters + digits : String(chars))
 });
 class BooleanUtils {
+    static signatures = {
+        toBoolean: 'String? | int | boolean',
+        'isTrue isFalse isNotTrue toStringTrueFalse toStringYesNo': 'boolean?',
+    };
     static construct = null;
 }
 define(BooleanUtils, {
-    toBoolean: (value) => !absent(value) && /^(true|on|yes|t|y|1)$/i.test(String(value)),
+    toBoolean: (value) => typeof value === 'number'
+        ? value !== 0
+        : !absent(value) && /^(true|on|yes|t|y|1)$/i.test(String(value)),
     isTrue: (value) => !absent(value) && value.valueOf() === true,
     isFalse: (value) => !absent(value) && value.valueOf() === false,
     isNotTrue: (value) => absent(value) || value.valueOf() !== true,
@@ -489,6 +615,11 @@ define(BooleanUtils, {
                                                      : 'no'),
 });
 class ObjectUtils {
+    static signatures = {
+        defaultIfNull: 'Object? Object?',
+        firstNonNull: 'Object?...',
+        isEmpty: 'Object?',
+    };
     static construct = null;
 }
 define(ObjectUtils, {

@@ -4,7 +4,7 @@
 'use strict';
 
 const {native, java, boxed, javaText, same} = kit;
-const {Boolean, Math, Number, String} = kit.builtIns;
+const {BigInt, Boolean, Math, Number, String} = kit.builtIns;
 const {long} = java;
 
 const nanos = {
@@ -16,10 +16,12 @@ const nanos = {
     HOURS: 3.6e12,
     DAYS: 8.64e13
 };
+const scaled = (count, from, to) =>
+    kit.saturated(Number(BigInt(long(count)) * BigInt(from) / BigInt(to)), 2 ** 63);
 class UnitMembers {
     #size;
     constructor(size) { this.#size = size; }
-    #to(count, unit) { return Math.trunc(long(count) * (this.#size / nanos[unit])); }
+    #to(count, unit) { return scaled(count, this.#size, nanos[unit]); }
     toNanos(count) { return this.#to(count, 'NANOSECONDS'); }
     toMicros(count) { return this.#to(count, 'MICROSECONDS'); }
     toMillis(count) { return this.#to(count, 'MILLISECONDS'); }
@@ -27,7 +29,7 @@ class UnitMembers {
     toMinutes(count) { return this.#to(count, 'MINUTES'); }
     toHours(count) { return this.#to(count, 'HOURS'); }
     toDays(count) { return this.#to(count, 'DAYS'); }
-    convert(count, unit) { return Math.trunc(unit.toNanos(count) / this.#size); }
+    convert(count, unit) { return scaled(count, nanos[String(unit)], this.#size); }
     sleep(count) { native.sleep(this.toMillis(count)); }
 }
 java.enumeration('java.util.concurrent.TimeUnit', nanos, UnitMembers);
@@ -38,9 +40,10 @@ class AtomicNumber {
     constructor(value) { this.#value = value === undefined ? 0 : Math.trunc(Number(value)); }
     get() { return this.#value; }
     set(value) { this.#value = Math.trunc(Number(value)); }
+    wrapped_(value) { return value | 0; }
     #change(by, giveNew) {
         const old = this.#value;
-        this.#value += Number(by);
+        this.#value = this.wrapped_(this.#value + long(by));
         return giveNew ? this.#value : old;
     }
     incrementAndGet() { return this.#change(1, true); }
@@ -55,14 +58,17 @@ class AtomicNumber {
         return old;
     }
     compareAndSet(expected, value) {
-        const matches = this.#value === Number(expected);
+        const matches = this.#value === long(expected);
         if (matches)
             this.set(value);
         return matches;
     }
-    intValue() { return this.#value; }
+    intValue() { return this.#value | 0; }
     longValue() { return this.#value; }
     toString() { return String(this.#value); }
+}
+class AtomicLong extends AtomicNumber {
+    wrapped_(value) { return value; }
 }
 class AtomicReference {
     #value;
@@ -82,39 +88,28 @@ class AtomicReference {
     }
     toString() { return javaText(this.#value); }
 }
+class AtomicBoolean extends AtomicReference {
+    constructor(value) { super(value === undefined ? false : value); }
+    get() { return Boolean(super.get().valueOf()); }
+    getAndSet(value) { return Boolean(super.getAndSet(value).valueOf()); }
+}
 
 java.throwables({
     'java.util.concurrent.TimeoutException': 'java.lang.Exception',
     'java.util.concurrent.ExecutionException': 'java.lang.Exception',
 });
 java.interfaces({'java.util.concurrent.Callable': {method: 'call'}});
-const HashMap = java.type('java.util.HashMap'), LinkedList = java.type('java.util.LinkedList');
-const listLike = (name) => class extends java.type
-('java.util.ArrayList') {
-    static construct = (other) => {
-        const made = new (java.type(name))();
-        if (other !== undefined)
-            made.addAll(other);
-        return made;
-    };
-};
+const {named, Queue, ConcurrentHashMap} = java.part('javaUtil');
 java.define({
-    'java.util.concurrent.ConcurrentHashMap':
-        class extends HashMap{},
-                      'java.util.concurrent.CopyOnWriteArrayList':
-                          listLike('java.util.concurrent.CopyOnWriteArrayList'),
-                      'java.util.concurrent.ConcurrentLinkedQueue':
-                          class extends LinkedList { static construct = () => new LinkedList(); },
-                                        'java.util.concurrent.LinkedBlockingQueue': class extends
-            LinkedList { static construct = () => new LinkedList(); },
-            'java.util.concurrent.atomic.AtomicInteger': AtomicNumber,
-            'java.util.concurrent.atomic.AtomicLong':
-                class extends AtomicNumber{},
-                              'java.util.concurrent.atomic.AtomicReference': AtomicReference,
-                              'java.util.concurrent.atomic.AtomicBoolean': class extends
-    AtomicReference{
-        get() { return Boolean(super.get().valueOf()); } constructor(
-            value) { super(value === undefined ? false : value); }
-    },
+    'java.util.concurrent.ConcurrentHashMap': ConcurrentHashMap,
+    'java.util.concurrent.CopyOnWriteArrayList': named('java.util.concurrent.CopyOnWriteArrayList'),
+    'java.util.concurrent.ConcurrentLinkedQueue':
+        named('java.util.concurrent.ConcurrentLinkedQueue', Queue),
+    'java.util.concurrent.LinkedBlockingQueue':
+        named('java.util.concurrent.LinkedBlockingQueue', Queue),
+    'java.util.concurrent.atomic.AtomicInteger': AtomicNumber,
+    'java.util.concurrent.atomic.AtomicLong': AtomicLong,
+    'java.util.concurrent.atomic.AtomicReference': AtomicReference,
+    'java.util.concurrent.atomic.AtomicBoolean': AtomicBoolean,
 });
 })

@@ -292,9 +292,9 @@ class Document extends Node {
     }
     importNode(node, deep) { return copied(node, this, deep); }
     adoptNode(node) { return copied(node, this, true); }
-    getElementById() { return null; }
+    getElementById(id) { return null; }
     getXmlEncoding() { return null; }
-    setXmlStandalone() {}
+    setXmlStandalone(on) {}
     normalizeDocument() { this.normalize(); }
 }
 
@@ -388,8 +388,8 @@ class DocumentBuilder {
         return document;
     }
     newDocument() { return define(new Document(), {aware: this.#settings.aware}); }
-    setErrorHandler() {}
-    setEntityResolver() {}
+    setErrorHandler(handler) {}
+    setEntityResolver(resolver) {}
     isNamespaceAware() { return this.#settings.aware; }
 }
 class DocumentBuilderFactory {
@@ -407,11 +407,11 @@ class DocumentBuilderFactory {
                 'java.lang.UnsupportedOperationException',
                 'Validation by a DTD is not supported; javax.xml.validation validates by a schema');
     }
-    setIgnoringElementContentWhitespace() {}
-    setExpandEntityReferences() {}
-    setXIncludeAware() {}
-    setFeature() {}
-    setAttribute() {}
+    setIgnoringElementContentWhitespace(on) {}
+    setExpandEntityReferences(on) {}
+    setXIncludeAware(on) {}
+    setFeature(name, on) {}
+    setAttribute(name, value) {}
 }
 class DOMSource {
     static implements = ['javax.xml.transform.Source'];
@@ -540,7 +540,7 @@ class XPathFactory {
     static construct = null;
     static newInstance() { return new XPathFactory(); }
     newXPath() { return new XPath(); }
-    setFeature() {}
+    setFeature(name, on) {}
 }
 
 // JDOM, over the same nodes.
@@ -755,9 +755,9 @@ class SAXBuilder {
                                             : error.message);
         }
     }
-    setFeature() {}
-    setProperty() {}
-    setIgnoringElementContentWhitespace() {}
+    setFeature(name, on) {}
+    setProperty(name, value) {}
+    setIgnoringElementContentWhitespace(on) {}
 }
 class Format {
     static construct = null;
@@ -769,10 +769,10 @@ class Format {
         define(this, {declaration: !omit});
         return this;
     }
-    setIndent() { return this; }
-    setEncoding() { return this; }
-    setLineSeparator() { return this; }
-    setExpandEmptyElements() { return this; }
+    setIndent(indent) { return this; }
+    setEncoding(encoding) { return this; }
+    setLineSeparator(separator) { return this; }
+    setExpandEmptyElements(on) { return this; }
 }
 class XMLOutputter {
     #format;

@@ -83,10 +83,13 @@ const real = (conversion, value, flags, width, precision) => {
     const places = precision === undefined ? 6 : precision;
     const text = big ? String(value.toPlainString()).replace('-', '') : plain(number);
     const scientific = (digits) => {
-        let power = number === 0 ? 0 : Math.floor(Math.log10(Math.abs(number)));
-        let mantissa = rounded(plain(Math.abs(number) / 10 ** power), digits);
-        if (mantissa.split('.')[0].length > 1)
-            mantissa = rounded(plain(Math.abs(number) / 10 ** ++power), digits);
+        const all = text.replace('.', ''), first = Math.max(0, all.search(/[1-9]/));
+        let power = number === 0 ? 0 : text.split('.')[0].length - 1 - first;
+        let mantissa = rounded(all[first] + '.' + all.slice(first + 1), digits);
+        if (mantissa.startsWith('10')) {
+            mantissa = rounded('1', digits);
+            ++power;
+        }
         return mantissa + 'e' + (power < 0 ? '-' : '+') + String(Math.abs(power)).padStart(2, '0');
     };
     const size = Math.abs(number);
@@ -188,6 +191,8 @@ return (pattern, args) => {
         (spec, index, previous, flags, width, precision, time, conversion) => {
             if (conversion === undefined)
                 fail('java.util.UnknownFormatConversionException', "Conversion = '%'");
+            if (width === undefined && /[-0]/.test(flags))
+                fail('java.util.MissingFormatWidthException', spec);
             const size = width === undefined ? 0 : int32(width);
             const padded = (text) =>
                 (flags.includes('-') ? text.padEnd(size) : text.padStart(size));

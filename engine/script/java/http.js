@@ -113,7 +113,7 @@ class Entity {
         return this.encoding === null ? null : new BasicHeader('Content-Encoding', this.encoding);
     }
     setContentEncoding(encoding) { define(this, {encoding: String(encoding)}); }
-    setChunked() {}
+    setChunked(on) {}
     isChunked() { return false; }
     isRepeatable() { return true; }
     isStreaming() { return false; }
@@ -176,8 +176,8 @@ class EntityUtils {
             charsetOf(entity.type, charset === undefined ? 'ISO-8859-1' : String(charset)));
     }
     static toByteArray(entity) { return new JavaBytes(entity.content); }
-    static consume() {}
-    static consumeQuietly() {}
+    static consume(entity) {}
+    static consumeQuietly(entity) {}
 }
 
 // The headers of a request or response.

@@ -155,8 +155,8 @@ class File {
         const info = this.#info();
         return info !== null && info[5];
     }
-    setReadable() { return this.exists(); }
-    setWritable() { return this.exists(); }
+    setReadable(on) { return this.exists(); }
+    setWritable(on) { return this.exists(); }
     list(filter) {
         const names = native.listFolder(this.#path), accept = accepts(filter);
         return names === null
@@ -300,7 +300,7 @@ class ByteArrayInputStream extends InputStream {
     }
     step() { return 1; }
     available() { return this.#bytes.length - this.#at; }
-    mark() { this.#mark = this.#at; }
+    mark(limit) { this.#mark = this.#at; }
     reset() { this.#at = this.#mark; }
     markSupported() { return true; }
 }
@@ -372,7 +372,7 @@ class OutputStream {
     close() {}
 }
 class ByteArrayOutputStream extends OutputStream {
-    static construct = () => new ByteArrayOutputStream();
+    static construct = (capacity) => new ByteArrayOutputStream();
     #pieces = [];
     #size = 0;
     constructor() {
@@ -583,7 +583,7 @@ class Writer {
     close() {}
 }
 class StringWriter extends Writer {
-    static construct = () => new StringWriter();
+    static construct = (capacity) => new StringWriter();
     #pieces = [];
     constructor() {
         super();

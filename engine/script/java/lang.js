@@ -34,41 +34,47 @@ const {
     String,
     Uint8Array
 } = kit.builtIns;
-const {fail, int, long, char, string} = java;
+const {fail, int, char, string, unsupported} = java;
+const {isWhitespace, upperChar, lowerChar, foldCase, compareTexts} = kit.texts;
 
 const format = java.part('javaFormat');
 
 // Numbers
 
 const numberFormat = (message) => fail('java.lang.NumberFormatException', message);
-const digitsOf = (radix) => '0-' + (radix > 9 ? '9' : radix - 1)
-    + (radix > 10
-           ? 'a-' + (radix - 1).toString(radix) + 'A-' + (radix - 1).toString(radix).toUpperCase()
-           : '');
+// Returns the value of a decimal digit of any script or of a Latin letter, or -1.
+const digitOf = (c) => {
+    if (/^[0-9a-zA-Z\uff21-\uff3a\uff41-\uff5a]$/.test(c))
+        return Number.parseInt(c.normalize('NFKC'), 36);
+    let run = 0;
+    while (/\p{Nd}/u.test(String.fromCodePoint(c.codePointAt(0) - run)))
+        ++run;
+    return run === 0 ? -1 : (run - 1) % 10;
+};
+const isRadix = (radix) => radix >= 2 && radix <= 36;
 // Parses an integer as a BigInt, which can hold every Java integer type.
 const parseWhole = (text, radix, low, high) => {
-    if (text === null || text === undefined)
+    if (text === null)
         numberFormat('Cannot parse null string: null');
-    const base = radix === undefined ? 10 : int(radix);
-    const digits = String(text);
-    let value = 0n;
-    if (!new RegExp('^[+-]?[' + digitsOf(base) + ']+$').test(digits))
-        numberFormat('For input string: "' + digits + '"'
-                     + (base !== 10 ? ' under radix ' + base : ''));
-    for (const digit of digits.replace(/^[+-]/, ''))
-        value = value * BigInt(base) + BigInt(parseInt36(digit));
-    if (digits[0] === '-')
-        value = -value;
-    if (value < low || value > high)
-        numberFormat('For input string: "' + digits + '"'
-                     + (base !== 10 ? ' under radix ' + base : ''));
-    return Number(value);
+    if (!isRadix(radix))
+        numberFormat(
+            'radix ' + radix
+            + (radix < 2 ? ' less than Character.MIN_RADIX' : ' greater than Character.MAX_RADIX'));
+    const digits = text.replace(/^[+-]/, '').split('').map(digitOf);
+    const value = digits.reduce((sum, digit) => sum * BigInt(radix) + BigInt(digit), 0n)
+        * (text[0] === '-' ? -1n : 1n);
+    if (digits.length === 0 || digits.some((digit) => digit < 0 || digit >= radix) || value < low
+        || value > high)
+        numberFormat('For input string: "' + text + '"'
+                     + (radix !== 10 ? ' under radix ' + radix : ''));
+    return value;
 };
-const parseInt36 = (digit) => '0123456789abcdefghijklmnopqrstuvwxyz'.indexOf(digit.toLowerCase());
 const parseReal = (text) => {
     if (text === null || text === undefined)
         fail('java.lang.NullPointerException', null);
-    const digits = String(text).trim();
+    const digits = String(text).replace(/^[\0- ]+|[\0- ]+$/g, '');
+    if (/^[+-]?0x.*p/i.test(digits))
+        unsupported('java.lang.Double.parseDouble', [text]);
     if (digits === '')
         numberFormat('empty String');
     if (!/^[+-]?(NaN|Infinity|([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?[dDfF]?)$/.test(digits))
@@ -81,40 +87,57 @@ const exact = (value) => {
     return number >= 9223372036854775807 ? 9223372036854775807n : BigInt(number);
 };
 const unsigned = (value, bits) => kit.unsignedOf(exact(value), bits);
-const fromTextOr = (parse, convert) => (value, radix) =>
-    (java.isString(value) ? parse(value, radix) : convert(value));
+// Short, Byte and Float use the boxes of Integer and Double, with the methods that differ.
+const boxAs = (name, box, members) =>
+    define(box, {getClass: () => kit.javaClassOf(name), ...members});
+const smallBox = (name) => (value) =>
+    boxAs(name, javaInteger(value), {compareTo: (other) => value - other});
 const wholeType = (name, bits, box, parseName) => {
     const low = -(1n << BigInt(bits - 1)), high = (1n << BigInt(bits - 1)) - 1n;
-    const parse = (text, radix) => parseWhole(text, radix, low, high);
+    const type = bits === 64 ? 'long' : 'int';
+    // A box holds a script number, which would change the last digits of a larger value.
+    const boxOfText = (text, radix = 10) => {
+        const value = parseWhole(text, radix, low, high);
+        return value >= -(2n ** 53n) && value <= 2n ** 53n ? box(Number(value))
+                                                           : unsupported(name + '.valueOf', [text]);
+    };
     const convert = (value) => {
         const number = Math.trunc(Number(value));
         return number >= Number(low) && number <= Number(high)
             ? number
             : java.cannotConvert(value, name.slice(10).toLowerCase());
     };
-    const fromText = fromTextOr(parse, convert);
+    const boxOf = (value, radix) =>
+        (typeof value === 'number' ? box(convert(value)) : boxOfText(value, radix));
     const kind = name.slice(name.lastIndexOf('.') + 1);
     const base = (power) => (value) => (convert(value), kit.digitsOf(unsigned(value, bits), power));
     return class {
-        static construct = (value) => box(fromText(value));
+        static signatures = {
+            new: `${type} | String?`,
+            valueOf: `${type} | String? | String? int`,
+            [parseName]: 'String? | String? int',
+            decode: 'String',
+            toString: `${type} | ${type} int`,
+            'toHexString toBinaryString toOctalString signum bitCount hashCode': type,
+            'compare max min sum': `${type} ${type}`,
+        };
+        static construct = boxOf;
         static isInstance = (value) => kindOfJava(value) === kind;
-        static[parseName] = parse;
-        static valueOf(value, radix) { return box(fromText(value, radix)); }
+        static[parseName] = (text, radix = 10) => Number(parseWhole(text, radix, low, high));
+        static valueOf = boxOf;
         static decode(text) {
-            const found = /^([+-]?)(0x|0X|#|0(?=[0-7]))?(.*)$/.exec(String(text));
-            return box(parse(found[1] + found[3],
-                             found[2] === undefined ? 10
-                                 : found[2] === '0' ? 8
-                                                    : 16));
+            const [, sign, prefix, digits] = /^([+-]?)(0x|0X|#|0(?=.))?(.*)$/s.exec(text);
+            if (/^[+-]/.test(digits))
+                numberFormat('Sign character in wrong position');
+            return boxOfText(sign + digits, prefix === undefined ? 10 : prefix === '0' ? 8 : 16);
         }
         static toString(value, radix) {
-            convert(value);
-            return kit.digitsOf(exact(value), radix === undefined ? 10 : int(radix));
+            return kit.digitsOf(exact(convert(value)), isRadix(radix) ? radix : 10);
         }
         static toHexString = base(16);
         static toBinaryString = base(2);
         static toOctalString = base(8);
-        static compare(a, b) { return Math.sign(a - b); }
+        static compare(a, b) { return bits < 32 ? a - b : Math.sign(a - b); }
         static signum(value) { return Math.sign(value); }
         static bitCount(value) {
             return unsigned(value, bits).toString(2).replace(/0/g, '').length;
@@ -142,19 +165,34 @@ const primitive = (arrays, name) => Object.freeze({
     toString: () => name,
     arrayType: arrays[name]
 });
-const realType = (name, kind, round) => class {
-    static construct = (value) =>
-        javaDouble(round(java.isString(value) ? parseReal(value) : Number(value)));
-    static isInstance = (value) => kind && kindOfJava(value) === 'Double';
+// Prints the fewest digits that round to the same float.
+const floatText = (value) => {
+    let digits = 1;
+    while (digits < 9 && Math.fround(value.toPrecision(digits)) !== value)
+        ++digits;
+    return native.javaNumberText(value && Number(value.toPrecision(digits)) || value);
+};
+const floatBox = (value) => boxAs('java.lang.Float', javaDouble(value), {
+    toString: () => javaString(floatText(value)),
+    [kit.builtIns.Symbol.toPrimitive]: (hint) => (hint === 'string' ? floatText(value) : value),
+    hashCode: () => new Int32Array(Float32Array.of(value).buffer)[0],
+});
+const realType = (name, type, round, box) => class {
+    static signatures = {
+        'new valueOf': `${type} | String`,
+        ['parse' + name]: 'String',
+        'toString isNaN isInfinite isFinite': type,
+        'compare max min sum': `${type} ${type}`,
+    };
+    static construct = (value) => box(round(typeof value === 'string' ? parseReal(value) : value));
+    static isInstance = (value) => name === 'Double' && kindOfJava(value) === name;
     static['parse' + name] = (text) => round(parseReal(text));
-    static valueOf(value) {
-        return javaDouble(round(java.isString(value) ? parseReal(value) : Number(value)));
-    }
-    static toString(value) { return native.javaNumberText(Number(value)); }
+    static valueOf = this.construct;
+    static toString(value) { return String(box(value)); }
     static isNaN(value) { return Number.isNaN(Number(value)); }
     static isInfinite(value) { return Math.abs(Number(value)) === Infinity; }
     static isFinite(value) { return Number.isFinite(Number(value)); }
-    static compare(a, b) { return Math.sign(a - b); }
+    static compare = kit.compareNumbers;
     static max(a, b) { return Math.max(a, b); }
     static min(a, b) { return Math.min(a, b); }
     static sum(a, b) { return round(Number(a) + Number(b)); }
@@ -179,10 +217,27 @@ class JavaBooleanType {
     static TYPE = primitive({boolean: Uint8Array}, 'boolean');
 }
 
-const charText = (value) => String.fromCodePoint(
-    typeof value === 'string' || !java.isNumber(value) ? char(value) : Number(value));
-const charTest = (pattern) => (value) => pattern.test(charText(value));
+const isCodePoint = (value) => typeof value === 'string' || (value >= 0 && value <= 0x10ffff);
+const charText = (value) =>
+    (typeof value === 'string' ? value
+         : isCodePoint(value)
+         ? String.fromCodePoint(value)
+         : fail('java.lang.IllegalArgumentException',
+                'Not a valid Unicode code point: 0x' + (value >>> 0).toString(16).toUpperCase()));
+const charTest = (pattern) => (value) => isCodePoint(value) && pattern.test(charText(value));
+const changedCase = (change) => (value) =>
+    (isCodePoint(value) ? change(charText(value)).codePointAt(0) : value);
 class Character {
+    static signatures = {
+        'isDigit isLetter isLetterOrDigit isAlphabetic isUpperCase isLowerCase isWhitespace':
+            'char | int',
+        'isSpaceChar isISOControl toUpperCase toLowerCase getNumericValue toChars': 'char | int',
+        toString: ' | char | int',
+        digit: 'char int | int int',
+        forDigit: 'int int',
+        'new valueOf': 'char',
+        compare: 'char char',
+    };
     static implements = ['java.lang.Comparable'];
     #code;
     constructor(value) { this.#code = char(value); }
@@ -198,20 +253,24 @@ class Character {
     static isAlphabetic = charTest(/^\p{Alphabetic}$/u);
     static isUpperCase = charTest(/^\p{Uppercase}$/u);
     static isLowerCase = charTest(/^\p{Lowercase}$/u);
-    static isWhitespace = charTest(/^[\t-\r\x1c-\x1f\p{Zs}\u2028\u2029]$/u);
+    static isWhitespace = charTest({test: isWhitespace});
     static isSpaceChar = charTest(/^[\p{Zs}\u2028\u2029]$/u);
     static isISOControl = charTest(/^[\0-\x1f\x7f-\x9f]$/);
-    static toUpperCase(value) { return charText(value).toUpperCase().codePointAt(0); }
-    static toLowerCase(value) { return charText(value).toLowerCase().codePointAt(0); }
-    static getNumericValue(value) { return parseInt36(charText(value)); }
+    static toUpperCase = changedCase(upperChar);
+    static toLowerCase = changedCase(lowerChar);
+    static getNumericValue(value) {
+        if (isCodePoint(value) && /[\p{Nl}\p{No}]/u.test(charText(value)))
+            unsupported('java.lang.Character.getNumericValue', [value]);
+        return Character.digit(value, 36);
+    }
     static digit(value, radix) {
-        const digit = parseInt36(charText(value));
+        const digit = isCodePoint(value) && isRadix(radix) ? digitOf(charText(value)) : -1;
         return digit < radix ? digit : -1;
     }
     static forDigit(digit, radix) {
-        return digit < radix ? Number(digit).toString(36).charCodeAt(0) : 0;
+        return isRadix(radix) && digit >= 0 && digit < radix ? digit.toString(36).charCodeAt(0) : 0;
     }
-    static valueOf(value) { return char(value); }
+    static valueOf(value) { return new Character(value); }
     static toString(value) { return charText(value); }
     static toChars(value) { return java.chars(charText(value)); }
     static compare(a, b) { return char(a) - char(b); }
@@ -223,60 +282,89 @@ class Character {
 // Strings
 
 const textOfChars = (chars) => Array.from(chars, (code) => String.fromCharCode(code)).join('');
-const newString = (value, ...rest) => {
-    if (value instanceof JavaChars)
-        return javaString(
-            textOfChars(rest.length >= 2 ? value.subarray(rest[0], rest[0] + rest[1]) : value));
-    if (Array.isArray(value) || native.isBytes(value)) {
-        const range = rest.length >= 2
-            ? java.bytes(value).slice(rest[0], Number(rest[0]) + Number(rest[1]))
-            : value;
-        return javaString(native.textOfBytes(range, rest.length === 1 ? rest[0] : rest[2]));
-    }
-    return javaString(String(value));
+const checkRange = (exception, start, end, length) => {
+    if (start < 0 || start > end || end > length)
+        fail('java.lang.' + exception, 'start ' + start + ', end ' + end + ', length ' + length);
+};
+const rangeOf = (array, offset = 0, count = array.length) => {
+    checkRange('StringIndexOutOfBoundsException', offset, offset + count, array.length);
+    return count === array.length ? array : array.slice(offset, offset + count);
+};
+const newString = (value = '', ...rest) => {
+    if (typeof value === 'string')
+        return javaString(value);
+    const range = rest.length >= 2 ? rangeOf(value, rest[0], rest[1]) : value;
+    return javaString(value instanceof JavaChars
+                          ? textOfChars(range)
+                          : native.textOfBytes(range, rest.length === 1 ? rest[0] : rest[2]));
 };
 const joined = (separator, parts) => {
-    const items =
-        parts.length === 1 && parts[0] !== null && typeof parts[0] === 'object' && !isJava(parts[0])
+    const items = parts.length === 1 && typeof parts[0] === 'object' && parts[0] !== null
         ? Array.from(parts[0])
         : parts;
-    return items
-        .map((item) =>
-                 (java.isNumber(item) && typeof item === 'number' ? String(item) : javaText(item)))
-        .join(String(separator));
+    const wrong = items.find((item) => isJava(item) && !java.isString(item));
+    if (wrong !== undefined)
+        fail('java.lang.ClassCastException',
+             'class java.lang.' + kindOfJava(wrong)
+                 + ' cannot be cast to class java.lang.CharSequence');
+    return items.map(String).join(separator);
 };
+// Java's deprecated constructors take a number where the others take a character set.
+const charsetName = (args) =>
+    (args.length % 2 === 0 && args.length > 0 && typeof args.at(-1) === 'number'
+         ? unsupported('new java.lang.String', args)
+         : args);
 class JavaStringType {
-    static construct = (...args) => (args.length === 0           ? javaString('')
-                                         : args[0] === undefined ? javaString('undefined')
-                                                                 : newString(...args));
+    static signatures = {
+        new:
+            ' | String | char[] | char[] int int | byte[] | byte[] String | byte[] int | byte[] int int | byte[] int int String | byte[] int int int',
+        valueOf: 'any | char[] int int',
+        copyValueOf: 'char[] | char[] int int',
+        join: 'CharSequence Iterable | CharSequence String?...',
+        format: 'String any... | object any...',
+    };
+    static construct = (...args) => newString(...charsetName(args));
     static isInstance = (value) => kindOfJava(value) === 'String';
-    static valueOf(value) {
-        return value instanceof JavaChars ? textOfChars(value) : javaText(value);
+    static valueOf(value, offset, count) {
+        return value instanceof JavaChars ? textOfChars(rangeOf(value, offset, count))
+                                          : javaText(value);
     }
-    static copyValueOf(value) { return textOfChars(value); }
+    static copyValueOf(value, offset, count) { return textOfChars(rangeOf(value, offset, count)); }
     static join(separator, ...parts) { return joined(separator, parts); }
-    static format(pattern, ...args) {
-        // A leading Locale is skipped; the output is always English.
-        if (pattern !== null && typeof pattern === 'object' && !isJava(pattern)
-            && typeof pattern.getLanguage === 'function')
-            return format(args[0], args.slice(1));
-        return format(pattern, args);
+    static format(first, ...args) {
+        if (typeof first === 'string')
+            return format(first, args);
+        if (typeof first.getLanguage !== 'function')
+            return format(String(first), args);
+        return /^(en(_US|_GB|_CA)?)?$/.test(String(first))
+            ? format(args[0], args.slice(1))
+            : unsupported('java.lang.String.format', [first, ...args]);
     }
-    static CASE_INSENSITIVE_ORDER = Object.freeze({
-        compare: (a, b) => {
-            const x = String(a).toLowerCase(), y = String(b).toLowerCase();
-            return x < y ? -1 : x > y ? 1 : 0;
-        }
-    });
+    static CASE_INSENSITIVE_ORDER =
+        Object.freeze({compare: (a, b) => compareTexts(foldCase(String(a)), foldCase(String(b)))});
 }
 
 // Keeps the text in pieces so that appending does not copy it.
 class StringBuilder {
+    static signatures = {
+        new: ' | String | int',
+        append: 'any | char[] int int | CharSequence? int int',
+        insert: 'int any',
+        'appendCodePoint ensureCapacity setLength charAt deleteCharAt': 'int',
+        setCharAt: 'int char',
+        'delete subSequence': 'int int',
+        replace: 'int int String',
+        'indexOf lastIndexOf': 'String | String int',
+        substring: 'int | int int',
+        compareTo: 'object',
+    };
     static implements = ['java.lang.CharSequence', 'java.lang.Appendable'];
     #pieces = [];
     #length = 0;
     constructor(text) {
-        this.#set(text === undefined || text === null || java.isNumber(text) ? '' : String(text));
+        if (typeof text === 'number' && text < 0)
+            fail('java.lang.NegativeArraySizeException', String(text));
+        this.#set(typeof text === 'string' ? text : '');
     }
     #set(text) {
         this.#pieces = [text];
@@ -289,19 +377,21 @@ class StringBuilder {
         return this.#pieces[0];
     }
     append(value, start, end) {
-        let text = value instanceof JavaChars ? textOfChars(value) : javaText(value);
-        if (end !== undefined)
-            text = value instanceof JavaChars ? text.slice(start, start + end)
-                                              : text.slice(start, end);
+        let text = JavaStringType.valueOf(value);
+        if (end !== undefined) {
+            const last = value instanceof JavaChars ? start + end : end;
+            checkRange('IndexOutOfBoundsException', start, last, text.length);
+            text = text.slice(start, last);
+        }
         this.#pieces.push(text);
         this.#length += text.length;
         return this;
     }
-    appendCodePoint(code) { return this.append(String.fromCodePoint(code)); }
+    appendCodePoint(code) { return this.append(charText(code)); }
     insert(index, value) {
         this.#check(index, this.#length);
         const text = this.#text();
-        return this.#set(text.slice(0, index) + javaText(value) + text.slice(index));
+        return this.#set(text.slice(0, index) + JavaStringType.valueOf(value) + text.slice(index));
     }
     #check(index, limit) {
         if (!(index >= 0 && index <= limit))
@@ -310,10 +400,12 @@ class StringBuilder {
     }
     reverse() { return this.#set(Array.from(this.#text()).reverse().join('')); }
     length() { return this.#length; }
-    capacity() { return Math.max(16, this.#length); }
-    ensureCapacity() {}
+    ensureCapacity(capacity) {}
     trimToSize() {}
-    setLength(length) { this.#set(this.#text().slice(0, length).padEnd(length, '\0')); }
+    setLength(length) {
+        this.#check(length, Infinity);
+        this.#set(this.#text().slice(0, length).padEnd(length, '\0'));
+    }
     charAt(index) {
         this.#check(index, this.#length - 1);
         return this.#text().charCodeAt(index);
@@ -328,61 +420,71 @@ class StringBuilder {
         this.#check(index, this.#length - 1);
         return this.delete(index, Number(index) + 1);
     }
-    delete(start, end) {
-        this.#check(start, this.#length);
-        return this.#set(this.#text().slice(0, start) + this.#text().slice(end));
-    }
+    delete(start, end) { return this.replace(start, end, ''); }
     replace(start, end, value) {
-        this.#check(start, this.#length);
-        return this.#set(this.#text().slice(0, start) + String(value) + this.#text().slice(end));
+        checkRange('StringIndexOutOfBoundsException', start, Math.min(end, this.#length),
+                   this.#length);
+        return this.#set(this.#text().slice(0, start) + value + this.#text().slice(end));
     }
     indexOf(part, from) { return this.#text().indexOf(String(part), from); }
-    lastIndexOf(part, from) {
-        return this.#text().lastIndexOf(String(part), from === undefined ? Infinity : from);
-    }
+    lastIndexOf(part, from) { return from < 0 ? -1 : this.#text().lastIndexOf(part, from); }
     substring(start, end) {
         const last = end === undefined ? this.#length : Number(end);
-        if (start < 0 || last > this.#length || start > last)
-            fail('java.lang.StringIndexOutOfBoundsException',
-                 'start ' + start + ', end ' + last + ', length ' + this.#length);
+        checkRange('StringIndexOutOfBoundsException', start, last, this.#length);
         return this.#text().slice(start, last);
     }
     subSequence(start, end) { return this.substring(start, end); }
     isEmpty() { return this.#length === 0; }
-    compareTo(other) {
-        const a = this.#text(), b = String(other);
-        return a < b ? -1 : a > b ? 1 : 0;
-    }
+    compareTo(other) { return compareTexts(this.#text(), String(other)); }
     toString() { return this.#text(); }
 }
-class StringBuffer extends StringBuilder {}
+class StringBuffer extends StringBuilder {
+    static signatures = StringBuilder.signatures;
+}
 
 // The system
 
+const exactly = (operation) => (a, b) => {
+    const result = operation(exact(a), exact(b));
+    return result === BigInt.asIntN(64, result)
+        ? Number(result)
+        : fail('java.lang.ArithmeticException', 'long overflow');
+};
+const floorMod = (a, b) =>
+    (b === 0n ? fail('java.lang.ArithmeticException', '/ by zero') : (a % b + b) % b);
 const javaMath = {
     random: Math.random,
     PI: Math.PI,
     E: Math.E,
-    round: (x) => Math.floor(Number(x) + 0.5),
+    round: (x) => kit.saturated(Math.round(x), 2 ** 63),
     rint: (x) => {
         const r = Math.round(x);
         return Math.abs(x % 1) === 0.5 && r % 2 !== 0 ? r - 1 : r;
     },
-    floorMod: (a, b) => ((a % b) + Number(b)) % b,
-    floorDiv: (a, b) => Math.floor(a / b),
+    floorMod: exactly(floorMod),
+    floorDiv: exactly((a, b) => (a - floorMod(a, b)) / b),
     signum: Math.sign,
-    toRadians: (x) => x / 180 * Math.PI,
-    toDegrees: (x) => x * 180 / Math.PI,
-    addExact: (a, b) => int(Number(a) + Number(b)),
-    subtractExact: (a, b) => int(a - b),
-    multiplyExact: (a, b) => int(a * b),
-    toIntExact: (a) => int(a),
+    toRadians: (x) => x * (Math.PI / 180),
+    toDegrees: (x) => x * (180 / Math.PI),
+    addExact: exactly((a, b) => a + b),
+    subtractExact: exactly((a, b) => a - b),
+    multiplyExact: exactly((a, b) => a * b),
+    toIntExact: (a) =>
+        (a === (a | 0) ? a : fail('java.lang.ArithmeticException', 'integer overflow')),
 };
-for (const name of ['abs', 'max', 'min', 'floor', 'ceil', 'pow', 'sqrt', 'cbrt', 'exp', 'log',
-                    'log10', 'log1p', 'expm1', 'sin', 'cos', 'tan', 'asin', 'acos', 'atan', 'atan2',
-                    'sinh', 'cosh', 'tanh', 'hypot'])
-    javaMath[name] = (...args) => Math[name](...args.map(Number));
+const unary =
+    'abs floor ceil sqrt cbrt exp log log10 log1p expm1 sin cos tan asin acos atan sinh cosh tanh';
+const binary = 'max min pow atan2 hypot';
+for (const name of (unary + ' ' + binary).split(' '))
+    javaMath[name] = Math[name];
 class JavaMath {
+    static signatures = {
+        random: '',
+        [unary + ' round rint signum toRadians toDegrees']: 'double',
+        [binary]: 'double double',
+        'floorMod floorDiv addExact subtractExact multiplyExact': 'long long',
+        toIntExact: 'long',
+    };
     static construct = null;
 }
 define(JavaMath, javaMath);
@@ -431,7 +533,7 @@ class System {
         part.forEach((item, i) => { to[at + i] = item; });
     }
     static gc() {}
-    static exit() { fail('java.lang.SecurityException', 'A script may not end the program'); }
+    static exit(status) { fail('java.lang.SecurityException', 'A script may not end the program'); }
     static out = printed(1);
     static err = printed(3);
 }
@@ -443,8 +545,8 @@ const interruption = (millis) => {
 };
 // Represents the current thread. Scripts cannot start threads.
 class Thread {
-    static construct = () => fail('java.lang.UnsupportedOperationException',
-                                  'A script runs in one thread and cannot start others');
+    static construct = (...args) => fail('java.lang.UnsupportedOperationException',
+                                         'A script runs in one thread and cannot start others');
     static sleep(millis, nanos) {
         interruption(Number(millis) + (nanos === undefined ? 0 : nanos / 1e6));
     }
@@ -607,6 +709,7 @@ java.throwables({
     'java.lang.IndexOutOfBoundsException': 'java.lang.RuntimeException',
     'java.lang.StringIndexOutOfBoundsException': 'java.lang.IndexOutOfBoundsException',
     'java.lang.ArrayIndexOutOfBoundsException': 'java.lang.IndexOutOfBoundsException',
+    'java.lang.NegativeArraySizeException': 'java.lang.RuntimeException',
     'java.lang.ArithmeticException': 'java.lang.RuntimeException',
     'java.lang.ClassCastException': 'java.lang.RuntimeException',
     'java.lang.ClassNotFoundException': 'java.lang.Exception',
@@ -636,10 +739,10 @@ java.define({
     'java.lang.StringBuffer': StringBuffer,
     'java.lang.Integer': wholeType('java.lang.Integer', 32, javaInteger, 'parseInt'),
     'java.lang.Long': wholeType('java.lang.Long', 64, javaLong, 'parseLong'),
-    'java.lang.Short': wholeType('java.lang.Short', 16, javaInteger, 'parseShort'),
-    'java.lang.Byte': wholeType('java.lang.Byte', 8, javaInteger, 'parseByte'),
-    'java.lang.Double': realType('Double', true, (x) => x),
-    'java.lang.Float': realType('Float', false, Math.fround),
+    'java.lang.Short': wholeType('java.lang.Short', 16, smallBox('java.lang.Short'), 'parseShort'),
+    'java.lang.Byte': wholeType('java.lang.Byte', 8, smallBox('java.lang.Byte'), 'parseByte'),
+    'java.lang.Double': realType('Double', 'double', Number, javaDouble),
+    'java.lang.Float': realType('Float', 'float', Math.fround, floatBox),
     'java.lang.Boolean': JavaBooleanType,
     'java.lang.Character': Character,
     'java.lang.Math': JavaMath,

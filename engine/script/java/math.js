@@ -5,7 +5,7 @@
 
 const {java, JavaBytes, define} = kit;
 const {BigInt, DataView, Float64Array, Math, Number, String, Symbol} = kit.builtIns;
-const {fail, int} = java;
+const {fail, int, unsupported} = java;
 
 const absolute = (value) => (value < 0n ? -value : value);
 const power = (exponent) => 10n ** BigInt(exponent);
@@ -16,7 +16,15 @@ java.enumeration(
     ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY']);
 const modes =
     ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY'];
-const modeOf = (mode) => (java.isNumber(mode) ? modes[int(mode)] : String(mode));
+const modeOf = (mode) =>
+    modes.find((name, i) => (java.isNumber(mode) ? i === int(mode) : name === String(mode)))
+    ?? fail('java.lang.IllegalArgumentException', 'Invalid rounding mode');
+// Hashes the 32-bit words of the magnitude, most significant first.
+const magnitudeHash = (value) => {
+    const rest = absolute(value) >> 32n, word = Number(absolute(value) & 0xffffffffn);
+    return Math.imul(Math.imul(31, rest === 0n ? 0 : magnitudeHash(rest)) + word | 0,
+                     value < 0n ? -1 : 1);
+};
 
 // value / divisor, rounded.
 const divided = (value, divisor, mode) => {
@@ -46,6 +54,10 @@ const fromBytes = (bytes) => {
     return value;
 };
 const fromDigits = (text, radix) => {
+    if (radix < 2 || radix > 36)
+        fail('java.lang.NumberFormatException', 'Radix out of range');
+    if (/[^\0-\x7f]/.test(text))
+        unsupported('new java.math.BigInteger', [text]);
     const digits = String(text).toLowerCase().replace(/^[+-]/, '');
     const base = BigInt(radix);
     let value = 0n;
@@ -65,6 +77,11 @@ const toPrimitive =
     (text) => function(hint) { return hint === 'string' ? text(this) : Number(text(this)); };
 
 class BigInteger {
+    static signatures = {
+        new: 'String | String int | byte[] | int byte[]',
+        valueOf: 'long',
+        'pow shiftLeft shiftRight testBit': 'int',
+    };
     static implements = ['java.lang.Number', 'java.lang.Comparable'];
     #value;
     constructor(first, second) {
@@ -72,8 +89,13 @@ class BigInteger {
             this.#value = first;
         else if (java.isString(first))
             this.#value = fromDigits(first, second === undefined ? 10 : int(second));
-        else if (second !== undefined)
-            this.#value = BigInt(first) * fromBytes(java.bytes(second));
+        else if (second !== undefined) {
+            const magnitude = fromBytes(java.bytes(second));
+            if (Math.abs(first) > 1 || (first === 0 && magnitude !== 0n))
+                fail('java.lang.NumberFormatException', 'Invalid signum value');
+            this.#value = BigInt(first) * magnitude;
+        } else if (first.length === 0)
+            fail('java.lang.NumberFormatException', 'Zero length BigInteger');
         else
             this.#value = BigInt.asIntN(8 * first.length, fromBytes(java.bytes(first)));
     }
@@ -85,7 +107,9 @@ class BigInteger {
     divide(other) { return new BigInteger(this.#value / this.#divisor(other)); }
     remainder(other) { return new BigInteger(this.#value % this.#divisor(other)); }
     mod(other) {
-        const m = this.#divisor(other);
+        const m = BigInteger.of(other);
+        if (m <= 0n)
+            fail('java.lang.ArithmeticException', 'BigInteger: modulus not positive');
         return new BigInteger((this.#value % m + m) % m);
     }
     #divisor(other) {
@@ -94,15 +118,21 @@ class BigInteger {
                             : value;
     }
     modPow(exponent, modulus) {
-        let base = this.#value, left = BigInteger.of(exponent), result = 1n;
+        let base = this.mod(modulus).#value, left = BigInteger.of(exponent), result = 1n;
         const m = BigInteger.of(modulus);
-        for (base %= m; left > 0n; left >>= 1n, base = base * base % m) {
+        if (left < 0n)
+            unsupported('java.math.BigInteger.modPow', [exponent, modulus]);
+        for (result %= m; left > 0n; left >>= 1n, base = base * base % m) {
             if (left & 1n)
                 result = result * base % m;
         }
         return new BigInteger(result);
     }
-    pow(exponent) { return new BigInteger(this.#value ** BigInt(int(exponent))); }
+    pow(exponent) {
+        if (exponent < 0)
+            fail('java.lang.ArithmeticException', 'Negative exponent');
+        return new BigInteger(this.#value ** BigInt(int(exponent)));
+    }
     gcd(other) {
         let a = absolute(this.#value), b = absolute(BigInteger.of(other));
         while (b !== 0n)
@@ -118,7 +148,11 @@ class BigInteger {
     not() { return new BigInteger(~this.#value); }
     shiftLeft(bits) { return new BigInteger(this.#value << BigInt(int(bits))); }
     shiftRight(bits) { return new BigInteger(this.#value >> BigInt(int(bits))); }
-    testBit(bit) { return (this.#value >> BigInt(int(bit)) & 1n) === 1n; }
+    testBit(bit) {
+        if (bit < 0)
+            fail('java.lang.ArithmeticException', 'Negative bit address');
+        return (this.#value >> BigInt(int(bit)) & 1n) === 1n;
+    }
     bitLength() {
         return kit.digitsOf(this.#value < 0n ? ~this.#value : this.#value, 2)
             .replace(/^0$/, '')
@@ -131,7 +165,7 @@ class BigInteger {
         return this.#value < b ? -1 : this.#value > b ? 1 : 0;
     }
     equals(other) { return other instanceof BigInteger && other.#value === this.#value; }
-    hashCode() { return Number(BigInt.asIntN(32, this.#value)); }
+    hashCode() { return magnitudeHash(this.#value); }
     intValue() { return Number(BigInt.asIntN(32, this.#value)); }
     longValue() { return Number(BigInt.asIntN(64, this.#value)); }
     doubleValue() { return Number(this.#value); }
@@ -147,7 +181,9 @@ class BigInteger {
             bytes[i] = Number(rest & 0xffn);
         return bytes;
     }
-    toString(radix) { return kit.digitsOf(this.#value, radix === undefined ? 10 : int(radix)); }
+    toString(radix) {
+        return kit.digitsOf(this.#value, radix >= 2 && radix < 37 ? int(radix) : 10);
+    }
     valueOf() { return Number(this.#value); }
     static ZERO = new BigInteger(0n);
     static ONE = new BigInteger(1n);
@@ -175,6 +211,8 @@ const exactDouble = (number) => {
                          : [value * 5n ** BigInt(-exponent), -exponent];
 };
 const parsed = (text) => {
+    if (/[^\0-\x7f]/.test(text))
+        unsupported('new java.math.BigDecimal', [text]);
     const found = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(text);
     if (!found || (found[2] === '' && !found[3]))
         fail(
@@ -195,8 +233,17 @@ const stripped = (value, scale, least) => {
 };
 
 class MathContext {
+    static signatures = {
+        new: 'int | int object',
+    };
     constructor(precision, mode) {
+        if (precision < 0)
+            fail('java.lang.IllegalArgumentException', 'Digits < 0');
         define(this, {digits: int(precision), mode: mode === undefined ? 'HALF_UP' : modeOf(mode)});
+    }
+    equals(other) {
+        return other instanceof MathContext && other.digits === this.digits
+            && other.mode === this.mode;
     }
     getPrecision() { return this.digits; }
     getRoundingMode() { return java.use('java.math.RoundingMode')[this.mode]; }
@@ -208,6 +255,13 @@ class MathContext {
 }
 
 class BigDecimal {
+    static signatures = {
+        new:
+            'String | double | object | char[] | char[] object | String object | double object | object object | object int',
+        valueOf: 'double | long int',
+        'pow movePointLeft movePointRight': 'int',
+        setScale: 'int | int any',
+    };
     static implements = ['java.lang.Number', 'java.lang.Comparable'];
     #value; // unscaled
     #scale;
@@ -220,7 +274,8 @@ class BigDecimal {
         else if (java.isNumber(first))
             [this.#value, this.#scale] = exactDouble(Number(first));
         else
-            [this.#value, this.#scale] = parsed(String(first));
+            [this.#value, this.#scale] = parsed(
+                first instanceof kit.JavaChars ? String.fromCharCode(...first) : String(first));
         if (second instanceof MathContext)
             return this.round(second);
     }
@@ -259,6 +314,8 @@ class BigDecimal {
     }
     divide(other, second, third) {
         const by = BigDecimal.of(other);
+        const mode =
+            second === undefined || second instanceof MathContext ? null : modeOf(third ?? second);
         if (by.#value === 0n)
             fail('java.lang.ArithmeticException',
                  this.#value === 0n ? 'Division undefined' : 'Division by zero');
@@ -274,11 +331,10 @@ class BigDecimal {
             const result =
                 new BigDecimal(quotient, this.#scale - by.#scale + shift + 1).round(second);
             const [value, scale] = stripped(result.#value, result.#scale, this.#scale - by.#scale);
-            return new BigDecimal(value, scale);
+            return new BigDecimal(value, value === 0n ? this.#scale - by.#scale : scale);
         }
-        if (second !== undefined && !(second instanceof MathContext)) {
+        if (mode !== null) {
             const scale = third === undefined ? this.#scale : int(second);
-            const mode = modeOf(third === undefined ? second : third);
             const shift = scale - this.#scale + by.#scale;
             return new BigDecimal(shift >= 0
                                       ? divided(this.#value * power(shift), by.#value, mode)
@@ -301,11 +357,19 @@ class BigDecimal {
                  'Non-terminating decimal expansion; no exact representable decimal result.');
         const [value, scale] = stripped(shifted / by.#value, preferred + digits, preferred);
         return scale < preferred ? new BigDecimal(value * power(preferred - scale), preferred)
-                                 : new BigDecimal(value, scale);
+                                 : new BigDecimal(value, value === 0n ? preferred : scale);
     }
-    divideToIntegralValue(other) { return new BigDecimal(this.divide(other, 0, 'DOWN').#value, 0); }
+    divideToIntegralValue(other) {
+        const preferred = this.#scale - BigDecimal.of(other).#scale;
+        const value = this.divide(other, 0, 'DOWN').#value;
+        return preferred >= 0 || value === 0n
+            ? new BigDecimal(value * power(Math.max(0, preferred)), preferred)
+            : new BigDecimal(...stripped(value, 0, preferred));
+    }
     remainder(other) { return this.subtract(this.divideToIntegralValue(other).multiply(other)); }
     pow(exponent) {
+        if (exponent < 0)
+            fail('java.lang.ArithmeticException', 'Invalid operation');
         return new BigDecimal(this.#value ** BigInt(int(exponent)), this.#scale * int(exponent));
     }
     negate() { return new BigDecimal(-this.#value, this.#scale); }
@@ -320,19 +384,18 @@ class BigDecimal {
     }
     setScale(scale, mode) {
         const to = int(scale), shift = to - this.#scale;
+        const rounding = mode === undefined ? 'UNNECESSARY' : modeOf(mode);
         if (Math.abs(shift) > 100000)
             fail('java.lang.ArithmeticException', 'Overflow');
-        return new BigDecimal(shift >= 0
-                                  ? this.#value * power(shift)
-                                  : divided(this.#value, power(-shift),
-                                            mode === undefined ? 'UNNECESSARY' : modeOf(mode)),
+        return new BigDecimal(shift >= 0 ? this.#value * power(shift)
+                                         : divided(this.#value, power(-shift), rounding),
                               to);
     }
     stripTrailingZeros() { return new BigDecimal(...stripped(this.#value, this.#scale, -100000)); }
-    movePointLeft(places) {
-        return new BigDecimal(this.#value, Math.max(0, this.#scale + int(places)));
-    }
+    movePointLeft(places) { return this.movePointRight(-places); }
     movePointRight(places) {
+        if (places === 0)
+            return this;
         const scale = this.#scale - int(places);
         return scale >= 0 ? new BigDecimal(this.#value, scale)
                           : new BigDecimal(this.#value * power(-scale), 0);
@@ -351,13 +414,18 @@ class BigDecimal {
         return other instanceof BigDecimal && other.#value === this.#value
             && other.#scale === this.#scale;
     }
-    hashCode() { return Number(BigInt.asIntN(32, this.#value * 31n + BigInt(this.#scale))); }
+    hashCode() { return Math.imul(31, magnitudeHash(this.#value)) + this.#scale | 0; }
     toBigInteger() { return new BigInteger(this.setScale(0, 'DOWN').#value); }
     intValue() { return Number(BigInt.asIntN(32, this.setScale(0, 'DOWN').#value)); }
     longValue() { return Number(BigInt.asIntN(64, this.setScale(0, 'DOWN').#value)); }
     doubleValue() { return Number(BigDecimal.text(this)); }
     floatValue() { return Math.fround(Number(BigDecimal.text(this))); }
-    intValueExact() { return int(Number(this.setScale(0).#value)); }
+    intValueExact() {
+        const value = this.setScale(0).#value;
+        return value === BigInt.asIntN(32, value)
+            ? Number(value)
+            : fail('java.lang.ArithmeticException', 'Overflow');
+    }
     static plain(decimal) {
         if (decimal.#scale <= 0)
             return (decimal.#value * power(-decimal.#scale)).toString();

@@ -247,15 +247,15 @@ class HttpURLConnection {
         return found ? found[1] : null;
     }
     setDoOutput(does) { this.#request.doesOutput = Boolean(does.valueOf()); }
-    setDoInput() {}
-    setUseCaches() {}
+    setDoInput(on) {}
+    setUseCaches(on) {}
     setInstanceFollowRedirects(follow) {
         this.#request.followsRedirects = Boolean(follow.valueOf());
     }
     setConnectTimeout(millis) { this.#request.connectTimeout = int(millis); }
     setReadTimeout(millis) { this.#request.readTimeout = int(millis); }
-    setFixedLengthStreamingMode() {}
-    setChunkedStreamingMode() {}
+    setFixedLengthStreamingMode(length) {}
+    setChunkedStreamingMode(length) {}
     getURL() { return new URL(this.#request.url); }
     getOutputStream() {
         if (!this.#request.doesOutput)

@@ -316,7 +316,7 @@ class Files {
         return native.canonicalPath(a.toAbsolutePath().text)
             === native.canonicalPath(b.toAbsolutePath().text);
     }
-    static probeContentType() { return null; }
+    static probeContentType(path) { return null; }
 }
 
 java.enumeration('java.nio.file.StandardOpenOption', [

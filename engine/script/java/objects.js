@@ -28,11 +28,9 @@ class Objects {
     static requireNonNull(value, message) {
         return value === null || value === undefined
             ? fail('java.lang.NullPointerException', message === undefined ? null : message)
-            : value;
+            : boxed(value);
     }
-    static requireNonNullElse(value, other) {
-        return value === null || value === undefined ? boxed(other) : value;
-    }
+    static requireNonNullElse(value, other) { return Objects.requireNonNull(value ?? other); }
 }
 class Optional {
     static construct = null;
@@ -48,8 +46,8 @@ class Optional {
         return this.#value === null ? fail('java.util.NoSuchElementException', 'No value present')
                                     : this.#value;
     }
-    getAsInt() { return this.get(); }
-    getAsDouble() { return this.get(); }
+    getAsInt() { return Number(this.get()); }
+    getAsDouble() { return Number(this.get()); }
     orElse(other) { return this.#value === null ? boxed(other) : this.#value; }
     orElseGet(make) { return this.#value === null ? boxed(call(make, 'get')()) : this.#value; }
     orElseThrow(make) {
@@ -65,6 +63,7 @@ class Optional {
     filter(test) {
         return this.#value !== null && call(test, 'test')(this.#value) ? this : Optional.make(null);
     }
+    hashCode() { return hashOf(this.#value); }
     equals(other) { return other instanceof Optional && same(other.#value, this.#value); }
     toString() {
         return this.#value === null ? 'Optional.empty' : 'Optional[' + javaText(this.#value) + ']';

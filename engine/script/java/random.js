@@ -3,18 +3,19 @@
 (function(kit) {
 'use strict';
 
-const {native, java, compare, hashOf} = kit;
+const {native, java} = kit;
 const {Array, BigInt, Math, Number, String} = kit.builtIns;
 const {fail, int} = java;
 
+const dashed = (hex) => hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 class Uuid {
+    static signatures = {new: 'long long', fromString: 'String'};
     #text;
     constructor(text) { this.#text = text; }
-    static construct = (high, low) => new Uuid([
-        kit.unsignedOf(BigInt(Math.trunc(high)), 64), kit.unsignedOf(BigInt(Math.trunc(low)), 64)
-    ].map((half) =>
-              half.toString(16).padStart(
-                  16, '0')).join('').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'));
+    static construct = (high, low) => new Uuid(dashed(
+        [high, low]
+            .map((half) => kit.digitsOf(kit.unsignedOf(BigInt(half), 64), 16).padStart(16, '0'))
+            .join('')));
     static randomUUID() { return new Uuid(native.uuid()); }
     static fromString(text) {
         if (!/^[0-9a-fA-F]{1,8}(-[0-9a-fA-F]{1,4}){3}-[0-9a-fA-F]{1,12}$/.test(String(text)))
@@ -29,14 +30,19 @@ class Uuid {
         const hash = Array.from(native.digest('MD5', java.bytes(bytes)), (byte) => byte & 0xff);
         hash[6] = hash[6] & 0x0f | 0x30;
         hash[8] = hash[8] & 0x3f | 0x80;
-        return new Uuid(hash.map((byte) => byte.toString(16).padStart(2, '0'))
-                            .join('')
-                            .replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'));
+        return new Uuid(dashed(hash.map((byte) => byte.toString(16).padStart(2, '0')).join('')));
+    }
+    // The four signed 32-bit words.
+    #words() {
+        return this.#text.replace(/-/g, '').match(/.{8}/g).map((word) => parseInt16(word) | 0);
     }
     version() { return parseInt16(this.#text[14]); }
     equals(other) { return other instanceof Uuid && other.#text === this.#text; }
-    compareTo(other) { return compare(this.#text, String(other)); }
-    hashCode() { return hashOf(this.#text); }
+    compareTo(other) {
+        const a = this.#words(), b = other.#words(), i = a.findIndex((word, k) => word !== b[k]);
+        return i < 0 ? 0 : Math.sign(i % 2 === 0 ? a[i] - b[i] : (a[i] >>> 0) - (b[i] >>> 0));
+    }
+    hashCode() { return this.#words().reduce((hash, word) => hash ^ word); }
     toString() { return this.#text; }
     toJSON() { return this.#text; }
 }
@@ -44,10 +50,12 @@ const parseInt16 = (digit) => Number('0x' + digit);
 
 class Random {
     #seed;
+    #gaussian; // The second value of a pair.
     constructor(seed) {
         this.setSeed(seed === undefined ? Math.floor(Math.random() * 2 ** 48) : seed);
     }
     setSeed(seed) {
+        this.#gaussian = [];
         this.#seed = (BigInt(Math.trunc(Number(seed))) ^ 0x5deece66dn) & (1n << 48n) - 1n;
     }
     next(bits) {
@@ -61,6 +69,8 @@ class Random {
         const bound = high - low;
         if (bound <= 0)
             fail('java.lang.IllegalArgumentException', 'bound must be positive');
+        if (second !== undefined && (bound & -bound) === bound)
+            return low + (this.next(32) & bound - 1);
         if ((bound & -bound) === bound)
             return low + Number(BigInt(bound) * BigInt(this.next(31)) >> 31n);
         for (;;) {
@@ -81,8 +91,12 @@ class Random {
                 bytes[i++] = rnd;
     }
     nextGaussian() {
-        return Math.sqrt(-2 * Math.log(1 - this.nextDouble()))
-            * Math.cos(2 * Math.PI * this.nextDouble());
+        while (this.#gaussian.length === 0) {
+            const x = 2 * this.nextDouble() - 1, y = 2 * this.nextDouble() - 1, s = x * x + y * y;
+            if (s > 0 && s < 1)
+                this.#gaussian = [y, x].map((value) => value * Math.sqrt(-2 * Math.log(s) / s));
+        }
+        return this.#gaussian.pop();
     }
 }
 

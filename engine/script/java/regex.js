@@ -14,6 +14,12 @@ const flagLetters = {
     32: 's'
 };
 class Pattern {
+    static signatures = {
+        compile: 'String | String int',
+        matches: 'String String',
+        'quote matcher': 'String',
+        split: 'String | String int',
+    };
     static construct = null;
     #pattern;
     #flags;
@@ -22,8 +28,13 @@ class Pattern {
         this.#flags = flags;
         native.regexMatches('', this.embedded()); // Throws if the pattern is invalid.
     }
-    static compile(pattern, flags) {
-        return new Pattern(String(pattern), flags === undefined ? 0 : int(flags));
+    static compile(pattern, flags = 0) {
+        if (flags & ~0x1ff)
+            fail('java.lang.IllegalArgumentException',
+                 'Unknown flag 0x' + (flags >>> 0).toString(16));
+        if (flags & 0x181) // UNIX_LINES, CANON_EQ and UNICODE_CHARACTER_CLASS
+            java.unsupported('java.util.regex.Pattern.compile', [pattern, flags]);
+        return new Pattern(pattern, flags);
     }
     static matches(pattern, text) { return native.regexMatches(String(text), String(pattern)); }
     static quote(text) { return '\\Q' + String(text).split('\\E').join('\\E\\\\E\\Q') + '\\E'; }
@@ -44,7 +55,11 @@ class Pattern {
     }
     asPredicate() { return (text) => this.matcher(text).find(); }
     pattern() { return this.#pattern; }
-    flags() { return this.#flags; }
+    flags() { // Java adds the flags that the pattern itself sets.
+        return /\(\?[a-zA-Z-]+\)/.test(this.#pattern)
+            ? java.unsupported('java.util.regex.Pattern.flags', [])
+            : this.#flags;
+    }
     toString() { return this.#pattern; }
     static CASE_INSENSITIVE = 2;
     static COMMENTS = 4;
@@ -54,6 +69,15 @@ class Pattern {
     static UNICODE_CASE = 64;
 }
 class Matcher {
+    static signatures = {
+        find: ' | int',
+        reset: ' | String',
+        'group start end': ' | int | String',
+        replaceAll: 'String | function',
+        replaceFirst: 'CharSequence',
+        appendReplacement: 'object String',
+        quoteReplacement: 'String',
+    };
     static construct = null;
     #pattern;
     #text;
@@ -72,13 +96,14 @@ class Matcher {
         return this.#found !== null;
     }
     find(from) {
-        const start = from === undefined ? this.#from : int(from);
+        if (from < 0 || from > this.#text.length)
+            fail('java.lang.IndexOutOfBoundsException', 'Illegal start index');
+        const start = from ?? this.#from;
         return start <= this.#text.length ? this.#search(start, 'find')
                                           : (this.#found = null, false);
     }
     matches() { return this.#search(0, 'whole'); }
     lookingAt() { return this.#search(0, 'start'); }
-    hitEnd() { return this.#found === null; }
     reset(text) {
         if (text !== undefined)
             this.#text = String(text);
@@ -92,7 +117,7 @@ class Matcher {
         const index = java.isString(group)
             ? native.regexGroup(String(this.#pattern.embedded()), String(group))
             : int(group);
-        if (index < 0 || index >= this.#found.length)
+        if (group === '' || index < 0 || index >= this.#found.length)
             fail(java.isString(group) ? 'java.lang.IllegalArgumentException'
                                       : 'java.lang.IndexOutOfBoundsException',
                  java.isString(group) ? 'No group with name <' + group + '>' : 'No group ' + group);
@@ -113,8 +138,10 @@ class Matcher {
         this.reset();
         while (this.find()) {
             result += this.#text.slice(at, this.start())
-                + native.regexReplace(String(this.group()), '(?s).*', String(replacement(this)),
-                                      false);
+                + native.regexReplace(
+                    String(this.group()), '(?s).*',
+                    String(replacement(this) ?? fail('java.lang.NullPointerException', null)),
+                    false);
             at = this.end();
         }
         return result + this.#text.slice(at);

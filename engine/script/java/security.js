@@ -172,8 +172,8 @@ class KeyGenerator {
 
 const Random = java.type('java.util.Random');
 class SecureRandom extends Random {
-    static construct = () => new SecureRandom();
-    static getInstance() { return new SecureRandom(); }
+    static construct = (seed) => new SecureRandom();
+    static getInstance(algorithm) { return new SecureRandom(); }
     static getInstanceStrong() { return new SecureRandom(); }
     next(bits) {
         return native.randomBytes(4).reduce((sum, byte) => sum << 8 | byte & 0xff, 0) >> 32 - bits

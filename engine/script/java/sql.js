@@ -125,9 +125,9 @@ class Statement {
     getGeneratedKeys() {
         return this.#generated || sqlError('The statement was not made with RETURN_GENERATED_KEYS');
     }
-    setQueryTimeout() {}
-    setFetchSize() {}
-    setMaxRows() {}
+    setQueryTimeout(seconds) {}
+    setFetchSize(rows) {}
+    setMaxRows(rows) {}
     close() {}
 }
 
@@ -155,7 +155,7 @@ class PreparedStatement extends Statement {
     setFloat(index, value) { this.#set(index, value, Types.DOUBLE); }
     setBigDecimal(index, value) { this.#set(index, value); }
     setBoolean(index, value) { this.#set(index, value, Types.BOOLEAN); }
-    setNull(index) { this.#set(index, null); }
+    setNull(index, type) { this.#set(index, null); }
     setObject(index, value, type) { this.#set(index, value, type); }
     setDate(index, value) { this.#set(index, value); }
     setTime(index, value) { this.#set(index, value); }
@@ -191,7 +191,7 @@ class Connection {
     commit() { this.#connection.commit(); }
     rollback() { this.#connection.rollback(); }
     isClosed() { return this.#closed; }
-    isValid() { return !this.#closed; }
+    isValid(seconds) { return !this.#closed; }
     close() {
         this.#closed = true;
         this.#connection.close();
@@ -214,8 +214,8 @@ const DriverManager = class {
         return new Connection(
             native.connectDatabase('', plain(url), plain(user), plain(password), []));
     }
-    static registerDriver() {}
-    static setLoginTimeout() {}
+    static registerDriver(driver) {}
+    static setLoginTimeout(seconds) {}
 };
 
 // "2026-01-02 03:04:05.5", in the local time zone.

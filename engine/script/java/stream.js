@@ -4,23 +4,32 @@
 'use strict';
 
 const {java, JavaArray, boxed, javaText, same, compare, call, iteratorOf} = kit;
-const {javaLong} = kit.native;
-const {Array, Math, Number, Object, String, Symbol} = kit.builtIns;
-const {int} = java;
+const {javaDouble, javaInteger, javaLong} = kit.native;
+const {Array, Int32Array, Math, Number, Object, String, Symbol} = kit.builtIns;
+const {fail, int} = java;
+
+const countOf = (count) =>
+    (count < 0 ? fail('java.lang.IllegalArgumentException', String(count)) : count);
 
 // Streams are backed by an array and evaluated eagerly.
 class Stream {
+    static signatures = {
+        of: 'Object?...',
+        'limit skip': 'long',
+        'sorted min max': ' | Object',
+    };
     static implements = ['java.util.stream.IntStream', 'java.util.stream.BaseStream'];
     static construct = null;
     #items;
-    #isNumeric;
+    #isNumeric; // true for an IntStream, or the function that boxes the numbers of another kind.
     constructor(items, numeric) {
         this.#items = Array.from(items);
-        this.#isNumeric = numeric === true;
+        this.#isNumeric = numeric ?? false;
     }
     #with(items, numeric = this.#isNumeric) {
         return new Stream(numeric ? items : items.map(boxed), numeric);
     }
+    #box(item) { return (this.#isNumeric === true ? javaInteger : this.#isNumeric || boxed)(item); }
     #optional(item) {
         return java.use('java.util.Optional').ofNullable(item === undefined ? null : item);
     }
@@ -41,14 +50,14 @@ class Stream {
             this.#items.map((item) => Math.trunc(Number(call(f, 'applyAsInt', 'apply')(item)))),
             true);
     }
-    mapToLong(f) { return this.mapToInt(f); }
+    mapToLong(f) { return this.#with(this.mapToInt(f).#items, javaLong); }
     mapToDouble(f) {
         return this.#with(
-            this.#items.map((item) => Number(call(f, 'applyAsDouble', 'apply')(item))), true);
+            this.#items.map((item) => Number(call(f, 'applyAsDouble', 'apply')(item))), javaDouble);
     }
-    boxed() { return this.#with(this.#items, false); }
+    boxed() { return this.#with(this.#items.map((item) => this.#box(item)), false); }
     flatMap(f) {
-        return this.#with(this.#items.flatMap((item) => Array.from(call(f, 'apply')(item))));
+        return this.#with(this.#items.flatMap((item) => Array.from(call(f, 'apply')(item) ?? [])));
     }
     filter(f) { return this.#with(this.#items.filter((item) => call(f, 'test')(item))); }
     distinct() {
@@ -59,8 +68,8 @@ class Stream {
         return this.#with(
             this.#items.slice().sort(order === undefined ? compare : call(order, 'compare')));
     }
-    limit(count) { return this.#with(this.#items.slice(0, int(count))); }
-    skip(count) { return this.#with(this.#items.slice(int(count))); }
+    limit(count) { return this.#with(this.#items.slice(0, countOf(count))); }
+    skip(count) { return this.#with(this.#items.slice(countOf(count))); }
     peek(f) {
         this.#items.forEach((item) => { call(f, 'accept')(item); });
         return this;
@@ -97,8 +106,10 @@ class Stream {
     }
     collect(collector) { return collector(this.#items); }
     toList() { return java.list(this.#items); }
-    toArray() { return new JavaArray(this.#items); }
-    iterator() { return iteratorOf(this.#items); }
+    toArray() {
+        return this.#isNumeric === true ? new Int32Array(this.#items) : new JavaArray(this.#items);
+    }
+    iterator() { return iteratorOf(this.boxed().#items); }
     close() {}
 }
 const make = (name) => java.use('java.util.' + name);
@@ -113,8 +124,10 @@ class Collectors {
     static toMap(key, value) {
         return (items) => {
             const map = make('HashMap')();
-            items.forEach(
-                (item) => { map.put(call(key, 'apply')(item), call(value, 'apply')(item)); });
+            for (const item of items) {
+                if (map.put(call(key, 'apply')(item), call(value, 'apply')(item)) !== null)
+                    fail('java.lang.IllegalStateException', 'Duplicate key');
+            }
             return map;
         };
     }
@@ -154,7 +167,10 @@ java.define({
         static construct = null;
         static range(a, b) { return Stream.range(a, b); }
         static rangeClosed(a, b) { return Stream.rangeClosed(a, b); }
-        static of(...items) { return new Stream(items, true); }
+        static of(...items) {
+            return new Stream(typeof items[0] === 'object' ? items[0] : items, true);
+        }
+        static signatures = {of: 'int... | number[]'};
     },
     'java.util.stream.Collectors': Collectors,
 });

@@ -5,18 +5,19 @@
 
 const {native, java, javaText} = kit;
 const {javaString} = kit.native;
-const {String} = kit.builtIns;
+const {RegExp, String} = kit.builtIns;
 const {fail} = java;
+const {checked} = kit.calls;
 
 // Base64 of java.util: plain, for URLs, and in lines.
-const encoder = (alphabet, lines, padding) => ({
+const encoder = (alphabet, lines, padding) => checked('java.util.Base64.Encoder', {
     encode: (bytes) =>
         native.bytes(native.base64(java.bytes(bytes), alphabet, lines, padding), 'ISO-8859-1'),
     encodeToString: (bytes) =>
         javaString(native.base64(java.bytes(bytes), alphabet, lines, padding)),
     withoutPadding: () => encoder(alphabet, lines, false),
 });
-const decoder = (alphabet, lenient) => ({
+const decoder = (alphabet, lenient) => checked('java.util.Base64.Decoder', {
     decode(source) {
         const text = java.isString(source) ? String(source)
                                            : native.textOfBytes(java.bytes(source), 'ISO-8859-1');
@@ -26,7 +27,14 @@ const decoder = (alphabet, lenient) => ({
         if (wrong)
             fail('java.lang.IllegalArgumentException',
                  'Illegal base64 character ' + text.charCodeAt(wrong.index).toString(16));
-        return native.bytesOfBase64(text);
+        const units = lenient ? text.replace(/[^A-Za-z0-9+\/=]/g, '') : text;
+        const end = units.indexOf('='), left = (end < 0 ? units.length : end) % 4;
+        if (left === 1)
+            fail('java.lang.IllegalArgumentException', 'Last unit does not have enough valid bits');
+        if (end >= 0 && (left === 0 || units.slice(end) !== '='.repeat(4 - left)))
+            fail('java.lang.IllegalArgumentException',
+                 'Input byte array has wrong 4-byte ending unit');
+        return native.bytesOfBase64(units);
     },
 });
 class Base64 {
@@ -40,17 +48,13 @@ class Base64 {
 }
 
 class StringTokenizer {
+    static signatures = {new: 'String | String String | String String boolean'};
     #tokens;
-    constructor(text, separators) {
-        const set = separators === undefined ? ' \t\n\r\f' : String(separators);
-        let token = '';
-        this.#tokens = [];
-        for (const c of String(text) + set[0]) {
-            if (!set.includes(c))
-                token += c;
-            else if (token !== '')
-                token = (this.#tokens.push(token), '');
-        }
+    constructor(text, separators = ' \t\n\r\f', returnsSeparators = false) {
+        const set = separators.replace(/[\\\]^-]/g, '\\$&');
+        this.#tokens =
+            text.match(new RegExp(`[^${set}]+` + (returnsSeparators ? `|[${set}]` : ''), 'gu')) ??
+            [];
     }
     hasMoreTokens() { return this.#tokens.length > 0; }
     hasMoreElements() { return this.hasMoreTokens(); }
@@ -62,6 +66,10 @@ class StringTokenizer {
     nextElement() { return this.nextToken(); }
 }
 class StringJoiner {
+    static signatures = {
+        new: 'String | String String String',
+        add: 'String?',
+    };
     #parts = [];
     #separator;
     #around;
@@ -86,6 +94,9 @@ class Formatter {
     toString() { return this.#text; }
 }
 class Scanner {
+    static signatures = {
+        useDelimiter: 'String',
+    };
     #reader;
     #delimiter = null;
     #left = null;
@@ -129,8 +140,15 @@ class Scanner {
         const token = this.#token(false);
         return token !== null && /^[+-]?\d+$/.test(token);
     }
-    nextInt() { return java.use('java.lang.Integer').parseInt(this.next()); }
-    nextDouble() { return java.use('java.lang.Double').parseDouble(this.next()); }
+    #number(pattern) {
+        if (this.hasNext() && !pattern.test(this.#token(false)))
+            fail('java.util.InputMismatchException', null);
+        return this.next();
+    }
+    nextInt() { return java.use('java.lang.Integer').parseInt(this.#number(/^[+-]?\d+$/)); }
+    nextDouble() {
+        return java.use('java.lang.Double').parseDouble(this.#number(/^[+-]?[\d.]+(e[+-]?\d+)?$/i));
+    }
     close() {
         if (this.#reader !== null)
             this.#reader.close();

@@ -311,7 +311,9 @@ class DateTimeFormatter {
         this.#pattern = pattern;
     }
     static make(elements, strict) { return new DateTimeFormatter(elements, strict, 'ISO'); }
-    static ofPattern(pattern) {
+    static ofPattern(pattern, locale = '') {
+        if (!/^(en(_US)?)?$/.test(String(locale)))
+            java.unsupported('java.time.format.DateTimeFormatter.ofPattern', [pattern, locale]);
         return new DateTimeFormatter(compiled(String(pattern)), false, String(pattern));
     }
     static ofLocalizedDate(style) {

@@ -26,6 +26,12 @@ const {kindOfJava, isJava} = native;
 const {Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol} = kit.builtIns;
 const {fail, int} = java;
 
+const nonNull = (value) => value ?? fail('java.lang.NullPointerException', null);
+const capacityOf = (value) =>
+    (int(value) >= 0 ? int(value)
+                     : fail('java.lang.IllegalArgumentException', 'Illegal Capacity: ' + value));
+const isComparator = (value) => typeof value === 'function' || typeof value?.compare === 'function';
+
 // Returns the identity of a map key. 5 and Double 5.0 are equal, but Integer 5 differs. Objects
 // that Java compares by value are identified by their text.
 const keyOf = (key) => {
@@ -68,11 +74,14 @@ const tableSize = (wanted) => {
 // Maps. A Proxy makes map.key and map['key'] work.
 class HashMap {
     static implements = ['java.util.Map'];
-    constructor(other) {
+    constructor(other, loadFactor = 0.75) {
+        if (Number(loadFactor) !== 0.75)
+            java.unsupported('new ' + this[javaTag], [other, loadFactor]);
         define(this, {table: new Map(), capacity: 16});
         this.prepare(other);
         const map = new Proxy(this, mapHandler);
-        if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)) {
+        if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)
+            && !isComparator(other)) {
             this.capacity = tableSize(Math.max(
                 1, Math.floor((other.size ? other.size() : Object.keys(other).length) / 0.75) + 1));
             map.putAll(other);
@@ -81,17 +90,18 @@ class HashMap {
     }
     prepare(other) {
         if (java.isNumber(other))
-            this.capacity = tableSize(Math.max(1, int(other)));
+            this.capacity = tableSize(capacityOf(other));
     }
     entries() { return byBucket(Array.from(this.table.values()), this.capacity); }
+    slot_(key) { return keyOf(key); }
     size() { return this.table.size; }
     isEmpty() { return this.table.size === 0; }
     get(key) {
-        const found = this.table.get(keyOf(key));
+        const found = this.table.get(this.slot_(key));
         return found ? found[1] : null;
     }
     put(key, value) {
-        const name = keyOf(key), found = this.table.get(name);
+        const name = this.slot_(key), found = this.table.get(name);
         if (found) {
             const old = found[1];
             found[1] = boxed(value);
@@ -108,10 +118,10 @@ class HashMap {
     }
     remove(key) {
         const old = this.get(key);
-        this.table.delete(keyOf(key));
+        this.table.delete(this.slot_(key));
         return old;
     }
-    containsKey(key) { return this.table.has(keyOf(key)); }
+    containsKey(key) { return this.table.has(this.slot_(key)); }
     clear() { this.table.clear(); }
     forEach(action) {
         const each = call(action, 'accept');
@@ -121,7 +131,7 @@ class HashMap {
         const old = this.get(key);
         if (old !== null)
             return old;
-        const made = boxed(call(make, 'apply')(key));
+        const made = boxed(call(make, 'apply')(boxed(key)));
         if (made !== null)
             this.put(key, made);
         return made;
@@ -136,8 +146,8 @@ class HashMap {
         return made;
     }
     merge(key, value, combine) {
-        const old = this.get(key);
-        return this.compute(key, () => (old === null ? value : call(combine, 'apply')(old, value)));
+        const old = this.get(key), given = boxed(nonNull(value));
+        return this.compute(key, () => (old === null ? given : call(combine, 'apply')(old, given)));
     }
     replace(key, value) { return this.containsKey(key) ? this.put(key, value) : null; }
     equals(other) {
@@ -178,13 +188,23 @@ define(HashMap.prototype, {isJavaMap: true});
 class LinkedHashMap extends HashMap {
     entries() { return Array.from(this.table.values()); }
 }
+// Under a comparator, keys that compare as equal share the slot of the first one.
+const sortedSlot = (collection, key, keyOfItem) => {
+    if (collection.order === compare)
+        return keyOf(nonNull(key));
+    for (const [slot, item] of collection.table) {
+        if (Number(collection.order(boxed(key), keyOfItem(item))) === 0)
+            return slot;
+    }
+    return keyOf(key);
+};
 class TreeMap extends HashMap {
     static implements = ['java.util.SortedMap', 'java.util.NavigableMap'];
+    static signatures = {new: ' | Object', 'headMap tailMap': 'Object'};
     prepare(other) {
-        const given = typeof other === 'function'
-            || (other !== null && typeof other === 'object' && typeof other.compare === 'function');
-        define(this, {order: given ? call(other, 'compare') : compare});
+        define(this, {order: isComparator(other) ? call(other, 'compare') : compare});
     }
+    slot_(key) { return sortedSlot(this, key, ([stored]) => stored); }
     entries() { return Array.from(this.table.values()).sort(([a], [b]) => this.order(a, b)); }
     firstKey() { return endKey(this, 0); }
     lastKey() { return endKey(this, -1); }
@@ -207,6 +227,8 @@ class TreeMap extends HashMap {
     headMap(to) { return part(this, (key) => this.order(key, boxed(to)) < 0); }
     tailMap(from) { return part(this, (key) => this.order(key, boxed(from)) >= 0); }
     subMap(from, to) {
+        if (this.order(boxed(from), boxed(to)) > 0)
+            fail('java.lang.IllegalArgumentException', 'fromKey > toKey');
         return part(this,
                     (key) => this.order(key, boxed(from)) >= 0 && this.order(key, boxed(to)) < 0);
     }
@@ -221,11 +243,46 @@ const endKey = (map, index) => {
     return found ? found[0] : fail('java.util.NoSuchElementException', null);
 };
 const part = (map, wanted) => {
-    const made = new TreeMap();
+    const made = new TreeMap(map.order);
     map.entries().filter(([key]) => wanted(key)).forEach(([key, value]) => made.put(key, value));
     return made;
 };
-class Properties extends HashMap {
+// The base of the maps that accept neither null keys nor null values.
+class ConcurrentHashMap extends HashMap {
+    prepare(other) {
+        if (java.isNumber(other))
+            super.prepare(capacityOf(other) / 0.75 + 1);
+    }
+    slot_(key) { return keyOf(nonNull(key)); }
+    put(key, value) { return super.put(key, nonNull(value)); }
+    putIfAbsent(key, value) { return super.putIfAbsent(key, nonNull(value)); }
+    replace(key, value) { return super.replace(key, nonNull(value)); }
+    containsValue(value) { return super.containsValue(nonNull(value)); }
+}
+class Hashtable extends ConcurrentHashMap {
+    // Replays the insertions: buckets and their chains are both read from the last to the first.
+    entries() {
+        let capacity = 11, order = [];
+        const inOrder = () =>
+            order.map((pair, i) => [(hashOf(pair[0]) & 0x7fffffff) % capacity, i, pair])
+                .sort((a, b) => b[0] - a[0] || b[1] - a[1])
+                .map(([, , pair]) => pair);
+        for (const pair of this.table.values()) {
+            if (order.length >= Math.floor(capacity * 0.75)) {
+                order = inOrder();
+                capacity = 2 * capacity + 1;
+            }
+            order.push(pair);
+        }
+        return inOrder();
+    }
+}
+class Properties extends ConcurrentHashMap {
+    static signatures = {
+        new: '',
+        setProperty: 'String String',
+        getProperty: 'String | String String?'
+    };
     setProperty(key, value) { return this.put(String(key), String(value)); }
     getProperty(key, fallback) {
         const found = this.get(String(key));
@@ -270,7 +327,7 @@ class HashSet {
         define(this, {table: new Map(), capacity: 16});
         this.prepare(other);
         if (java.isNumber(other))
-            this.capacity = tableSize(Math.max(1, int(other)));
+            this.capacity = tableSize(capacityOf(other));
         else if (other !== undefined && other !== null
                  && typeof other[Symbol.iterator] === 'function') {
             this.capacity =
@@ -278,14 +335,15 @@ class HashSet {
             this.addAll(other);
         }
     }
-    prepare() {}
+    prepare(other) {}
+    slot_(value) { return keyOf(value); }
     items() {
         return byBucket(Array.from(this.table.values(), (item) => [item, item]), this.capacity)
             .map(([item]) => item);
     }
     [Symbol.iterator]() { return this.items()[Symbol.iterator](); }
     add(value) {
-        const key = keyOf(value);
+        const key = this.slot_(value);
         if (this.table.has(key))
             return false;
         this.table.set(key, boxed(value));
@@ -294,7 +352,7 @@ class HashSet {
         return true;
     }
     addAll(values) { return Array.from(values).map((value) => this.add(value)).includes(true); }
-    remove(value) { return this.table.delete(keyOf(value)); }
+    remove(value) { return this.table.delete(this.slot_(value)); }
     removeAll(values) {
         return Array.from(values).map((value) => this.remove(value)).includes(true);
     }
@@ -305,7 +363,7 @@ class HashSet {
         const kept = new HashSet(values);
         return this.removeAll(this.items().filter((item) => !kept.contains(item)));
     }
-    contains(value) { return this.table.has(keyOf(value)); }
+    contains(value) { return this.table.has(this.slot_(value)); }
     containsAll(values) { return Array.from(values).every((value) => this.contains(value)); }
     size() { return this.table.size; }
     isEmpty() { return this.table.size === 0; }
@@ -313,7 +371,7 @@ class HashSet {
     forEach(action) {
         this.items().forEach((item) => { call(action, 'accept')(item); });
     }
-    toArray() { return new JavaArray(this.items()); }
+    toArray(target) { return kit.filledArray(this.items(), target); }
     iterator() {
         const items = this.items();
         return iteratorOf(items, (index) => {
@@ -335,19 +393,16 @@ class LinkedHashSet extends HashSet {
 }
 class TreeSet extends HashSet {
     static implements = ['java.util.SortedSet', 'java.util.NavigableSet'];
+    static signatures = {new: ' | Object'};
     prepare(other) {
-        const given = typeof other === 'function'
-            || (other !== null && typeof other === 'object' && typeof other.compare === 'function');
-        define(this, {order: given ? call(other, 'compare') : compare});
+        define(this, {order: isComparator(other) ? call(other, 'compare') : compare});
+    }
+    slot_(value) {
+        if (this.table.size > 0) // Throws if the values are not comparable.
+            this.order(boxed(value), this.table.values().next().value);
+        return sortedSlot(this, value, (stored) => stored);
     }
     items() { return Array.from(this.table.values()).sort(this.order); }
-    add(value) {
-        for (const [, item] of this.table) { // Throws if the values are not comparable.
-            this.order(boxed(value), item);
-            break;
-        }
-        return super.add(value);
-    }
     first() {
         return this.isEmpty() ? fail('java.util.NoSuchElementException', null) : this.items()[0];
     }
@@ -365,33 +420,35 @@ class TreeSet extends HashSet {
 }
 
 // Lists
+const listMaker = (name) => (other) => {
+    const made = new (java.type(name))();
+    if (java.isNumber(other))
+        capacityOf(other);
+    else if (other !== undefined)
+        made.addAll(nonNull(other));
+    return made;
+};
 const named = (name, Base = JavaList) => class extends Base {
     static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
-    static construct = (other) => {
-        const made = new (java.type(name))();
-        if (other !== undefined && other !== null && !java.isNumber(other))
-            made.addAll(other);
-        return made;
-    };
+    static construct = listMaker(name);
 };
-class Deque extends named
-('java.util.LinkedList') {
+class Deque extends JavaList {
+    static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
+    static construct = listMaker('java.util.LinkedList');
     #end(index) {
         return this.length ? this[index] : fail('java.util.NoSuchElementException', null);
     }
     addFirst(value) { this.unshift(boxed(value)); }
-    addLast(value) { this.push(boxed(value)); }
-    offer(value) {
-        this.push(boxed(value));
-        return true;
-    }
-    push(...values) { return super.push(...values); }
+    addLast(value) { this.add(value); }
+    offer(value) { return this.add(value); }
+    push(value) { this.addFirst(value); }
+    pop() { return this.removeFirst(); }
     peek() { return this.length ? this[0] : null; }
     peekFirst() { return this.peek(); }
     peekLast() { return this.length ? this[this.length - 1] : null; }
     poll() { return this.length ? this.shift() : null; }
     pollFirst() { return this.poll(); }
-    pollLast() { return this.length ? this.pop() : null; }
+    pollLast() { return this.length ? super.pop() : null; }
     element() { return this.#end(0); }
     removeFirst() {
         this.#end(0);
@@ -399,16 +456,25 @@ class Deque extends named
     }
     removeLast() {
         this.#end(0);
-        return this.pop();
+        return super.pop();
     }
     remove(value) { return arguments.length === 0 ? this.removeFirst() : super.remove(value); }
     descendingIterator() { return listOf(Array.from(this).reverse()).iterator(); }
 }
+// The base of the queues, which accept no null and have no indexes.
+class Queue extends Deque {
+    add(value) { return super.add(nonNull(value)); }
+    addFirst(value) { super.addFirst(nonNull(value)); }
+    remove(value) { return value === undefined ? this.removeFirst() : super.remove(boxed(value)); }
+    equals(other) { return this === other; }
+}
+kit.calls.checked('java.util.Queue', Queue.prototype);
 class Stack extends named
 ('java.util.Stack') {
-    push(...values) {
-        super.push(...values.map(boxed));
-        return values[values.length - 1];
+    static construct = () => new Stack();
+    push(value) {
+        this.add(value);
+        return boxed(value);
     }
     pop() { return this.length ? super.pop() : fail('java.util.EmptyStackException', null); }
     peek() {
@@ -446,13 +512,25 @@ const arrayText = (items) =>
                     : '['
              + Array
                    .from(items,
-                         (item) =>
-                             (typeof item === 'number' && !Array.isArray(items) ? String(item)
-                                                                                : javaText(item)))
+                         (item) => (items instanceof kit.JavaChars ? String.fromCharCode(item)
+                                        : typeof item === 'number' && !Array.isArray(items)
+                                        ? String(item)
+                                        : javaText(item)))
                    .join(', ')
              + ']');
+const elementFor = (items, value) => (items instanceof kit.JavaChars ? java.char(value) : value);
+const anyArray =
+    (rest = '') => ['Object[]', 'number[]', 'char[]'].map((type) => type + rest).join(' | ');
 class Arrays {
     static construct = null;
+    static signatures = {
+        'toString deepToString hashCode': 'Object[]? | number[] | char[]',
+        stream: anyArray(),
+        sort: anyArray() + ' | Object[] any',
+        'fill binarySearch': 'Object[] Object? | number[] double | char[] char',
+        copyOf: anyArray(' int'),
+        copyOfRange: anyArray(' int int'),
+    };
     static asList(...items) { return java.list(itemsOf(items)); }
     static toString(items) { return arrayText(items); }
     static deepToString(items) { return arrayText(items); }
@@ -462,15 +540,23 @@ class Arrays {
     }
     static fill(items, value) {
         for (let i = 0; i < items.length; ++i)
-            items[i] = value;
+            items[i] = elementFor(items, value);
     }
     static equals(a, b) {
         return a === b
             || (a !== null && b !== null && a.length === b.length
                 && Array.prototype.every.call(a, (item, i) => same(item, b[i])));
     }
-    static copyOf(items, length) { return Arrays.copyOfRange(items, 0, length); }
+    static copyOf(items, length) {
+        if (length < 0)
+            fail('java.lang.NegativeArraySizeException', String(length));
+        return Arrays.copyOfRange(items, 0, length);
+    }
     static copyOfRange(items, from, to) {
+        if (from > to)
+            fail('java.lang.IllegalArgumentException', from + ' > ' + to);
+        if (from < 0 || from > items.length)
+            fail('java.lang.ArrayIndexOutOfBoundsException', 'Array index out of range: ' + from);
         if (ArrayBuffer.isView(items)) {
             const made = new items.constructor(to - from);
             made.set(items.subarray(from, Math.min(to, items.length)));
@@ -481,12 +567,27 @@ class Arrays {
                        (unused, i) => (from + i < items.length ? items[from + i] : null)));
     }
     static stream(items) { return kit.javaStream(Array.from(items)); }
-    static hashCode(items) { return listOf(items).hashCode(); }
+    static hashCode(items) {
+        const isWhole = ArrayBuffer.isView(items) && items.BYTES_PER_ELEMENT < 8;
+        return items === null
+            ? 0
+            : listOf(isWhole ? Array.from(items, (item) => native.javaInteger(item)) : items)
+                  .hashCode();
+    }
     static binarySearch(items, value) {
-        const at = Array.prototype.findIndex.call(items, (item) => compare(item, value) >= 0);
-        return at < 0 ? -items.length - 1 : same(items[at], value) ? at : -at - 1;
+        let low = 0;
+        for (let high = items.length - 1; low <= high;) {
+            const middle = low + high >>> 1,
+                  order = compare(items[middle], elementFor(items, value));
+            if (order === 0)
+                return middle;
+            [low, high] = order < 0 ? [middle + 1, high] : [low, middle - 1];
+        }
+        return -low - 1;
     }
 }
+const nonEmpty = (items) =>
+    (items.length > 0 ? items : fail('java.util.NoSuchElementException', null));
 const {ArrayBuffer} = kit.builtIns;
 class Collections {
     static construct = null;
@@ -511,10 +612,12 @@ class Collections {
         }
     }
     static max(items, comparator) {
-        return Array.from(items).reduce((a, b) => (natural(comparator)(b, a) > 0 ? b : a));
+        return nonEmpty(Array.from(items))
+            .reduce((a, b) => (natural(comparator)(b, a) > 0 ? b : a));
     }
     static min(items, comparator) {
-        return Array.from(items).reduce((a, b) => (natural(comparator)(b, a) < 0 ? b : a));
+        return nonEmpty(Array.from(items))
+            .reduce((a, b) => (natural(comparator)(b, a) < 0 ? b : a));
     }
     static reverseOrder(comparator) {
         const order = natural(comparator);
@@ -524,10 +627,10 @@ class Collections {
         return itemsOf(items).map((item) => collection.add(item)).includes(true);
     }
     static frequency(items, value) {
-        return Array.from(items).filter((item) => same(item, value)).length;
+        return Array.from(items).filter((item) => same(item, boxed(value))).length;
     }
-    static nCopies(count, value) { return java.list(new Array(int(count)).fill(value)); }
-    static swap(list, i, j) { [list[i], list[j]] = [list[j], list[i]]; }
+    static nCopies(count, value) { return java.list(new Array(capacityOf(count)).fill(value)); }
+    static swap(list, i, j) { list.set(i, list.set(j, list.get(i))); }
     static enumeration(items) {
         const it = iteratorOf(Array.from(items));
         return {hasMoreElements: it.hasNext, nextElement: it.next};
@@ -546,12 +649,13 @@ java.throwables({
     'java.util.IllegalFormatException': 'java.lang.IllegalArgumentException',
     'java.util.IllegalFormatConversionException': 'java.util.IllegalFormatException',
     'java.util.MissingFormatArgumentException': 'java.util.IllegalFormatException',
+    'java.util.MissingFormatWidthException': 'java.util.IllegalFormatException',
     'java.util.UnknownFormatConversionException': 'java.util.IllegalFormatException',
     'java.util.IllegalFormatWidthException': 'java.util.IllegalFormatException',
 });
 const listStatics = {
-    of: (...items) => readOnly(java.list(itemsOf(items))),
-    copyOf: (items) => readOnly(java.list(items))
+    of: (...items) => readOnly(java.list(itemsOf(items).map(nonNull))),
+    copyOf: (items) => readOnly(java.list(Array.from(items, nonNull)))
 };
 java.interfaces({
     'java.util.List': {isInstance: isList, statics: listStatics},
@@ -569,7 +673,7 @@ java.interfaces({
                     made.put(pairs[i], pairs[i + 1]);
                 return readOnly(made);
             },
-            entry: (key, value) => entry(boxed(key), boxed(value)),
+            entry: (key, value) => entry(boxed(nonNull(key)), boxed(nonNull(value))),
         }
     },
     'java.util.Iterator': {
@@ -592,29 +696,24 @@ java.define({
     'java.util.ArrayList': named('java.util.ArrayList'),
     'java.util.Vector': named('java.util.Vector'),
     'java.util.LinkedList': Deque,
-    'java.util.ArrayDeque': class extends Deque {
-        static construct = (other) => {
-            const made = new Deque();
-            if (other !== undefined && !java.isNumber(other))
-                made.addAll(other);
-            return made;
-        };
-    },
-                                          'java.util.Stack': Stack,
-                                          'java.util.HashSet': HashSet,
-                                          'java.util.LinkedHashSet': LinkedHashSet,
-                                          'java.util.TreeSet': TreeSet,
-                                          'java.util.HashMap': HashMap,
-                                          'java.util.LinkedHashMap': LinkedHashMap,
-                                          'java.util.TreeMap': TreeMap,
-                                          'java.util.Hashtable':
-                                              class extends HashMap{},
-                                                            'java.util.Properties': Properties,
-                                                            'java.util.Arrays': Arrays,
-                                                            'java.util.Collections': Collections,
+    'java.util.ArrayDeque': named('java.util.ArrayDeque', Queue),
+    'java.util.Stack': Stack,
+    'java.util.HashSet': HashSet,
+    'java.util.LinkedHashSet': LinkedHashSet,
+    'java.util.TreeSet': TreeSet,
+    'java.util.HashMap': HashMap,
+    'java.util.LinkedHashMap': LinkedHashMap,
+    'java.util.TreeMap': TreeMap,
+    'java.util.Hashtable': Hashtable,
+    'java.util.Properties': Properties,
+    'java.util.Arrays': Arrays,
+    'java.util.Collections': Collections,
 });
 
 // The rest of the package.
 for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaStrings'])
     java.part(name);
+
+// The bases of the collections in concurrent.js.
+return {named, Queue, ConcurrentHashMap};
 })

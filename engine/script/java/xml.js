@@ -60,7 +60,7 @@ class InputSource {
     setCharacterStream(reader) { define(this, {content: reader}); }
     setByteStream(stream) { define(this, {content: stream}); }
     setSystemId(id) { define(this, {systemId: String(id)}); }
-    setEncoding() {}
+    setEncoding(encoding) {}
     getCharacterStream() { return this.content; }
     getByteStream() { return this.content; }
     getSystemId() { return this.systemId; }
@@ -130,8 +130,8 @@ class Transformer {
         for (const entry of all.entrySet())
             this.setOutputProperty(entry.getKey(), entry.getValue());
     }
-    setErrorListener() {}
-    setURIResolver() {
+    setErrorListener(listener) {}
+    setURIResolver(resolver) {
         fail('java.lang.UnsupportedOperationException',
              'A URIResolver is not supported; stylesheets read others by their paths');
     }
@@ -165,10 +165,10 @@ class TransformerFactory {
         return new Transformer(source === undefined ? null : this.#checked(source));
     }
     newTemplates(source) { return new Templates(this.#checked(source)); }
-    setAttribute() {}
-    setFeature() {}
-    setErrorListener() {}
-    setURIResolver() {
+    setAttribute(name, value) {}
+    setFeature(name, on) {}
+    setErrorListener(listener) {}
+    setURIResolver(resolver) {
         fail('java.lang.UnsupportedOperationException',
              'A URIResolver is not supported; stylesheets read others by their paths');
     }
@@ -228,10 +228,10 @@ class SchemaFactory {
         schema.check();
         return schema;
     }
-    setErrorHandler() {}
-    setResourceResolver() {}
-    setFeature() {}
-    setProperty() {}
+    setErrorHandler(handler) {}
+    setResourceResolver(resolver) {}
+    setFeature(name, on) {}
+    setProperty(name, value) {}
 }
 class Schema {
     static construct = null;
@@ -253,8 +253,8 @@ class Validator {
     constructor(schema) { this.#schema = schema; }
     setErrorHandler(handler) { this.#handler = handler; }
     getErrorHandler() { return this.#handler; }
-    setResourceResolver() {}
-    setFeature() {}
+    setResourceResolver(resolver) {}
+    setFeature(name, on) {}
     validate(source) {
         for (const [line, message, isFatal] of this.#schema.problems(textOf(source))) {
             const error = new kit.JavaThrowable('org.xml.sax.SAXParseException', message);

@@ -89,8 +89,8 @@ class ZipEntry {
     setSize(size) { this.sizes[0] = Number(size); }
     getTime() { return this.#time; }
     setTime(time) { this.#time = Number(time); }
-    setMethod() {}
-    setComment() {}
+    setMethod(method) {}
+    setComment(comment) {}
     toString() { return this.entryName; }
 }
 const view = (bytes) => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -168,9 +168,9 @@ class ZipOutputStream extends OutputStream {
             (this.#pieces === null ? fail('java.util.zip.ZipException', 'no current ZIP entry')
                                    : this.#pieces.write(bytes));
     }
-    setLevel() {}
-    setMethod() {}
-    setComment() {}
+    setLevel(level) {}
+    setMethod(method) {}
+    setComment(comment) {}
     putNextEntry(entry) {
         this.closeEntry();
         this.#entry = entry;

@@ -17,7 +17,7 @@ function describe(value, isResult) {
     if (typeof value === 'string')
         return 'string ' + value;
     if (typeof value === 'function')
-        return 'function';
+        return 'object';
     var items = [], i;
     if (!has(value, 'size') && !has(value, 'length') && typeof value.length === 'number') {
         for (i = 0; i < value.length; i++)
@@ -34,7 +34,7 @@ function describe(value, isResult) {
     // Unlike String(value), this throws an exception that a script can catch in Rhino.
     var text = String(value.toString());
     // Objects that have no text of their own.
-    if (/^\[object |^[\w.$\/]+@[0-9a-f]+$|^java\.util\.(Scanner|regex\.Matcher)\[/.test(text))
+    if (/^\[object |^[\w.$\/]+@[0-9a-f]+(\[|$)|^java\.util\.(Scanner|regex\.Matcher)\[/.test(text))
         return 'object';
     var name = has(value, 'getClass') ? String(value.getClass().getName()) : '';
     return (/^java\.(lang|math)\.\w+$/.test(name) ? name.slice(10) : 'object') + ' ' + text;
@@ -65,7 +65,7 @@ function runCall(makers, call) {
                                              : receiver[method].apply(receiver, args),
                             true);
         for (var i = 0; i < values.length; i++) {
-            if (typeof values[i] === 'object' && values[i] !== null)
+            if (Object(values[i]) === values[i])
                 text += ' ; ' + describe(values[i]);
         }
         return '=' + text;

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks and converts the arguments of built-in Java methods, so that a call to an overload that is
+// not implemented throws. Runs once per realm, before java_values.js, whose types it uses.
+(function(kit) {
+'use strict';
+
+const {isJava, isXml, kindOfJava} = kit.native;
+const {Array, ArrayBuffer, Math, Number, Object, RegExp, String, TypeError} = kit.builtIns;
+const sourceOf = Object.getPrototypeOf(Object).toString;
+
+// Classifies an argument. Values are kept out of error messages because they may be patient data.
+const sortOf = (value) => {
+    if (typeof value !== 'object')
+        return typeof value;
+    if (value === null)
+        return 'null';
+    if (isJava(value))
+        return kindOfJava(value);
+    if (isXml(value))
+        return 'xml';
+    if (ArrayBuffer.isView(value))
+        return value instanceof kit.JavaChars ? 'char[]'
+            : value.BYTES_PER_ELEMENT === 1   ? 'byte[]'
+                                              : 'number[]';
+    if (value instanceof kit.JavaArray)
+        return 'Object[]';
+    if (value instanceof String)
+        return 'string';
+    if (value instanceof RegExp)
+        return 'RegExp';
+    if (typeof value.iterator === 'function')
+        return 'Iterable';
+    return Array.isArray(value) ? 'array' : 'object';
+};
+const unsupported = (method, args) => {
+    const types = Array.from(
+        args, (value) => (sortOf(value) === 'object' && value[kit.javaTag]) || sortOf(value));
+    throw new TypeError(method + '(' + types.join(', ')
+                        + ') is not supported by the built-in Java classes');
+};
+const cannotConvert =
+    (value, name) => { throw new TypeError('Cannot convert ' + String(value) + ' to ' + name); };
+const whole = (name, low, high) => (value) => {
+    const number = Math.trunc(Number(value)) + 0;
+    return number >= low && number <= high ? number : cannotConvert(value, name);
+};
+const int = whole('int', -2147483648, 2147483647);
+const long = whole('long', -9223372036854775808, 9223372036854775807);
+const isNumber = (value) =>
+    typeof value === 'number' || ['Double', 'Integer', 'Long'].includes(kindOfJava(value));
+const char = (value) => {
+    if (isNumber(value))
+        return Math.trunc(Number(value)) & 0xffff;
+    return String(value).length === 1 ? String(value).charCodeAt(0) : cannotConvert(value, 'char');
+};
+
+// The parameter types. `costs` ranks the sorts of arguments that a type accepts, in Rhino's order
+// of preference, and `other` applies to the rest.
+const numeric = (cost, convert) => ({
+    costs: {
+        number: cost,
+        Double: cost,
+        Integer: cost,
+        Long: cost,
+        string: 8,
+        String: 8,
+        xml: 12,
+        object: 12
+    },
+    convert
+});
+const unchanged = (value) => value;
+const only = (...sorts) => ({costs: Object.fromEntries(sorts.map((sort) => [sort, 1]))});
+const types = {
+    String: {costs: {string: 1, String: 1, null: 1}, other: 9, convert: String},
+    CharSequence: {costs: {string: 1, String: 1, null: 1, object: 2, xml: 9}, convert: String},
+    char: {
+        costs: {string: 3, String: 3, number: 7, Integer: 7, Double: 7, object: 9},
+        convert: (value) => String.fromCharCode(char(value))
+    },
+    int: numeric(5, int),
+    long: numeric(4, long),
+    float: numeric(3, Math.fround),
+    double: numeric(2, Number),
+    boolean: {costs: {boolean: 1, Boolean: 2}, convert: (value) => value.valueOf()},
+    Object: {costs: {null: 2}, other: 10, convert: (value) => kit.boxed(value)},
+    'char[]': only('char[]'),
+    'byte[]': only('byte[]', 'array'),
+    'number[]': only('byte[]', 'number[]'),
+    'Object[]': only('Object[]', 'array', 'null'),
+    Iterable: only('Iterable', 'array', 'Object[]'),
+    RegExp: {costs: {RegExp: -20}}, // Wins over the conversion to a string.
+    function: only('function'),
+    // An object that is not one of the above, such as a BigDecimal.
+    object: only('object'),
+    any: {costs: {}, other: 11},
+};
+const parameterOf = (word) => {
+    const [, name, nullable] = /^(.*?)(\??)(?:\.\.\.)?$/.exec(word);
+    const {costs, other = Infinity, convert = unchanged} = types[name];
+    return {
+        cost: (sort) => (sort === 'null' && nullable ? 1 : costs[sort] ?? other),
+        convert: (value) => {
+            if (value === null && !nullable && name !== 'any')
+                throw kit.javaException('java.lang.NullPointerException', null);
+            return value === null ? null : convert(value);
+        },
+    };
+};
+// Parses overloads such as 'String int | String? Object?...'. A parameter without ? throws
+// NullPointerException for null. The elements of an array can stand for variable arguments.
+const overloadsOf = (signatures) => signatures.split('|').map((signature) => {
+    const parameters = signature.split(' ').filter((word) => word !== '').map(parameterOf);
+    return {rest: signature.includes('...') ? parameters.pop() : null, parameters};
+});
+const converted = (name, overloads, args) => {
+    let best = null, bestArgs = args, lowest = Infinity;
+    for (let k = 0; k < overloads.length; ++k) {
+        const {parameters, rest} = overloads[k], count = parameters.length;
+        if (rest ? args.length < count : args.length !== count)
+            continue;
+        const given =
+            rest && args.length === count + 1 && ['array', 'Object[]'].includes(sortOf(args[count]))
+            ? [...args.slice(0, count), ...args[count]]
+            : args;
+        let cost = rest ? 100 : 0;
+        for (let i = 0; i < given.length; ++i)
+            cost += (parameters[i] || rest).cost(sortOf(given[i]));
+        if (cost < lowest) {
+            best = overloads[k];
+            bestArgs = given;
+            lowest = cost;
+        }
+    }
+    if (best === null)
+        unsupported(name, args);
+    for (let i = 0; i < bestArgs.length; ++i)
+        bestArgs[i] = (best.parameters[i] || best.rest).convert(bestArgs[i]);
+    return bestArgs;
+};
+
+// Function.length stops at the first default value, so the parameters are counted in the source.
+const mostArguments = (method) => {
+    let source = sourceOf.call(method);
+    if (source.startsWith('class')) {
+        const at = source.search(/\bconstructor\(/), parent = Object.getPrototypeOf(method);
+        if (at < 0)
+            return parent.prototype ? mostArguments(parent) : 0;
+        source = source.slice(at);
+    }
+    if (source.includes('[native code]'))
+        return Infinity;
+    if (/^\w+\s*=>/.test(source))
+        return 1;
+    const code = source.replace(/'(?:\\.|[^'])*'|"(?:\\.|[^"])*"/g, '0');
+    let count = 0;
+    for (let i = code.indexOf('(') + 1, depth = 1; depth > 0 && i < code.length; ++i) {
+        depth += '([{'.includes(code[i]) ? 1 : ')]}'.includes(code[i]) ? -1 : 0;
+        if (depth === 1 && code.startsWith('...', i))
+            return Infinity;
+        if (depth > 0 && (count === 0 ? /\S/.test(code[i]) : depth === 1 && code[i] === ','))
+            ++count;
+    }
+    return count;
+};
+
+// An empty array stands for no variable arguments, as in Files.exists(path, []).
+const isGiven = (value) =>
+    value !== undefined && !(sortOf(value) === 'array' && value.length === 0);
+// Returns a function that checks the arguments of `method` and returns those to call it with.
+// Without `signatures`, it only refuses arguments for which the method has no parameter.
+const argumentCheck = (name, method, signatures) => {
+    let overloads = null, most = null;
+    if (signatures !== undefined)
+        return (args) => converted(name, overloads ??= overloadsOf(signatures), args);
+    return (args) => {
+        if (args.length > method.length && args.slice(most ??= mostArguments(method)).some(isGiven))
+            unsupported(name, args);
+        return args;
+    };
+};
+// Expands a table whose keys are lists of method names, such as {'min max': 'int int'}.
+const signaturesOf = (table = {}) => {
+    const signatures = Object.create(null);
+    for (const names of Object.keys(table)) {
+        for (const name of names.split(' '))
+            signatures[name] = table[names];
+    }
+    return signatures;
+};
+// Adds the check to every method of `holder`, for types that are not registered in classes.js.
+const checked = (className, holder, table) => {
+    const signatures = signaturesOf(table);
+    for (const name of Object.getOwnPropertyNames(holder)) {
+        const method = Object.getOwnPropertyDescriptor(holder, name).value;
+        if (typeof method !== 'function' || name === 'constructor')
+            continue;
+        const check = argumentCheck(className + '.' + name, method, signatures[name]);
+        holder[name] = function(...args) { return method.apply(this, check(args)); };
+    }
+    return holder;
+};
+
+kit.calls = Object.freeze(
+    {unsupported, cannotConvert, int, long, char, isNumber, argumentCheck, signaturesOf, checked});
+})

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "tests/script/java_rows.h"
+#include "tests/support/test_main.h"
+
+namespace tst_java_calls {
+
+using namespace millrace;
+
+// Tests overloads and edge values of the built-in Java classes. The results were recorded with
+// Java 17 and Rhino 1.7.13; tests/interop/java_classes.py compares many more calls.
+class tst_JavaCalls : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void recorded_data()
+    {
+        addRows({
+            {"chomp with a separator",
+             "var U = org.apache.commons.lang3.StringUtils; return [U.chomp('a^b^', '^')].join();",
+             "a^b"},
+            {"name of a class", "return [new java.util.ArrayList().getClass().name].join();",
+             "java.util.ArrayList"},
+            {"StringUtils overloads",
+             "var U = org.apache.commons.lang3.StringUtils; return [U.abbreviate('abcdef', '~', "
+             "4), U.replace('aaa', 'a', 'b', 2), U.lastIndexOf('abab', 'a', 1), U.leftPad('1', 3, "
+             "48), U.joinWith('^', ['a', 'b']), U.isAnyEmpty(['a', ''])].join();",
+             "abc~,bba,0,001,a^b,true"},
+            {"StringUtils values",
+             "var U = org.apache.commons.lang3.StringUtils; return [U.replaceEach('ab', ['a', "
+             "'b'], ['b', 'c']), U.compare('a', 'd'), U.isBlank('\\u00a0'), U.wrap('', '|'), "
+             "U.splitByWholeSeparator('a^', '^').length, U.swapCase('\\u00df').length()].join();",
+             "bc,-3,false,,2,1"},
+            {"null and bad indexes",
+             "function S(s) { return new java.lang.String(s); } function T(f) { try { return f(); "
+             "} catch (e) { return e.javaException.getClass().getSimpleName(); } } return [T(() => "
+             "S('null').contains(null)), T(() => S('a').codePointAt(1)), T(() => new "
+             "java.lang.StringBuilder('abc').delete(2, 1)), S('ab').substring(0, 1.9)].join();",
+             "NullPointerException,StringIndexOutOfBoundsException,StringIndexOutOfBoundsException,"
+             "a"},
+            {"String",
+             "function S(s) { return new java.lang.String(s); } return [S('a\\n').lines().count(), "
+             "java.lang.String.valueOf(S('abc').toCharArray(), 1, 1), S('a').lastIndexOf('a', -1), "
+             "S('\\u00a0').isBlank()].join();",
+             "1,b,-1,false"},
+            {"numbers",
+             "function T(f) { try { return f(); } catch (e) { return "
+             "e.javaException.getClass().getSimpleName(); } } return [new "
+             "java.lang.Long(4294967297).intValue(), new java.lang.Double(NaN).intValue(), new "
+             "java.lang.Float(0.1).toString(), T(() => java.lang.Integer.decode('08')), T(() => "
+             "java.lang.Math.floorMod(1, 0)), java.lang.Math.addExact(2147483647, 1), "
+             "java.lang.String.format('%.2e', 1.005e-7)].join();",
+             "1,0,0.1,NumberFormatException,ArithmeticException,2147483648,1.01e-07"},
+            {"BigDecimal",
+             "function T(f) { try { return f(); } catch (e) { return "
+             "e.javaException.getClass().getSimpleName(); } } var D = java.math.BigDecimal; return "
+             "[new D('1E+3').movePointLeft(1).toString(), new "
+             "D('2.5').divideToIntegralValue(D.TEN).toString(), T(() => D.ONE.setScale(2, "
+             "9))].join();",
+             "100,0.0,IllegalArgumentException"},
+            {"LinkedList",
+             "var l = new java.util.LinkedList(java.util.Arrays.asList('b', 'a')); l.push('c'); "
+             "return [l.size(), l.pop(), l.pollLast()].join();",
+             "3,c,a"},
+            {"kinds of numbers",
+             "var l = new java.util.ArrayList(); l.add(new java.lang.Integer(1)); return "
+             "[l.contains(1), l.contains(new java.lang.Integer(1))].join();",
+             "false,true"},
+            {"maps",
+             "function T(f) { try { return f(); } catch (e) { return "
+             "e.javaException.getClass().getSimpleName(); } } var t = new "
+             "java.util.TreeMap(java.lang.String.CASE_INSENSITIVE_ORDER), h = new "
+             "java.util.Hashtable(); ['a', 'A', 'b', 'c'].forEach(k => { t.put(k, k); h.put(k, k); "
+             "}); return [t.toString(), h.toString(), T(() => h.put('a', null))].join();",
+             "{a=A, b=b, c=c},{b=b, A=A, a=a, c=c},NullPointerException"},
+            {"Base64",
+             "function S(s) { return new java.lang.String(s); } function T(f) { try { return f(); "
+             "} catch (e) { return e.javaException.getClass().getSimpleName(); } } return [T(() => "
+             "java.util.Base64.getDecoder().decode('YQ=')), "
+             "org.apache.commons.codec.binary.Base64.decodeBase64('YQ==YQ==').length, "
+             "org.apache.commons.codec.binary.Base64.encodeBase64Chunked(S('').getBytes()).length]."
+             "join();",
+             "IllegalArgumentException,1,0"},
+            {"other classes",
+             "return [new java.util.StringTokenizer('a^b', '^', true).countTokens(), new "
+             "java.util.concurrent.atomic.AtomicInteger(2147483647).incrementAndGet(), new "
+             "java.util.UUID(4, -2), org.apache.commons.io.FilenameUtils.normalize('../a') === "
+             "null].join();",
+             "3,-2147483648,00000000-0000-0004-ffff-fffffffffffe,true"},
+        });
+    }
+    void recorded() { runRow(); }
+
+    void unsupported_data()
+    {
+        addRows({
+            {"static method", "org.apache.commons.lang3.StringUtils.split('a b c', ' ', 2)",
+             "org.apache.commons.lang3.StringUtils.split(string, string, number)"},
+            {"method without signatures", "new java.util.TreeMap().subMap('a', true, 'b', true)",
+             "java.util.TreeMap.subMap(string, boolean, string, boolean)"},
+            {"parameter with a default", "java.util.stream.Collectors.joining('', '', '', '')",
+             "java.util.stream.Collectors.joining(string, string, string, string)"},
+            {"inherited constructor", "new java.util.LinkedHashMap(16, 0.75, true)",
+             "new java.util.LinkedHashMap(number, number, boolean)"},
+            {"too few arguments", "new java.lang.String('a').substring()",
+             "java.lang.String.substring()"},
+            {"boxed number", "new java.lang.Integer(1).intValue(2)",
+             "java.lang.Integer.intValue(number)"},
+            {"list", "new java.util.ArrayList().listIterator(0)",
+             "java.util.List.listIterator(number)"},
+            {"toString of a class", "org.apache.commons.lang3.ObjectUtils.toString('a')",
+             "org.apache.commons.lang3.ObjectUtils.toString(string)"},
+            {"locale", "java.lang.String.format(java.util.Locale.GERMANY, '%.1f', 1)",
+             "java.lang.String.format(java.util.Locale, string, number)"},
+            {"inexact Long", "java.lang.Long.valueOf('9007199254740993')",
+             "java.lang.Long.valueOf(string)"},
+        });
+    }
+    void unsupported()
+    {
+        QFETCH(QByteArray, script);
+        QFETCH(QString, expected);
+        ScriptFixture f;
+        QCOMPARE(f.returned("try { " + script + "; } catch (e) { return e.message; }"),
+                 expected + u" is not supported by the built-in Java classes"_s);
+    }
+};
+
+MILLRACE_TEST(tst_JavaCalls)
+
+} // namespace tst_java_calls
+
+#include "tst_java_calls.moc"
