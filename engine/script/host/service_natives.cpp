@@ -7,7 +7,6 @@
 #include "engine/script/host/message_object.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
-#include "engine/script/sharing/run_control.h"
 
 #include <algorithm>
 #include <array>
