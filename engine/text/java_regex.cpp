@@ -4,6 +4,8 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 
+#include <unicode/uniset.h>
+
 #include <algorithm>
 
 namespace millrace {
@@ -89,10 +91,32 @@ private:
             return {};
         const qsizetype end = m_rest.indexOf(u'}');
         const QStringView name = end < 0 ? QStringView() : m_rest.sliced(3, end - 3);
+        if (name.startsWith(u"In"))
+            return blockProperty(name.sliced(2), end);
         if (std::find(std::begin(names), std::end(names), name) == std::end(names))
             return {};
         const bool isNegated = take(end + 1).at(1) == u'P';
         return (isNegated ? u"[:^%1:]"_s : u"[:%1:]"_s).arg(name.toString().toLower());
+    }
+
+    // Translates a Unicode block such as \p{InGreek}, which PCRE2 does not know, to ranges.
+    QString blockProperty(QStringView name, qsizetype end)
+    {
+        icu::UnicodeSet set;
+        UErrorCode status = U_ZERO_ERROR;
+        set.applyPropertyAlias(u"Block", icu::UnicodeString(name.utf16(), int(name.size())),
+                               status);
+        if (U_FAILURE(status))
+            return {};
+        if (take(end + 1).at(1) == u'P')
+            set.complement();
+        set.remove(0xd800, 0xdfff); // PCRE2 rejects surrogates.
+        QString ranges;
+        for (int i = 0; i < set.getRangeCount(); ++i) {
+            ranges += uR"(\x{%1}-\x{%2})"_s.arg(set.getRangeStart(i), 0, 16)
+                          .arg(set.getRangeEnd(i), 0, 16);
+        }
+        return ranges;
     }
 
     // Translates one character, escape sequence or quoted section.
