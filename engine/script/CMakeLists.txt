@@ -124,8 +124,11 @@ set(java_parts
     javaConcurrent=java/concurrent.js
     javaRegex=java/regex.js
     javaStream=java/stream.js
+    javaOverloads=java/overloads.js
     javaText=java/text.js
+    javaNumberFormat=java/number_format.js
     javaTime=java/time.js
+    javaTimeAmounts=java/time_amounts.js
     javaTimeFormat=java/time_format.js
     javaJoda=java/joda.js
     javaIo=java/io.js

@@ -10,7 +10,9 @@ millrace_add_module(millrace_text
         byte_order_mark.cpp
         charset.cpp
         deflate.cpp
+        java_calendar.cpp
         java_date_format.cpp
+        java_locale.cpp
         java_regex.cpp
         java_time_zone.cpp
         json_text.cpp

@@ -2,118 +2,20 @@
 #include "engine/text/java_date_format.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/calendar_days.h"
 #include "engine/text/java_time_zone.h"
 
-#include <QCalendar>
 #include <QDateTime>
-#include <QHash>
-#include <QLocale>
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <climits>
 
 namespace millrace {
 
 namespace {
 
-// Java's calendar changes from Julian to Gregorian on this day.
-const QDate firstGregorianDay(1582, 10, 15);
-
-struct Moment
-{
-    QDateTime dateTime;
-    QCalendar calendar;
-    int era; // 0 = BC, 1 = AD
-    int yearOfEra;
-    int month;
-    int day;
-
-    explicit Moment(const QDateTime &at)
-        : dateTime(at), calendar(at.date() < firstGregorianDay ? QCalendar::System::Julian
-                                                               : QCalendar::System::Gregorian)
-    {
-        const QCalendar::YearMonthDay parts = calendar.partsFromDate(at.date());
-        era = parts.year > 0 ? 1 : 0;
-        yearOfEra = std::abs(parts.year);
-        month = parts.month;
-        day = parts.day;
-    }
-
-    QDate date() const { return dateTime.date(); }
-    QTime time() const { return dateTime.time(); }
-    int dayOfYear() const { return date().dayOfYear(calendar); }
-    // 0 = Sunday: weeks start there, and a week belongs to the year that holds its Saturday.
-    int weekday() const { return date().dayOfWeek() % 7; }
-    QDate endOfWeek() const { return date().addDays(6 - weekday()); }
-    int weekYear() const { return endOfWeek().year(calendar); }
-    int weekOfYear() const { return (endOfWeek().dayOfYear(calendar) - 1) / 7 + 1; }
-    int weekOfMonth() const { return (day + 6 - weekday() - 1) / 7 + 1; }
-};
-
-QString padded(qint64 number, int width)
-{
-    return QString::number(number).rightJustified(width, QLatin1Char('0'));
-}
-
-QString yearText(int year, int count)
-{
-    return count == 2 ? padded(year % 100, 2) : padded(year, count);
-}
-
-QString offsetText(int seconds, bool colon)
-{
-    const int minutes = std::abs(seconds) / 60;
-    return QLatin1Char(seconds < 0 ? '-' : '+') + padded(minutes / 60, 2)
-        + QLatin1String(colon ? ":" : "") + padded(minutes % 60, 2);
-}
-
-Result<QString> isoOffset(const QDateTime &at, int count)
-{
-    if (count > 3)
-        return Error{ErrorCode::Invalid,
-                     u"A date format may have one to three X, not %1"_s.arg(count)};
-    const int seconds = at.offsetFromUtc();
-    if (seconds == 0)
-        return u"Z"_s;
-    const QString text = offsetText(seconds, count == 3);
-    return count == 1 ? text.left(3) : text;
-}
-
-Result<QString> field(const Moment &at, char letter, int count)
-{
-    const int hour = at.time().hour();
-    const QLocale english = QLocale::c();
-    const auto format = count >= 4 ? QLocale::LongFormat : QLocale::ShortFormat;
-    switch (letter) {
-    case 'G': return at.era == 1 ? u"AD"_s : u"BC"_s;
-    case 'y': return yearText(at.yearOfEra, count);
-    case 'Y': return yearText(at.weekYear(), count);
-    case 'M':
-    case 'L': return count >= 3 ? english.monthName(at.month, format) : padded(at.month, count);
-    case 'w': return padded(at.weekOfYear(), count);
-    case 'W': return padded(at.weekOfMonth(), count);
-    case 'D': return padded(at.dayOfYear(), count);
-    case 'd': return padded(at.day, count);
-    case 'F': return padded((at.day - 1) / 7 + 1, count);
-    case 'E': return english.dayName(at.date().dayOfWeek(), format);
-    case 'u': return padded(at.date().dayOfWeek(), count);
-    case 'a': return hour < 12 ? u"AM"_s : u"PM"_s;
-    case 'H': return padded(hour, count);
-    case 'k': return padded(hour == 0 ? 24 : hour, count);
-    case 'K': return padded(hour % 12, count);
-    case 'h': return padded(hour % 12 == 0 ? 12 : hour % 12, count);
-    case 'm': return padded(at.time().minute(), count);
-    case 's': return padded(at.time().second(), count);
-    case 'S': return padded(at.time().msec(), count);
-    case 'z': return javaZoneName(at.dateTime, count);
-    case 'Z': return offsetText(at.dateTime.offsetFromUtc(), false);
-    case 'X': return isoOffset(at.dateTime, count);
-    default:
-        return Error{ErrorCode::Invalid,
-                     u"Illegal pattern character '%1'"_s.arg(QLatin1Char(letter))};
-    }
-}
-
+using DateField = CalendarFields::Field;
 using DateTokens = std::vector<DatePatternToken>;
 
 // Returns the pattern letter of a field, or 0 for literal text.
@@ -122,19 +24,126 @@ char letterOf(const DatePatternToken &token)
     return token.kind == DatePatternToken::Kind::Field ? token.text[0].toLatin1() : '\0';
 }
 
-Result<QString> formatMoment(const QString &pattern, const Moment &at)
+// Returns the calendar field that a pattern letter stands for, or Count.
+DateField fieldOf(char letter)
 {
-    const Result<DateTokens> tokens = tokenizeDatePattern(pattern);
+    constexpr QByteArrayView inFieldOrder("GyMwWdDEFaKHmsSZ");
+    constexpr QByteArrayView variants("YLuhkzX");
+    constexpr QByteArrayView originals("yMEKHZZ");
+    const qsizetype variant = variants.indexOf(letter);
+    const qsizetype index = inFieldOrder.indexOf(variant < 0 ? letter : originals[variant]);
+    return index < 0 ? CalendarFields::Count : DateField(index);
+}
+
+Result<DateTokens> checkedTokens(const QString &pattern)
+{
+    Result<DateTokens> tokens = tokenizeDatePattern(pattern);
     if (!tokens)
-        return tokens.error();
-    QString result;
+        return tokens;
     for (const DatePatternToken &token : *tokens) {
         const char letter = letterOf(token);
-        const Result<QString> text = letter ? field(at, letter, int(token.text.size()))
-                                            : token.text;
-        if (!text)
-            return text.error();
-        result += *text;
+        if (letter && fieldOf(letter) == CalendarFields::Count) {
+            return Error{ErrorCode::Invalid,
+                         u"Illegal pattern character '%1'"_s.arg(QLatin1Char(letter))};
+        }
+        if (letter == 'X' && token.text.size() > 3) {
+            return Error{ErrorCode::Invalid,
+                         u"A date format may have one to three X, not %1"_s.arg(token.text.size())};
+        }
+    }
+    return tokens;
+}
+
+// A month that is the only field of a pattern has its standalone name.
+char contextLetter(const DatePatternToken &token, const DateTokens &tokens)
+{
+    const bool isAlone = letterOf(token) == 'M'
+        && std::count_if(tokens.begin(), tokens.end(), letterOf) == 1;
+    return isAlone ? 'L' : letterOf(token);
+}
+
+// Returns the names for a field, or null if it is a number or a zone.
+const QStringList *namesOf(const JavaLocale &locale, char letter, qsizetype count)
+{
+    const bool isLong = count >= 4;
+    if (count < 3 && fieldOf(letter) == CalendarFields::Month)
+        return nullptr;
+    switch (letter) {
+    case 'G': return &locale.eras;
+    case 'a': return &locale.amPm;
+    case 'E': return isLong ? &locale.weekdays : &locale.shortWeekdays;
+    case 'M': return isLong ? &locale.months : &locale.shortMonths;
+    case 'L': return isLong ? &locale.standaloneMonths : &locale.shortStandaloneMonths;
+    default: return nullptr;
+    }
+}
+
+QString padded(qint64 number, int width)
+{
+    const QString digits = QString::number(std::abs(number)).rightJustified(width, u'0');
+    return number < 0 ? u'-' + digits : digits;
+}
+
+QString offsetText(int millis, char letter, int count)
+{
+    if (letter == 'X' && millis == 0)
+        return u"Z"_s;
+    const int minutes = std::abs(millis) / 60'000;
+    const QString hours = QLatin1Char(millis <= -60'000 ? '-' : '+') + padded(minutes / 60, 2);
+    if (letter == 'X' && count == 1)
+        return hours;
+    return hours + QLatin1String(letter == 'X' && count == 3 ? ":" : "") + padded(minutes % 60, 2);
+}
+
+int weekYear(const CalendarFields &fields)
+{
+    const auto &values = fields.values;
+    const int yearOfEra = values[CalendarFields::Year];
+    const int year = values[CalendarFields::Era] == 1 ? yearOfEra : 1 - yearOfEra;
+    const int week = values[CalendarFields::WeekOfYear];
+    if (values[CalendarFields::Month] == 0 && week >= 52)
+        return year - 1;
+    return values[CalendarFields::Month] == 11 && week == 1 ? year + 1 : year;
+}
+
+QString numberText(const CalendarFields &fields, char letter, int count)
+{
+    const int value = letter == 'Y' ? weekYear(fields) : fields.values[fieldOf(letter)];
+    switch (letter) {
+    case 'y':
+    case 'Y': return padded(count == 2 ? value % 100 : value, count);
+    case 'M':
+    case 'L': return padded(value + 1, count);
+    case 'u': return padded(value == 1 ? 7 : value - 1, count);
+    case 'k': return padded(value == 0 ? 24 : value, count);
+    case 'h': return padded(value == 0 ? 12 : value, count);
+    default: return padded(value, count);
+    }
+}
+
+// `offset` is in milliseconds. `zoneName` is called with the number of letters.
+template<typename ZoneName>
+Result<QString> formatFields(const QString &pattern, Timestamp time, int offset, WeekRules week,
+                             const JavaLocale &locale, ZoneName zoneName)
+{
+    const Result<DateTokens> tokens = checkedTokens(pattern);
+    if (!tokens)
+        return tokens.error();
+    const CalendarFields fields = days::fieldsOf(time + offset, week);
+    QString result;
+    for (const DatePatternToken &token : *tokens) {
+        const char letter = contextLetter(token, *tokens);
+        const int count = int(token.text.size());
+        if (!letter)
+            result += token.text;
+        else if (const QStringList *names = namesOf(locale, letter, count))
+            result += names->at(fields.values[fieldOf(letter)] - (letter == 'E' ? 1 : 0));
+        else if (letter == 'z')
+            result += zoneName(count);
+        else if (letter == 'Z' || letter == 'X')
+            result += offsetText(offset, letter, count);
+        else
+            result += numberText(fields, letter, count);
     }
     return result;
 }
@@ -143,213 +152,270 @@ Result<QString> formatMoment(const QString &pattern, const Moment &at)
 class DateParser
 {
 public:
-    DateParser(const QString &text, const QTimeZone &zone) : m_text(text), m_zone(zone) {}
+    DateParser(const QString &text, const CalendarSettings &settings, const JavaLocale &locale)
+        : m_text(text), m_settings(settings), m_locale(locale)
+    {}
 
-    std::optional<ParsedDate> parse(const DateTokens &tokens, DateParsing parsing)
+    Result<ScannedDate> parse(const DateTokens &tokens)
     {
         for (size_t i = 0; i < tokens.size(); ++i) {
+            const qsizetype count = tokens[i].text.size();
             // Only the pattern's width can separate adjacent numbers.
             const bool isAdjacent = i + 1 < tokens.size() && isNumeric(tokens[i + 1]);
-            if (!read(tokens[i], isAdjacent ? tokens[i].text.size() : m_text.size()))
-                return std::nullopt;
+            const char letter = contextLetter(tokens[i], tokens);
+            if (letter ? !read(letter, count, isAdjacent ? m_position + count : m_text.size())
+                       : !readLiteral(tokens[i].text)) {
+                return ScannedDate{std::nullopt, m_position, m_zoneId};
+            }
         }
-        const std::optional<qint64> local = localMillis();
-        if (!local || (parsing == DateParsing::Strict && !fieldsAreInRange(*local)))
-            return std::nullopt;
-        return ParsedDate{has('Z') ? *local - value('Z') * 60'000
-                                   : instantOfLocalTime(*local, m_zone),
-                          m_position};
+        Result<Timestamp> time = resolve();
+        // In the first year of the window, the day decides the century.
+        if (time && m_isCenturyOpen && *time < windowStart().toMSecsSinceEpoch()) {
+            m_fields.values[CalendarFields::Year] += 100;
+            if (m_weekYear)
+                *m_weekYear += 100;
+            time = resolve();
+        }
+        if (!time && time.error().code != ErrorCode::Invalid)
+            return time.error();
+        return ScannedDate{time ? std::optional(*time) : std::nullopt, m_position, m_zoneId};
     }
 
 private:
-    static bool isNumeric(const DatePatternToken &token)
+    // A two-digit year lies within the hundred years from this time.
+    static QDateTime windowStart() { return QDateTime::currentDateTimeUtc().addYears(-80); }
+
+    bool isNumeric(const DatePatternToken &token) const
     {
         const char letter = letterOf(token);
-        if (letter == 'M' || letter == 'L')
-            return token.text.size() <= 2;
-        return QByteArrayView("yYudDHhKkmsSwWF").contains(letter);
+        return letter && fieldOf(letter) != CalendarFields::ZoneOffset
+            && !namesOf(m_locale, letter, token.text.size());
+    }
+    bool isStrict() const { return m_settings.parsing == DateParsing::Strict; }
+    bool startsWith(const QString &name) const
+    {
+        return QStringView(m_text).sliced(m_position).startsWith(name, Qt::CaseInsensitive);
     }
 
-    bool has(char letter) const { return m_fields.contains(letter); }
-    qint64 value(char letter, qint64 defaultValue = 0) const
+    QRegularExpressionMatch take(const QRegularExpression &expression, qsizetype end)
     {
-        return m_fields.value(letter, defaultValue);
-    }
-    QChar peek() const { return m_position < m_text.size() ? m_text[m_position] : QChar(); }
-
-    bool skip(QStringView expected, Qt::CaseSensitivity sensitivity = Qt::CaseSensitive)
-    {
-        if (!QStringView(m_text).sliced(m_position).startsWith(expected, sensitivity))
-            return false;
-        m_position += expected.size();
-        return true;
-    }
-
-    QRegularExpressionMatch take(const QRegularExpression &expression)
-    {
-        const auto match = expression.match(m_text, m_position, QRegularExpression::NormalMatch,
+        const auto match = expression.match(m_text.left(end), m_position,
+                                            QRegularExpression::NormalMatch,
                                             QRegularExpression::AnchorAtOffsetMatchOption);
         m_position += match.capturedLength();
         return match;
     }
 
-    bool read(const DatePatternToken &token, qsizetype maxDigits)
+    bool readLiteral(const QString &literal)
     {
-        const char letter = letterOf(token) == 'L' ? 'M' : letterOf(token);
-        if (isNumeric(token))
-            return readNumber(letter, token.text.size(), maxDigits);
-        switch (letter) {
-        case '\0': return skip(token.text);
-        case 'M': return readName('M', 12, &QLocale::monthName);
-        case 'E': return readName('E', 7, &QLocale::dayName);
-        case 'a': return readChoice('a', u"AM", u"PM");
-        case 'G': return readChoice('G', u"BC", u"AD");
-        case 'X': return readIsoOffset();
-        default: return readZone();
-        }
-    }
-
-    bool readNumber(char letter, qsizetype letters, qsizetype maxDigits)
-    {
-        constexpr qint64 maxValue = 10'000'000'000; // Keeps localMillis() from overflowing.
-        while (peek() == u' ')
-            ++m_position;
-        const bool isNegative = skip(u"-");
-        const bool hasSign = isNegative || skip(u"+");
-        qint64 number = 0;
-        qsizetype digits = 0;
-        for (; digits < maxDigits && peek().isDigit(); ++digits, ++m_position) {
-            number = number * 10 + peek().digitValue();
-            if (number > maxValue)
+        for (const QChar c : literal) {
+            if (m_position >= m_text.size() || m_text[m_position] != c)
                 return false;
+            ++m_position;
         }
-        if ((letter == 'y' || letter == 'Y') && letters <= 2 && digits == 2 && !hasSign) {
-            // A two-digit year is at most 20 years in the future.
-            const int latest = QDate::currentDate().year() + 20;
-            number = latest - (latest - number) % 100;
-        }
-        m_fields[letter] = isNegative ? -number : number;
-        return digits > 0;
+        return true;
     }
 
-    bool readName(char letter, int count,
-                  QString (QLocale::*nameOf)(int, QLocale::FormatType) const)
+    bool read(char letter, qsizetype count, qsizetype end)
     {
-        for (int number = 1; number <= count; ++number) {
-            for (const auto format : {QLocale::LongFormat, QLocale::ShortFormat}) {
-                if (skip((QLocale::c().*nameOf)(number, format), Qt::CaseInsensitive)) {
-                    m_fields[letter] = number;
-                    return true;
-                }
-            }
+        const qsizetype start = m_position;
+        while (m_position < m_text.size()
+               && (m_text[m_position] == u' ' || m_text[m_position] == u'\t')) {
+            ++m_position;
         }
+        if (m_position == m_text.size()) {
+            m_position = start;
+            return false;
+        }
+        if (letter == 'X')
+            return readIsoOffset(count);
+        if (letter == 'z' || letter == 'Z')
+            return readZone();
+        if (!namesOf(m_locale, letter, count))
+            return end <= m_text.size() && readNumber(letter, count, end);
+        // Java does not skip the blanks before a name.
+        const qsizetype afterBlanks = std::exchange(m_position, start);
+        if (readName(letter))
+            return true;
+        m_position = afterBlanks;
         return false;
     }
 
-    bool readChoice(char letter, QStringView zero, QStringView one)
+    // Reads what NumberFormat accepts, which includes a minus sign and an exponent.
+    bool readNumber(char letter, qsizetype count, qsizetype end)
     {
-        const bool isOne = skip(one, Qt::CaseInsensitive);
-        m_fields[letter] = isOne ? 1 : 0;
-        return isOne || skip(zero, Qt::CaseInsensitive);
+        static const QRegularExpression number(uR"((-?)(\p{Nd}+)(?:E(-?[0-9]+))?)"_s);
+        const QRegularExpressionMatch match = take(number, end);
+        if (!match.hasMatch())
+            return false;
+        QString digits = match.captured(1);
+        for (const char32_t c : match.captured(2).toUcs4())
+            digits += QString::number(QChar::digitValue(c));
+        const double real = (digits + u'e' + QString::number(match.captured(3).toInt())).toDouble();
+        bool isLong = false;
+        const qint64 whole = digits.toLongLong(&isLong);
+        int value = isLong && match.capturedLength(3) == 0
+            ? int(whole)
+            : int(std::clamp<double>(real, INT_MIN, INT_MAX));
+
+        const int clockLimit = letter == 'k' ? 24 : letter == 'h' ? 12 : letter == 'u' ? 7 : 0;
+        if (clockLimit && isStrict() && (value < 1 || value > clockLimit))
+            return false;
+        if (letter == 'u')
+            value = value >= 1 && value <= 7 ? value % 7 + 1 : value;
+        else if (clockLimit && value == clockLimit)
+            value = 0;
+        else if (fieldOf(letter) == CalendarFields::Month)
+            value = int(qint64(value) - 1);
+        else if (fieldOf(letter) == CalendarFields::Year && count <= 2
+                 && match.capturedLength() == 2 && match.capturedLength(2) == 2) {
+            const int first = windowStart().date().year();
+            value = first + int(days::floorMod(value - first, 100));
+            m_isCenturyOpen = value == first;
+        }
+        if (letter == 'Y') {
+            m_weekYear = value;
+            m_fields.stamps[CalendarFields::Year] = CalendarFields::Unset;
+        } else {
+            m_fields.assign(fieldOf(letter), value);
+        }
+        return true;
+    }
+
+    bool readName(char letter)
+    {
+        qsizetype length = 0;
+        for (const int count : {4, 3}) {
+            const QStringList &names = *namesOf(m_locale, letter, count);
+            for (int i = 0; i < names.size(); ++i) {
+                if (names[i].size() > length && startsWith(names[i])) {
+                    length = names[i].size();
+                    m_fields.assign(fieldOf(letter), letter == 'E' ? i + 1 : i);
+                }
+            }
+        }
+        m_position += length;
+        return length > 0;
     }
 
     // `expression` captures the sign, hours and minutes.
     bool readOffset(const QRegularExpression &expression)
     {
-        const QRegularExpressionMatch match = take(expression);
-        if (!match.hasMatch())
-            return false;
-        const int minutes = match.captured(2).toInt() * 60 + match.captured(3).toInt();
-        m_fields['Z'] = match.captured(1) == "-"_L1 ? -minutes : minutes;
-        return true;
+        const QRegularExpressionMatch match = take(expression, m_text.size());
+        const int hours = match.captured(2).toInt();
+        const int minutes = match.captured(3).toInt();
+        const int sign = match.captured(1) == "-"_L1 ? -1 : 1;
+        m_fields.assign(CalendarFields::ZoneOffset, sign * (hours * 60 + minutes) * 60'000);
+        m_fields.assign(CalendarFields::DstOffset, 0);
+        return match.hasMatch() && hours <= 23 && minutes <= 59;
     }
 
-    bool readIsoOffset()
+    bool readIsoOffset(qsizetype count)
     {
-        static const QRegularExpression offset(uR"(Z|([+-])(\d\d)(?::?(\d\d))?)"_s);
-        return readOffset(offset);
+        static const QRegularExpression offsets[] = {
+            QRegularExpression(uR"(Z|([+-])(\d\d))"_s),
+            QRegularExpression(uR"(Z|([+-])(\d\d)(\d\d))"_s),
+            QRegularExpression(uR"(Z|([+-])(\d\d):(\d\d))"_s)};
+        return readOffset(offsets[count - 1]);
     }
 
     bool readZone()
     {
-        static const QRegularExpression offset(uR"(([+-])(\d\d):?(\d\d))"_s);
-        static const QRegularExpression gmtOffset(uR"((?:GMT|UTC?)([+-])(\d\d?)(?::?(\d\d))?)"_s);
-        static const QRegularExpression name(u"[A-Za-z]+(/[A-Za-z_]+)+|[A-Z]{1,4}(?![A-Za-z/])"_s);
-        static constexpr std::pair<const char *, int> abbreviations[] = {
-            {"EST", -300},  {"EDT", -240},  {"CST", -360}, {"CDT", -300},
-            {"MST", -420},  {"MDT", -360},  {"PST", -480}, {"PDT", -420},
-            {"AKST", -540}, {"AKDT", -480}, {"HST", -600}, {"CET", 60},
-            {"CEST", 120},  {"BST", 60},    {"IST", 330},  {"JST", 540},
-        };
-        if (readOffset(offset) || readOffset(gmtOffset))
+        static const QRegularExpression offset(uR"(([+-])(\d\d)(\d\d))"_s);
+        static const QRegularExpression gmt(uR"((?i)GMT(?:([+-])(\d\d?):(\d\d)|(?![+-])))"_s);
+        if (startsWith(u"+"_s) || startsWith(u"-"_s))
+            return readOffset(offset);
+        if (startsWith(u"GMT"_s))
+            return readOffset(gmt);
+        if (readNameOf(m_settings.zone) || readNameOf(QTimeZone::systemTimeZone()))
             return true;
-        const QByteArray id = take(name).captured().toLatin1();
-        for (const auto &[abbreviation, minutes] : abbreviations) {
-            if (id == abbreviation) {
-                m_fields['Z'] = minutes;
+        // Java goes on to search all zones. These are the ones it finds for the common names.
+        for (const char *id :
+             {"America/Los_Angeles", "America/Denver", "America/Chicago", "America/New_York",
+              "Pacific/Honolulu", "America/Anchorage", "America/Halifax", "America/St_Johns",
+              "Europe/Paris", "Asia/Jerusalem", "Asia/Tokyo", "Europe/Bucharest", "UTC",
+              "Europe/London", "Australia/Sydney"}) {
+            if (readNameOf(javaTimeZone(id)))
+                return true;
+        }
+        return false;
+    }
+
+    bool readNameOf(const QTimeZone &zone)
+    {
+        for (const auto type : {QTimeZone::StandardTime, QTimeZone::DaylightTime}) {
+            for (const int letters : {4, 1}) {
+                const QString name = javaZoneName(zone, type, letters);
+                if (!startsWith(name))
+                    continue;
+                m_position += name.size();
+                m_fields.stamps[CalendarFields::ZoneOffset] = CalendarFields::Unset;
+                m_fields.assign(CalendarFields::DstOffset,
+                                type == QTimeZone::DaylightTime ? daylightSavings(zone) : 0);
+                if (&zone != &m_settings.zone) {
+                    m_settings.zone = zone;
+                    m_zoneId = zone.id();
+                }
                 return true;
             }
         }
-        m_zone = javaTimeZone(id);
-        return !id.isEmpty() && m_zone.isValid();
+        return false;
     }
 
-    QDate date(QCalendar::System system) const
+    Result<Timestamp> resolve() const
     {
-        constexpr qint64 maxYear = 275'000;
-        const bool byWeek = has('Y') && !has('y');
-        const bool byDayOfYear = has('D') && !has('d');
-        const qint64 yearOfEra = value(byWeek ? 'Y' : 'y', 1970);
-        const qint64 months = (value('G', 1) == 1 ? yearOfEra : 1 - yearOfEra) * 12
-            + (byWeek || byDayOfYear ? 0 : value('M', 1) - 1);
-        const qint64 month = (months % 12 + 12) % 12;
-        const qint64 year = (months - month) / 12;
-        if (std::abs(year) > maxYear)
-            return {};
-        // QDate has no year 0.
-        const QDate first(int(year > 0 ? year : year - 1), int(month + 1), 1, QCalendar(system));
-        if (byWeek)
-            return first.addDays(7 * (value('w', 1) - 1) + value('E') % 7 - first.dayOfWeek() % 7);
-        return first.addDays(value(byDayOfYear ? 'D' : 'd', 1) - 1);
-    }
+        CalendarFields fields = m_fields;
+        if (!m_weekYear || fields.stamps[CalendarFields::Year] != CalendarFields::Unset)
+            return resolveCalendarFields(fields, m_settings);
 
-    qint64 hourOfDay() const
-    {
-        if (has('H'))
-            return value('H');
-        if (has('k'))
-            return value('k') == 24 ? 0 : value('k');
-        return value('K', value('h') == 12 ? 0 : value('h')) + 12 * value('a');
-    }
-
-    // Returns the local time, encoded as if it were UTC.
-    std::optional<qint64> localMillis() const
-    {
-        constexpr qint64 maxMillis = 8'640'000'000'000'000; // The range of a JavaScript Date.
-        QDate day = date(QCalendar::System::Gregorian);
-        if (day < firstGregorianDay)
-            day = date(QCalendar::System::Julian);
-        const qint64 hours = QDate(1970, 1, 1).daysTo(day) * 24 + hourOfDay();
-        const qint64 millis = ((hours * 60 + value('m')) * 60 + value('s')) * 1000 + value('S');
-        return day.isValid() && std::abs(millis) <= maxMillis ? std::optional(millis)
-                                                              : std::nullopt;
-    }
-
-    // A field that carried over has a different value when it is formatted again.
-    bool fieldsAreInRange(qint64 localMillis) const
-    {
-        const Moment at(QDateTime::fromMSecsSinceEpoch(localMillis, Qt::UTC));
-        const QByteArrayView letters("yMdDHkKhmsS");
-        return std::all_of(letters.begin(), letters.end(), [&](char letter) {
-            return !has(letter) || field(at, letter, 1)->toLongLong() == value(letter);
-        });
+        // A week year overrides the month and day. The date is found first, without a zone.
+        CalendarFields date;
+        date.assign(CalendarFields::Year, *m_weekYear);
+        date.assign(CalendarFields::WeekOfYear, 1);
+        for (const DateField field : {CalendarFields::WeekOfYear, CalendarFields::DayOfWeek}) {
+            if (fields.stamps[field] != CalendarFields::Unset)
+                date.assign(field, fields.values[field]);
+        }
+        if (const qint64 weekday = date.values[CalendarFields::DayOfWeek];
+            date.stamps[CalendarFields::DayOfWeek] && (weekday < 1 || weekday > 7)) {
+            // A day number beyond Monday to Sunday carries over into the week.
+            date.values[CalendarFields::WeekOfYear] = int(date.values[CalendarFields::WeekOfYear]
+                                                          + days::floorDiv(weekday - 1, 7));
+            date.values[CalendarFields::DayOfWeek] = int(days::floorMod(weekday, 7) + 1);
+        }
+        const Result<Timestamp> day = resolveCalendarFields(date,
+                                                            {QTimeZone::utc(), m_settings.week});
+        if (!day)
+            return day;
+        const CalendarFields found = days::fieldsOf(*day, m_settings.week);
+        if (isStrict() && weekYear(found) != *m_weekYear)
+            return Error{ErrorCode::Invalid, u"The year has no such week"_s};
+        std::fill_n(fields.stamps.begin(), int(CalendarFields::AmPm), int(CalendarFields::Unset));
+        for (const DateField field : {CalendarFields::Era, CalendarFields::Year,
+                                      CalendarFields::Month, CalendarFields::DayOfMonth}) {
+            fields.assign(field, found.values[field]);
+        }
+        return resolveCalendarFields(fields, m_settings);
     }
 
     const QString &m_text;
-    QTimeZone m_zone;
+    CalendarSettings m_settings;
+    const JavaLocale &m_locale;
     qsizetype m_position = 0;
-    QHash<char, qint64> m_fields; // By pattern letter. 'Z' is the offset in minutes.
+    CalendarFields m_fields;
+    std::optional<int> m_weekYear;
+    bool m_isCenturyOpen = false;
+    QByteArray m_zoneId;
 };
+
+// Calls `use` with the data of the US locale.
+template<typename Use>
+auto withUsLocale(Use use) -> decltype(use(JavaLocale()))
+{
+    if (const JavaLocale *locale = findJavaLocale("en_US"))
+        return use(*locale);
+    return Error{ErrorCode::Io, u"ICU has no data for the locale en_US"_s};
+}
 
 } // namespace
 
@@ -386,24 +452,56 @@ Result<std::vector<DatePatternToken>> tokenizeDatePattern(const QString &pattern
 
 Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone zone)
 {
-    const Qt::TimeSpec spec = zone == DateZone::Utc ? Qt::UTC : Qt::LocalTime;
-    return formatMoment(pattern, Moment(QDateTime::fromMSecsSinceEpoch(time, spec)));
+    if (zone == DateZone::Utc)
+        return formatJavaDate(pattern, time, QTimeZone::utc());
+    if (time < 0)
+        return formatJavaDate(pattern, time, QTimeZone::systemTimeZone());
+    // Every acknowledgment comes here, and Qt's local time is much faster than its system zone.
+    const int offset = QDateTime::fromMSecsSinceEpoch(time).offsetFromUtc() * 1000;
+    return withUsLocale([&](const JavaLocale &locale) {
+        return formatFields(pattern, time, offset, locale.week, locale, [time](int letters) {
+            return javaZoneName(QDateTime::fromMSecsSinceEpoch(time, QTimeZone::systemTimeZone()),
+                                letters);
+        });
+    });
 }
 
 Result<QString> formatJavaDate(const QString &pattern, Timestamp time, const QTimeZone &zone)
 {
-    return formatMoment(pattern, Moment(QDateTime::fromMSecsSinceEpoch(time, zone)));
+    return withUsLocale([&](const JavaLocale &locale) {
+        return formatJavaDate(pattern, time, {zone, locale.week}, locale);
+    });
+}
+
+Result<QString> formatJavaDate(const QString &pattern, Timestamp time,
+                               const CalendarSettings &settings, const JavaLocale &locale)
+{
+    const int offset = days::utcOffset(time, settings.zone);
+    return formatFields(pattern, time, offset, settings.week, locale, [&](int letters) {
+        return javaZoneName(QDateTime::fromMSecsSinceEpoch(time, settings.zone), letters);
+    });
+}
+
+Result<ScannedDate> scanJavaDate(const QString &pattern, const QString &text,
+                                 const CalendarSettings &settings, const JavaLocale &locale)
+{
+    const Result<DateTokens> tokens = checkedTokens(pattern);
+    if (!tokens)
+        return tokens.error();
+    return DateParser(text, settings, locale).parse(*tokens);
 }
 
 Result<ParsedDate> parseJavaDate(const QString &pattern, const QString &text, const QTimeZone &zone,
                                  DateParsing parsing)
 {
-    // Formatting validates the pattern, so both directions accept the same letters.
-    if (const Result<QString> sample = formatJavaDate(pattern, 0, DateZone::Utc); !sample)
-        return sample.error();
-    if (const auto date = DateParser(text, zone).parse(*tokenizeDatePattern(pattern), parsing))
-        return *date;
-    return Error{ErrorCode::NotFound, u"Unparseable date: \"%1\""_s.arg(text)};
+    const Result<ScannedDate> date = withUsLocale([&](const JavaLocale &locale) {
+        return scanJavaDate(pattern, text, {zone, locale.week, parsing}, locale);
+    });
+    if (!date)
+        return date.error();
+    if (!date->time)
+        return Error{ErrorCode::NotFound, u"Unparseable date: \"%1\""_s.arg(text)};
+    return ParsedDate{*date->time, date->position};
 }
 
 } // namespace millrace

@@ -2,22 +2,111 @@
 #include "engine/text/java_time_zone.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/calendar_days.h"
 
 #include <QDateTime>
-#include <QLocale>
+#include <QRegularExpression>
+
+#include <unicode/locid.h>
+#include <unicode/timezone.h>
+#include <unicode/tznames.h>
+
+#include <memory>
 
 namespace millrace {
 
+namespace {
+
+QString fromIcu(const icu::UnicodeString &text)
+{
+    return text.isBogus() ? QString() : QString::fromUtf16(text.getBuffer(), text.length());
+}
+
+// Returns ICU's ID for a zone, which is empty if it does not know the zone.
+icu::UnicodeString canonicalZoneId(const QByteArray &id)
+{
+    icu::UnicodeString canonical;
+    UBool isSystemId = false;
+    UErrorCode status = U_ZERO_ERROR;
+    icu::TimeZone::getCanonicalID(icu::UnicodeString::fromUTF8(id.toStdString()), canonical,
+                                  isSystemId, status);
+    return U_SUCCESS(status) && isSystemId ? canonical : icu::UnicodeString();
+}
+
+QString gmtOffsetName(int seconds)
+{
+    const int minutes = std::abs(seconds) / 60;
+    return QString::asprintf("GMT%c%02d:%02d", seconds < 0 ? '-' : '+', minutes / 60, minutes % 60);
+}
+
+// These zones have no rules in Java, whereas newer zone databases make them aliases of places.
+struct NamedOffset
+{
+    const char *id;
+    int hours;
+    const char *namesake; // A zone that has the same names.
+};
+constexpr NamedOffset namedOffsets[] = {{"GMT", 0, "Etc/GMT"},
+                                        {"EST", -5, "America/New_York"},
+                                        {"MST", -7, "America/Denver"},
+                                        {"HST", -10, "Pacific/Honolulu"}};
+
+// A zone without rules. Its comment holds the ID, since Qt rejects the IDs that it knows.
+QTimeZone fixedZone(const QString &id, int seconds)
+{
+    return QTimeZone("Java/" + id.toUtf8(), seconds, id, id, QLocale::AnyTerritory, id);
+}
+
+QString icuZoneName(const icu::TimeZoneNames *names, const icu::UnicodeString &id,
+                    UTimeZoneNameType type)
+{
+    icu::UnicodeString name;
+    if (names)
+        names->getDisplayName(id, type, UDate(QDateTime::currentMSecsSinceEpoch()), name);
+    return fromIcu(name);
+}
+
+using ZoneNames = std::unique_ptr<const icu::TimeZoneNames>;
+ZoneNames zoneNames(icu::TimeZoneNames *(*create)(const icu::Locale &, UErrorCode &))
+{
+    UErrorCode status = U_ZERO_ERROR;
+    return ZoneNames(create(icu::Locale::getUS(), status));
+}
+
+} // namespace
+
 QTimeZone javaTimeZone(const QByteArray &id)
 {
-    if (id == "UTC" || id == "GMT" || id == "Z" || id == "UT")
+    if (id == "UTC" || id == "Z" || id == "UT")
         return QTimeZone::utc();
-    if (id.startsWith("GMT+") || id.startsWith("GMT-"))
-        return QTimeZone("UTC" + id.mid(3));
+    for (const NamedOffset &named : namedOffsets) {
+        if (id == named.id)
+            return fixedZone(QString::fromLatin1(id), named.hours * 3600);
+    }
+    static const QRegularExpression custom(uR"(\AGMT([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?\z)"_s);
+    if (const auto match = custom.match(QString::fromLatin1(id)); match.hasMatch()) {
+        const int size = match.captured(2).toInt() * 3600 + match.captured(3).toInt() * 60;
+        const int seconds = match.captured(1) == "-"_L1 ? -size : size;
+        return fixedZone(gmtOffsetName(seconds), seconds);
+    }
     if (id == QTimeZone::systemTimeZoneId())
         return QTimeZone::systemTimeZone();
-    // Check first, because the constructor would also accept a POSIX rule.
-    return QTimeZone::isTimeZoneIdAvailable(id) ? QTimeZone(id) : QTimeZone();
+    // Check first, because the constructor would also accept a POSIX rule or "UTC+01:00".
+    if (id.contains('/') && QTimeZone::isTimeZoneIdAvailable(id))
+        return QTimeZone(id);
+    const icu::UnicodeString canonical = canonicalZoneId(id);
+    if (canonical.isEmpty())
+        return {};
+    // Aliases such as US/Eastern and PST may be missing from the system's database.
+    QTimeZone zone = id.size() > 3 || id.endsWith("ET") ? QTimeZone(id) : QTimeZone();
+    if (!zone.isValid())
+        zone = QTimeZone(fromIcu(canonical).toUtf8());
+    for (int i = 0; !zone.isValid() && i < icu::TimeZone::countEquivalentIDs(canonical); ++i) {
+        const QByteArray other = fromIcu(icu::TimeZone::getEquivalentID(canonical, i)).toUtf8();
+        if (QTimeZone::isTimeZoneIdAvailable(other))
+            zone = QTimeZone(other);
+    }
+    return zone;
 }
 
 Timestamp instantOfLocalTime(qint64 localMillis, const QTimeZone &zone)
@@ -34,12 +123,59 @@ Timestamp instantOfLocalTime(qint64 localMillis, const QTimeZone &zone)
     return localMillis - (beforeApplies || !afterApplies ? before : after);
 }
 
+int daylightSavings(const QTimeZone &zone)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    int seconds = 0;
+    for (int months = 0; months < 12; months += 3)
+        seconds = std::max(seconds, std::abs(zone.daylightTimeOffset(now.addMonths(months))));
+    return seconds * 1000;
+}
+
+QString javaZoneName(const QTimeZone &zone, QTimeZone::TimeType type, int letters)
+{
+    const bool isLong = letters >= 4;
+    const bool isDaylight = type == QTimeZone::DaylightTime;
+    if (zone.id() == "UTC" || zone.id() == "Etc/UTC")
+        return isLong ? u"Coordinated Universal Time"_s : u"UTC"_s;
+    const bool isFixed = zone.id().startsWith("Java/");
+    if (isFixed && (zone.comment().size() > 3 || (!isLong && !isDaylight)))
+        return zone.comment();
+
+    // ICU's objects are immutable and slow to create. CLDR has few abbreviations, so Java adds
+    // those that the zone database used to have.
+    static const ZoneNames cldr = zoneNames(icu::TimeZoneNames::createInstance);
+    static const ZoneNames tzdb = zoneNames(icu::TimeZoneNames::createTZDBInstance);
+    icu::UnicodeString id = canonicalZoneId(zone.id());
+    for (const NamedOffset &named : namedOffsets) {
+        if (isFixed && zone.comment() == QLatin1String(named.id))
+            id = canonicalZoneId(named.namesake);
+    }
+    const UTimeZoneNameType nameType = isLong
+        ? (isDaylight ? UTZNM_LONG_DAYLIGHT : UTZNM_LONG_STANDARD)
+        : (isDaylight ? UTZNM_SHORT_DAYLIGHT : UTZNM_SHORT_STANDARD);
+    QString name = icuZoneName(cldr.get(), id, nameType);
+    if (name.isEmpty())
+        name = icuZoneName(tzdb.get(), id, nameType);
+    // ICU lacks the abbreviations of the two summer times that belong to a single zone.
+    if (name.isEmpty() && isDaylight && !isLong)
+        name = fromIcu(id) == "Europe/London"_L1 ? u"BST"_s
+            : fromIcu(id) == "Europe/Dublin"_L1  ? u"IST"_s
+                                                 : QString();
+    if (!name.isEmpty())
+        return name;
+    return gmtOffsetName(zone.standardTimeOffset(QDateTime::currentDateTimeUtc())
+                         + (isDaylight ? daylightSavings(zone) / 1000 : 0));
+}
+
 QString javaZoneName(const QDateTime &time, int letters)
 {
-    if (time.timeSpec() == Qt::UTC || time.timeZone() == QTimeZone::utc())
-        return letters >= 4 ? u"Coordinated Universal Time"_s : u"UTC"_s;
-    return letters >= 4 ? time.timeZone().displayName(time, QTimeZone::LongName, QLocale::c())
-                        : time.timeZoneAbbreviation();
+    bool isDaylight = time.toMSecsSinceEpoch() >= days::firstZoneRule && time.isDaylightTime();
+    // The zone database may describe Ireland's winter as a negative daylight saving time.
+    if (time.timeZone().id() == "Europe/Dublin")
+        isDaylight = time.offsetFromUtc() > 0;
+    return javaZoneName(time.timeZone(),
+                        isDaylight ? QTimeZone::DaylightTime : QTimeZone::StandardTime, letters);
 }
 
 } // namespace millrace

@@ -430,17 +430,22 @@ class JavaDate {
     set time(time) { this.setTime(time); }
     get class
     () { return this.getClass(); }
-    getYear() { return new Date(this.#time).getFullYear() - 1900; }
-    getMonth() { return new Date(this.#time).getMonth(); }
-    getDate() { return new Date(this.#time).getDate(); }
-    getDay() { return new Date(this.#time).getDay(); }
-    getHours() { return new Date(this.#time).getHours(); }
-    getMinutes() { return new Date(this.#time).getMinutes(); }
-    getSeconds() { return new Date(this.#time).getSeconds(); }
-    getTimezoneOffset() { return new Date(this.#time).getTimezoneOffset(); }
+    // Takes the number of a field of java.util.Calendar.
+    #field(field) {
+        return native.calendarFields(native.localZone(), 1, 1, true, this.#time)[field];
+    }
+    getYear() { return this.#field(1) - 1900; }
+    getMonth() { return this.#field(2); }
+    getDate() { return this.#field(5); }
+    getDay() { return this.#field(7) - 1; }
+    getHours() { return this.#field(11); }
+    getMinutes() { return this.#field(12); }
+    getSeconds() { return this.#field(13); }
+    getTimezoneOffset() { return 0 - Math.trunc((this.#field(15) + this.#field(16)) / 60000); }
     toInstant() { return kit.java().use('java.time.Instant').ofEpochMilli(this.#time); }
     valueOf() { return this.#time; }
-    #text() { return native.formatDate('EEE MMM dd HH:mm:ss z yyyy', this.#time); }
+    #text() { return native.formatDate('EEE MMM dd HH:mm:ss z y', this.#time); }
+    toLocaleString() { return javaString(native.formatDate('MMM d, y, h:mm:ss a', this.#time)); }
     toString() { return javaString(this.#text()); }
     toJSON() { return new Date(this.#time).toISOString(); }
     before(other) { return this.#time < other.getTime(); }

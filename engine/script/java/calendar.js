@@ -1,63 +1,120 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dates, calendars, time zones and locales of java.util. See classes.js.
+// The dates, calendars, time zones and locales of java.util. The arithmetic is in
+// engine/text/java_calendar.cpp. See classes.js.
 (function(kit) {
 'use strict';
 
 const {native, java, JavaDate, hashOf, define} = kit;
-const {javaString} = kit.native;
-const {Date, Math, Number, Object, String} = kit.builtIns;
-const {fail, int} = java;
+const {Array, Date, Map, Math, Object, String} = kit.builtIns;
+const {fail} = java;
+const overloads = java.part('javaOverloads');
+const {unsupported, each} = overloads;
+
+const dayMillis = 86400000;
+const [ERA, YEAR, MONTH, WEEK_OF_YEAR, WEEK_OF_MONTH, DAY_OF_MONTH, DAY_OF_YEAR, DAY_OF_WEEK,
+       DAY_OF_WEEK_IN_MONTH, AM_PM, HOUR, HOUR_OF_DAY, MINUTE, SECOND, MILLISECOND, ZONE_OFFSET,
+       DST_OFFSET, FIELD_COUNT] = Array(18).keys();
+const offsetsAt = (zone, time) => native.calendarFields(zone, 1, 1, true, time).slice(ZONE_OFFSET);
 
 class TimeZone {
-    #id;
     static construct = null;
-    constructor(id) { this.#id = id; }
-    static make(id) { return new TimeZone(id); }
+    constructor(id) { define(this, {id_: id}); }
     static getTimeZone(id) {
-        const name = id !== null && typeof id === 'object' && typeof id.getId === 'function'
-            ? String(id.getId())
-            : String(id);
-        const offset = /^GMT([+-])(\d{1,2}):?(\d{2})?$/.exec(name);
+        const name =
+            typeof id === 'string' ? id : id.id_.replace(/^Z$/, 'UTC').replace(/^(?=[+-])/, 'GMT');
+        const offset = /^GMT([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?$/.exec(name);
         if (offset)
             return new TimeZone('GMT' + offset[1] + offset[2].padStart(2, '0') + ':'
                                 + (offset[3] || '00'));
         // Java also falls back to GMT.
-        return new TimeZone(native.zoneExists(name) ? name : 'GMT');
+        return new TimeZone(!/^(Z|UT)$/.test(name) && native.zoneExists(name) ? name : 'GMT');
     }
     static getDefault() { return new TimeZone(native.localZone()); }
-    static getAvailableIDs() { return java.array(native.zoneIds().map(javaString)); }
-    getID() { return this.#id; }
-    getDisplayName() { return native.zoneName(this.#id, 0, 4); }
-    getOffset(time) { return native.zoneOffset(this.#id, Number(time)) * 1000; }
-    getRawOffset() { return native.zoneStandardOffset(this.#id, Date.now()) * 1000; }
-    useDaylightTime() {
-        return native.zoneOffset(this.#id, Date.UTC(2026, 0))
-            !== native.zoneOffset(this.#id, Date.UTC(2026, 6));
+    static getAvailableIDs() { return java.array(native.zoneIds().map(native.javaString)); }
+    getID() { return this.id_; }
+    getDisplayName(...args) {
+        if (args.at(-1) instanceof Locale)
+            args.pop().checkZoneNames_();
+        const [isDaylight = false, style = 1] = args;
+        if (style !== 0 && style !== 1)
+            fail('java.lang.IllegalArgumentException', 'Illegal style: ' + style);
+        if (isDaylight && !this.useDaylightTime())
+            unsupported('the zone has no daylight saving time');
+        return native.zoneName(this.id_, isDaylight, style === 1 ? 4 : 1);
     }
-    inDaylightTime(date) {
-        const time = date.getTime();
-        return native.zoneOffset(this.#id, time) !== native.zoneStandardOffset(this.#id, time);
+    getOffset(time) { return offsetsAt(this.id_, time).reduce((a, b) => a + b); }
+    getRawOffset() { return offsetsAt(this.id_, Date.now())[0]; }
+    getDSTSavings() { return native.zoneSavings(this.id_); }
+    useDaylightTime() { return this.getDSTSavings() !== 0; }
+    inDaylightTime(date) { return offsetsAt(this.id_, date.getTime())[1] !== 0; }
+    toZoneId() {
+        const id = {
+            EST: '-05:00',
+            MST: '-07:00',
+            HST: '-10:00',
+            PST: 'America/Los_Angeles',
+            CST: 'America/Chicago'
+        }[this.id_]
+            || this.id_;
+        return /^(?!UTC|GMT|[CEMW]ET)[A-Z]{3}$/.test(id) ? unsupported('the ID is an abbreviation')
+                                                         : java.use('java.time.ZoneId').of(id);
     }
-    toZoneId() { return java.use('java.time.ZoneId').of(this.#id); }
-    equals(other) { return other instanceof TimeZone && other.#id === this.#id; }
-    hashCode() { return hashOf(this.#id); }
-    toString() { return 'sun.util.calendar.ZoneInfo[id="' + this.#id + '"]'; }
+    equals(other) { return other instanceof TimeZone && other.id_ === this.id_; }
+    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    // Java goes on to list the internals of its implementation.
+    toString() { return 'sun.util.calendar.ZoneInfo[id="' + this.id_ + '"]'; }
+    static SHORT = 0;
+    static LONG = 1;
 }
 
+const localeData = new Map();
 class Locale {
     #language;
     #country;
-    constructor(language, country) {
-        this.#language = String(language).toLowerCase();
-        this.#country = country === undefined ? '' : String(country).toUpperCase();
+    static construct = (language, country) => new Locale(language, country);
+    constructor(language, country = '') {
+        const renamed = {__proto__: null, iw: 'he', ji: 'yi', in : 'id'};
+        this.#language = renamed[language.toLowerCase()] || language.toLowerCase();
+        this.#country = country.toUpperCase();
     }
     static getDefault() { return Locale.US; }
-    static forLanguageTag(tag) { return new Locale(...String(tag).split('-')); }
+    static forLanguageTag(tag) {
+        const found = /^(?!und)([a-z]{2,3})(?:-([a-z]{2}|\d{3}))?$/i.exec(tag);
+        return found ? new Locale(found[1], found[2])
+                     : unsupported('the tag is not a language with an optional country');
+    }
+    id_() { return this.#language + (this.#country ? '_' + this.#country : ''); }
+    // The names, symbols and patterns; see engine/text/java_locale.h.
+    data_() {
+        if (!localeData.has(this.id_()))
+            localeData.set(this.id_(), native.localeData(this.id_()));
+        return localeData.get(this.id_()) || unsupported('there is no data for ' + this.id_());
+    }
+    checkZoneNames_() {
+        if (!/^en(_US)?$/.test(this.id_()))
+            unsupported('time zones have names only in US English');
+    }
+    // Returns the pattern for styles from 0 (full) to 3 (short). One of them may be null.
+    pattern_(dateStyle, timeStyle) {
+        const {datePatterns, timePatterns, dateTimeSeparators} = this.data_();
+        if (datePatterns.length === 0)
+            unsupported('the root locale has no date styles');
+        if (dateStyle === null || timeStyle === null)
+            return dateStyle === null ? timePatterns[timeStyle] : datePatterns[dateStyle];
+        return datePatterns[dateStyle] + dateTimeSeparators[Math.max(dateStyle, timeStyle)]
+            + timePatterns[timeStyle];
+    }
     getLanguage() { return this.#language; }
     getCountry() { return this.#country; }
-    toLanguageTag() { return this.#language + (this.#country ? '-' + this.#country : ''); }
-    equals(other) { return other instanceof Locale && String(other) === String(this); }
-    toString() { return this.#language + (this.#country ? '_' + this.#country : ''); }
+    toLanguageTag() {
+        return (/^[a-z]{2,8}$/.test(this.#language) ? this.#language : 'und')
+            + (/^([A-Z]{2}|\d{3})$/.test(this.#country) ? '-' + this.#country : '');
+    }
+    equals(other) { return other instanceof Locale && other.id_() === this.id_(); }
+    hashCode() {
+        return Math.imul(Math.imul(hashOf(this.#language), 961) + hashOf(this.#country), 31);
+    }
+    toString() { return this.id_(); }
     static US = new Locale('en', 'US');
     static UK = new Locale('en', 'GB');
     static ENGLISH = new Locale('en');
@@ -66,207 +123,316 @@ class Locale {
     static GERMAN = new Locale('de');
     static FRANCE = new Locale('fr', 'FR');
     static FRENCH = new Locale('fr');
+    static ITALY = new Locale('it', 'IT');
+    static ITALIAN = new Locale('it');
     static ROOT = new Locale('');
 }
 
-// Fields in the order of Calendar's constants.
-const fieldNames = {
-    ERA: 0,
-    YEAR: 1,
-    MONTH: 2,
-    WEEK_OF_YEAR: 3,
-    WEEK_OF_MONTH: 4,
-    DATE: 5,
-    DAY_OF_MONTH: 5,
-    DAY_OF_YEAR: 6,
-    DAY_OF_WEEK: 7,
-    DAY_OF_WEEK_IN_MONTH: 8,
-    AM_PM: 9,
-    HOUR: 10,
-    HOUR_OF_DAY: 11,
-    MINUTE: 12,
-    SECOND: 13,
-    MILLISECOND: 14,
-    ZONE_OFFSET: 15,
-    DST_OFFSET: 16
-};
-class Calendar {
-    static construct = null;
-    #time = Date.now();
-    #zone = native.localZone();
-    constructor(zone) {
-        if (zone !== undefined)
-            this.#zone = String(zone.getID());
-    }
-    static getInstance(zone) {
-        return new GregorianCalendar(zone instanceof TimeZone ? zone : undefined);
-    }
-    // The wall clock of the zone, in the UTC fields of a Date.
-    #wall() { return new Date(this.#time + native.zoneOffset(this.#zone, this.#time) * 1000); }
-    #fromWall(date) { this.#time = native.zoneInstant(this.#zone, date.getTime()); }
-    getTime() { return new JavaDate(this.#time); }
-    setTime(date) { this.#time = date.getTime(); }
-    getTimeInMillis() { return this.#time; }
-    setTimeInMillis(time) { this.#time = Number(time); }
-    getTimeZone() { return TimeZone.make(this.#zone); }
-    setTimeZone(zone) { this.#zone = String(zone.getID()); }
-    setLenient() {}
-    getFirstDayOfWeek() { return 1; }
-    toInstant() { return new JavaDate(this.#time).toInstant(); }
-    get(field) {
-        const at = this.#wall();
-        const dayOfYear =
-            Math.floor((Date.UTC(at.getUTCFullYear(), at.getUTCMonth(), at.getUTCDate())
-                        - Date.UTC(at.getUTCFullYear(), 0, 1))
-                       / 86400000)
-            + 1;
-        switch (int(field)) {
-        case 0: return at.getUTCFullYear() > 0 ? 1 : 0;
-        case 1: return at.getUTCFullYear();
-        case 2: return at.getUTCMonth();
-        case 3: return Number(native.formatDate('w', this.#time, this.#zone));
-        case 4: return Number(native.formatDate('W', this.#time, this.#zone));
-        case 5: return at.getUTCDate();
-        case 6: return dayOfYear;
-        case 7: return at.getUTCDay() + 1;
-        case 8: return Math.floor((at.getUTCDate() - 1) / 7) + 1;
-        case 9: return at.getUTCHours() < 12 ? 0 : 1;
-        case 10: return at.getUTCHours() % 12;
-        case 11: return at.getUTCHours();
-        case 12: return at.getUTCMinutes();
-        case 13: return at.getUTCSeconds();
-        case 14: return at.getUTCMilliseconds();
-        case 15: return native.zoneStandardOffset(this.#zone, this.#time) * 1000;
-        case 16:
-            return (native.zoneOffset(this.#zone, this.#time)
-                    - native.zoneStandardOffset(this.#zone, this.#time))
-                * 1000;
-        default:
-            return fail('java.lang.ArrayIndexOutOfBoundsException',
-                        'Index ' + field + ' out of bounds for length 17');
-        }
-    }
-    set(field, value, ...rest) {
-        const at = this.#wall();
-        if (rest.length > 0) { // year, month, day, hour, minute, second
-            at.setUTCFullYear(field, value, rest[0]);
-            if (rest.length > 1)
-                at.setUTCHours(rest[1], rest[2], rest.length > 3 ? rest[3] : at.getUTCSeconds());
-            return this.#fromWall(at);
-        }
-        const amount = int(value);
-        switch (int(field)) {
-        case 1: at.setUTCFullYear(amount); break;
-        case 2: at.setUTCMonth(amount); break;
-        case 5: at.setUTCDate(amount); break;
-        case 6: at.setUTCMonth(0, amount); break;
-        case 7: at.setUTCDate(at.getUTCDate() + amount - 1 - at.getUTCDay()); break;
-        case 9: at.setUTCHours(at.getUTCHours() % 12 + (amount ? 12 : 0)); break;
-        case 10: at.setUTCHours((at.getUTCHours() < 12 ? 0 : 12) + amount); break;
-        case 11: at.setUTCHours(amount); break;
-        case 12: at.setUTCMinutes(amount); break;
-        case 13: at.setUTCSeconds(amount); break;
-        case 14: at.setUTCMilliseconds(amount); break;
-        default:
-            fail('java.lang.UnsupportedOperationException',
-                 'Calendar field ' + field + ' cannot be set');
-        }
-        return this.#fromWall(at);
-    }
-    add(field, value) {
-        const amount = int(value), at = this.#wall();
-        const unit = {10: 3600000, 11: 3600000, 12: 60000, 13: 1000, 14: 1}[int(field)];
-        if (unit !== undefined) {
-            this.#time += amount * unit;
-            return;
-        }
-        if (int(field) === 1 || int(field) === 2) { // the day stays within the month
-            const day = at.getUTCDate();
-            at.setUTCDate(1);
-            at.setUTCMonth(at.getUTCMonth() + amount * (int(field) === 1 ? 12 : 1));
-            const last =
-                new Date(Date.UTC(at.getUTCFullYear(), at.getUTCMonth() + 1, 0)).getUTCDate();
-            at.setUTCDate(Math.min(day, last));
-        } else {
-            at.setUTCDate(at.getUTCDate() + amount * ({3: 7, 4: 7}[int(field)] || 1));
-        }
-        this.#fromWall(at);
-    }
-    clear() {
-        const at = new Date(0);
-        this.#fromWall(at);
-    }
-    getActualMaximum(field) {
-        const at = this.#wall();
-        const maxima = {
-            1: 292278994,
-            2: 11,
-            5: new Date(Date.UTC(at.getUTCFullYear(), at.getUTCMonth() + 1, 0)).getUTCDate(),
-            6: new Date(Date.UTC(at.getUTCFullYear(), 1, 29)).getUTCDate() === 29 ? 366 : 365,
-            7: 7,
-            11: 23,
-            10: 11,
-            12: 59,
-            13: 59,
-            14: 999
-        };
-        return maxima[int(field)];
-    }
-    before(other) { return this.#time < other.getTimeInMillis(); }
-    after(other) { return this.#time > other.getTimeInMillis(); }
-    compareTo(other) { return Math.sign(this.#time - other.getTimeInMillis()); }
-    equals(other) { return other instanceof Calendar && other.getTimeInMillis() === this.#time; }
-    clone() {
-        const made = new GregorianCalendar(TimeZone.make(this.#zone));
-        made.setTimeInMillis(this.#time);
-        return made;
-    }
-    toString() {
-        return 'java.util.GregorianCalendar[time=' + this.#time + ',zone=' + this.#zone + ']';
-    }
-}
-class GregorianCalendar extends Calendar {
+const isLeapYear = (year) =>
+    year % 4 === 0 && (year <= 1582 || year % 100 !== 0 || year % 400 === 0);
+const monthLength = (year, month) => (month === 1 ? (isLeapYear(year) ? 29 : 28)
+                                          : [3, 5, 8, 10].includes(month) ? 30
+                                                                          : 31);
+const checkedField = (field) =>
+    (field >= 0 && field < FIELD_COUNT ? field
+                                       : fail('java.lang.ArrayIndexOutOfBoundsException',
+                                              'Index ' + field + ' out of bounds for length 17'));
+const minima = [0, 1, 0, 1, , 1, 1, 1, 1, 0, 0, 0, 0, 0, 0];
+const maxima = [1, , 11, , , , , 7, , 1, 11, 23, 59, 59, 999];
+
+// As in Java, set() only records a value. The time is computed when it is next needed, from the
+// fields that were set last.
+class GregorianCalendar {
+    static implements = ['java.lang.Comparable'];
+    #time = null;
+    #values = Array(FIELD_COUNT).fill(0);
+    #stamps = Array(FIELD_COUNT).fill(0); // See CalendarFields::Stamp.
+    #areFieldsCurrent = false;
+    #zone;
+    #firstDay;
+    #minimalDays;
+    #isLenient = true;
     static construct = (...args) => {
-        const made = new GregorianCalendar(args[0] instanceof TimeZone ? args[0] : undefined);
-        if (args.length >= 3) {
-            made.setTimeInMillis(0);
-            made.set(...args, ...(args.length === 3 ? [0, 0, 0] : args.length === 5 ? [0] : []));
+        const made = new GregorianCalendar(args.find((value) => value instanceof TimeZone),
+                                           args.find((value) => value instanceof Locale));
+        if (args.length < 3) {
+            made.#setTime(Date.now());
+            return made;
         }
+        const [year, month, day, hour = 0, minute = 0, second = 0] = args;
+        made.set(year, month, day, hour, minute, second);
+        const isPm = hour >= 12 && hour <= 23;
+        made.#values.splice(AM_PM, 2, Number(isPm), isPm ? hour - 12 : hour);
+        made.#stamps.fill(1, AM_PM, HOUR + 1);
         return made;
     };
-    isLeapYear(year) { return (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0; }
+    constructor(zone, locale) {
+        this.#zone = zone ? zone.id_ : native.localZone();
+        ({firstDay: this.#firstDay, minimalDays: this.#minimalDays} =
+             (locale || Locale.US).data_());
+    }
+    settings_() { return [this.#zone, this.#firstDay, this.#minimalDays, this.#isLenient]; }
+    #setTime(time) {
+        if (time === this.#time && this.#areFieldsCurrent)
+            return;
+        this.#values = native.calendarFields(...this.settings_(), time);
+        this.#stamps.fill(1);
+        this.#time = time;
+        this.#areFieldsCurrent = true;
+    }
+    #millis() {
+        if (this.#time === null) {
+            this.#time = native.calendarTime(...this.settings_(), ...this.#values, ...this.#stamps);
+            const offsets = this.#values;
+            this.#values = native.calendarFields(...this.settings_(), this.#time);
+            if (this.#stamps[ZONE_OFFSET] > 1 || this.#stamps[DST_OFFSET] > 1) {
+                const [zone, daylight] = [ZONE_OFFSET, DST_OFFSET].map(
+                    (field) => (this.#stamps[field] > 1 ? offsets : this.#values)[field]);
+                this.#values = native.calendarFields('UTC', this.#firstDay, this.#minimalDays, true,
+                                                     this.#time + zone + daylight);
+                this.#values.splice(ZONE_OFFSET, 2, zone, daylight);
+            }
+            this.#stamps.fill(1);
+            this.#areFieldsCurrent = true;
+        }
+        return this.#time;
+    }
+    #fields() {
+        this.#setTime(this.#millis());
+        return this.#values;
+    }
+    #assign(field, value) {
+        this.#values[field] = value;
+        this.#stamps[field] = Math.max(1, ...this.#stamps) + 1;
+        this.#time = null;
+        this.#areFieldsCurrent = false;
+    }
+    #year() { return this.#values[ERA] === 1 ? this.#values[YEAR] : 1 - this.#values[YEAR]; }
+    // Moves to a month, keeping the day within it.
+    #moveTo(year, month) {
+        if (year !== this.#year()) {
+            this.#assign(YEAR, year > 0 ? year : 1 - year);
+            if (this.#values[ERA] !== (year > 0 ? 1 : 0))
+                this.#assign(ERA, year > 0 ? 1 : 0);
+        }
+        this.#assign(MONTH, month);
+        if (this.#values[DAY_OF_MONTH] > monthLength(year, month))
+            this.#assign(DAY_OF_MONTH, monthLength(year, month));
+    }
+    // Keeps the local time across a change of the offset, unless that would change the day.
+    #addLocal(millis) {
+        const offset = () => this.#values[ZONE_OFFSET] + this.#values[DST_OFFSET];
+        const day = () => Math.floor((this.#time + offset()) / dayMillis);
+        const before = offset(), wanted = Math.floor((this.#time + before + millis) / dayMillis);
+        this.#setTime(this.#time + millis);
+        const change = before - offset();
+        this.#setTime(this.#time + change);
+        if (day() !== wanted)
+            this.#setTime(this.#time - change);
+    }
+    #changeWeek(firstDay, minimalDays) {
+        this.#firstDay = firstDay;
+        this.#minimalDays = minimalDays;
+        const computed = [WEEK_OF_YEAR, WEEK_OF_MONTH].filter((field) => this.#stamps[field] === 1);
+        const copy = this.clone();
+        copy.#isLenient = true;
+        copy.clear(WEEK_OF_YEAR);
+        copy.clear(WEEK_OF_MONTH);
+        for (const field of computed)
+            this.#values[field] = copy.get(field);
+    }
+    // Returns the time without completing this calendar or rejecting its fields.
+    #comparable() {
+        const copy = this.clone();
+        copy.#isLenient = true;
+        return copy.#millis();
+    }
+    getTime() { return new JavaDate(this.#millis()); }
+    setTime(date) { this.#setTime(date.getTime()); }
+    getTimeInMillis() { return this.#millis(); }
+    setTimeInMillis(time) { this.#setTime(time); }
+    getTimeZone() { return new TimeZone(this.#zone); }
+    setTimeZone(zone) {
+        this.#zone = zone.id_;
+        this.#areFieldsCurrent = false;
+    }
+    setLenient(isLenient) { this.#isLenient = isLenient; }
+    isLenient() { return this.#isLenient; }
+    getFirstDayOfWeek() { return this.#firstDay; }
+    setFirstDayOfWeek(day) {
+        this.#changeWeek(day >= 1 && day <= 7 ? day : unsupported('there is no such day'),
+                         this.#minimalDays);
+    }
+    getMinimalDaysInFirstWeek() { return this.#minimalDays; }
+    setMinimalDaysInFirstWeek(days) {
+        this.#changeWeek(this.#firstDay,
+                         days >= 1 && days <= 7 ? days : unsupported('a week has 1 to 7 days'));
+    }
+    toInstant() { return this.getTime().toInstant(); }
+    get(field) { return this.#fields()[checkedField(field)]; }
+    set(...args) {
+        if (args.length === 2)
+            return this.#assign(checkedField(args[0]), args[1]);
+        const fields = [YEAR, MONTH, DAY_OF_MONTH, HOUR_OF_DAY, MINUTE, SECOND];
+        return args.forEach((value, i) => this.#assign(fields[i], value));
+    }
+    add(field, amount) {
+        if (amount === 0)
+            return;
+        if (field < 0 || field >= ZONE_OFFSET)
+            fail('java.lang.IllegalArgumentException', null);
+        const values = this.#fields();
+        if (field === ERA) {
+            this.#assign(ERA, Math.min(1, Math.max(0, values[ERA] + amount)));
+        } else if (field === YEAR || field === MONTH) {
+            const months = this.#year() * 12 + values[MONTH] + amount * (field === YEAR ? 12 : 1);
+            this.#moveTo(Math.floor(months / 12), months - 12 * Math.floor(months / 12));
+        } else if (field >= HOUR) {
+            this.#setTime(this.#time + amount * [3600000, 3600000, 60000, 1000, 1][field - HOUR]);
+        } else {
+            const isWeek = [WEEK_OF_YEAR, WEEK_OF_MONTH, DAY_OF_WEEK_IN_MONTH].includes(field);
+            this.#addLocal(amount * dayMillis * (isWeek ? 7 : field === AM_PM ? 0.5 : 1));
+        }
+    }
+    clear(field) {
+        for (const each of field === undefined ? this.#values.keys() : [checkedField(field)])
+            this.#values[each] = this.#stamps[each] = 0;
+        this.#time = null;
+        this.#areFieldsCurrent = false;
+    }
+    getActualMinimum(field) {
+        return minima[checkedField(field)] ?? unsupported('the field has no fixed minimum');
+    }
+    getActualMaximum(field) {
+        if (maxima[checkedField(field)] !== undefined)
+            return maxima[field];
+        const copy = this.clone();
+        copy.#isLenient = true;
+        const month = copy.#fields()[MONTH], year = copy.#year();
+        if (year === 1582 || (field !== DAY_OF_MONTH && field !== DAY_OF_YEAR))
+            unsupported('the length of this field is not known');
+        return field === DAY_OF_MONTH ? monthLength(year, month) : isLeapYear(year) ? 366 : 365;
+    }
+    isLeapYear(year) { return isLeapYear(year); }
+    before(other) { return other instanceof GregorianCalendar && this.compareTo(other) < 0; }
+    after(other) { return other instanceof GregorianCalendar && this.compareTo(other) > 0; }
+    compareTo(other) { return Math.sign(this.#comparable() - other.#comparable()); }
+    equals(other) {
+        return other instanceof GregorianCalendar && this.compareTo(other) === 0
+            && String(this.settings_()) === String(other.settings_());
+    }
+    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    clone() {
+        const made = new GregorianCalendar();
+        [made.#zone, made.#firstDay, made.#minimalDays, made.#isLenient] = this.settings_();
+        made.#time = this.#time;
+        made.#values = [...this.#values];
+        made.#stamps = [...this.#stamps];
+        made.#areFieldsCurrent = this.#areFieldsCurrent;
+        return made;
+    }
+    // Java goes on to list the internals of its implementation.
+    toString() {
+        return 'java.util.GregorianCalendar[time=' + (this.#time ?? '?') + ',zone=' + this.#zone
+            + ']';
+    }
+    static getInstance(...args) { return GregorianCalendar.construct(...args); }
 }
-define(Calendar, fieldNames);
-define(Calendar, Object.fromEntries([
-    'JANUARY', 'FEBRUARY', 'MARCH', 'APRIL', 'MAY', 'JUNE', 'JULY', 'AUGUST', 'SEPTEMBER',
-    'OCTOBER', 'NOVEMBER', 'DECEMBER'
-].map((name, i) => [name, i])));
-define(Calendar, Object.fromEntries([
-    'SUNDAY', 'MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY'
-].map((name, i) => [name, i + 1])));
-define(Calendar, {AM: 0, PM: 1, SHORT: 1, LONG: 2});
+class Calendar {
+    static construct = null;
+    static isInstance = (value) => value instanceof GregorianCalendar;
+    static getInstance = GregorianCalendar.getInstance;
+}
+const numbered = (names, first) =>
+    Object.fromEntries(names.split(' ').map((name, i) => [name, first + i]));
+const constants = {
+    ERA,
+    YEAR,
+    MONTH,
+    WEEK_OF_YEAR,
+    WEEK_OF_MONTH,
+    DAY_OF_MONTH,
+    DAY_OF_YEAR,
+    DAY_OF_WEEK,
+    DAY_OF_WEEK_IN_MONTH,
+    AM_PM,
+    HOUR,
+    HOUR_OF_DAY,
+    MINUTE,
+    SECOND,
+    MILLISECOND,
+    ZONE_OFFSET,
+    DST_OFFSET,
+    FIELD_COUNT,
+    DATE: DAY_OF_MONTH,
+    ...numbered('JANUARY FEBRUARY MARCH APRIL MAY JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER ' +
+                    'DECEMBER',
+                0),
+    ...numbered('SUNDAY MONDAY TUESDAY WEDNESDAY THURSDAY FRIDAY SATURDAY', 1),
+    ...numbered('AM PM', 0),
+    ...numbered('SHORT LONG', 1),
+};
+define(Calendar, constants);
+define(GregorianCalendar, {...constants, BC: 0, AD: 1});
 
+// The forms that the deprecated Date(String) reads without guessing.
+const dateForms = [
+    [/^\w{3} \w{3} \d\d [\d:]{8} (GMT|UTC|[ECMP][SD]T) \d{4}$/, 'EEE MMM dd HH:mm:ss z yyyy'],
+    [/^\w{3}, \d\d? \w{3} \d{4} [\d:]{8} (GMT|UTC|[+-]\d{4})$/, 'EEE, d MMM yyyy HH:mm:ss z'],
+    [/^\d\d?\/\d\d?\/\d{4}$/, 'M/d/yyyy'],
+    [/^\d\d?\/\d\d?\/\d{4} \d\d?:\d\d:\d\d$/, 'M/d/yyyy H:mm:ss'],
+    [/^\d{4}\/\d\d?\/\d\d?$/, 'yyyy/M/d'],
+    [/^[A-Z][a-z]+ \d\d?, \d{4}$/, 'MMM d, yyyy'],
+];
 class DateType {
     static isInstance = (value) => JavaDate.is(value);
-    static construct = (...args) => {
-        if (args.length >= 3) // year since 1900, month, day …
-            return new JavaDate(
-                new Date(Number(args[0]) + 1900, ...args.slice(1).map(Number)).getTime());
-        if (args.length === 1 && java.isString(args[0])) {
-            const time = Date.parse(String(args[0]));
-            return Number.isNaN(time) ? fail('java.lang.IllegalArgumentException', null)
-                                      : new JavaDate(time);
+    static construct = (first, ...rest) => {
+        if (rest.length > 0) {
+            const calendar = GregorianCalendar.construct(first + 1900, ...rest);
+            return calendar.getTime();
         }
-        return new JavaDate(args.length ? args[0] : undefined);
+        if (typeof first !== 'string')
+            return new JavaDate(first);
+        const form = dateForms.find(([shape]) => shape.test(first));
+        const [time] = form
+            ? native.scanLocalDate(native.localZone(), 1, 1, false, 'en_US', form[1], first)
+            : [null];
+        return new JavaDate(time ?? unsupported('use SimpleDateFormat to read this form'));
     };
     static from(instant) { return new JavaDate(instant.toEpochMilli()); }
 }
 
-java.define({
-    'java.util.Date': DateType,
-    'java.util.TimeZone': TimeZone,
-    'java.util.Locale': Locale,
-    'java.util.Calendar': Calendar,
-    'java.util.GregorianCalendar': GregorianCalendar,
+const dateTimes = 'int, int, int | int, int, int, int, int | int, int, int, int, int, int';
+const zonesAndLocales = '| TimeZone | Locale | TimeZone, Locale';
+overloads.define({
+    'java.util.Date': [DateType, {new: '| long | String |' + dateTimes, from: 'Instant'}],
+    'java.util.TimeZone': [
+        TimeZone, {
+            getTimeZone: 'String | ZoneId',
+            getDisplayName: '| Locale | boolean, int | boolean, int, Locale',
+            getOffset: 'long',
+            inDaylightTime: 'Date',
+        }
+    ],
+    'java.util.Locale': [Locale, {new: 'String | String, String', forLanguageTag: 'String'}],
+    'java.util.Calendar': [Calendar, {getInstance: zonesAndLocales}],
+    'java.util.GregorianCalendar': [
+        GregorianCalendar, {
+            new: zonesAndLocales + '|' + dateTimes,
+            getInstance: zonesAndLocales,
+            ...each('get getActualMinimum getActualMaximum isLeapYear setFirstDayOfWeek ' +
+                        'setMinimalDaysInFirstWeek',
+                    'int'),
+            ...each('before after', 'Object'),
+            set: 'int, int |' + dateTimes,
+            add: 'int, int',
+            clear: '| int',
+            setTime: 'Date',
+            setTimeInMillis: 'long',
+            setTimeZone: 'TimeZone',
+            setLenient: 'boolean',
+            compareTo: 'Calendar',
+        }
+    ],
 });
 })

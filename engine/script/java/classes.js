@@ -330,7 +330,7 @@ const defineEnum = (name, constants, Members = class {}) => {
         define(type, {[value.name()]: value});
     define(type, {
         values: () => new JavaArray(values),
-        valueOf: (key) => values.find((value) => String(value) === String(key))
+        valueOf: (key) => values.find((value) => String(value.name()) === String(key))
             || (isNumber(key) && unsupported(name + '.valueOf', [key]))
             || fail('java.lang.IllegalArgumentException', 'No enum constant ' + name + '.' + key),
     });

@@ -3,238 +3,411 @@
 (function(kit) {
 'use strict';
 
-const {native, java, define, hashOf, JavaDate} = kit;
-const {Date, Math, String} = kit.builtIns;
-const {fail, int} = java;
-const use = (name) => java.use('java.time.' + name);
+const {native, java, define, JavaDate} = kit;
+const {Date, Math, Number, Object, RegExp, String} = kit.builtIns;
+const {fail} = java;
+const overloads = java.part('javaOverloads');
+const {unsupported, each} = overloads;
+const [Instant, JavaLocalDate, LocalDateTime, ZoneId, ZoneOffset, ChronoUnit, JavaFormatter] = [
+    'Instant', 'LocalDate', 'LocalDateTime', 'ZoneId', 'ZoneOffset', 'temporal.ChronoUnit',
+    'format.DateTimeFormatter'
+].map((name) => java.type('java.time.' + name));
+const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
+const noHash = {
+    hashCode() { return unsupported('it depends on the internals of Joda-Time'); }
+};
+
+java.throwables({
+    'org.joda.time.IllegalFieldValueException': 'java.lang.IllegalArgumentException',
+    'org.joda.time.IllegalInstantException': 'java.lang.IllegalArgumentException',
+});
+// Returns what `make` does, with Joda's exception for a field that is out of range.
+const checkedFields = (make) => {
+    try {
+        return make();
+    } catch (error) {
+        if (!java.isThrowable(error.javaException, 'java.time.DateTimeException'))
+            throw error;
+        return fail('org.joda.time.IllegalFieldValueException', error.javaException.getMessage());
+    }
+};
 
 class DateTimeZone {
     static construct = null;
-    constructor(zone) { define(this, {zone}); }
+    constructor(zone) { define(this, {zone_: zone}); }
     static forID(id) {
-        return native.zoneExists(String(id)) || /^[+-]/.test(String(id))
-            ? new DateTimeZone(use('ZoneId').of(id))
-            : fail('java.lang.IllegalArgumentException',
-                   "The datetime zone id '" + id + "' is not recognised");
+        if (/^(UTC|[+-]00(:?00)?)$/.test(id))
+            return DateTimeZone.UTC;
+        if (/^[+-]/.test(id))
+            return /^[+-](0\d|1[0-7])(:?[0-5]\d)?$/.test(id)
+                ? new DateTimeZone(ZoneOffset.of(id))
+                : unsupported('the offset has an unusual form');
+        if (!native.zoneExists(id))
+            invalid("The datetime zone id '" + id + "' is not recognised");
+        // Joda replaces an alias with the ID that it stands for.
+        return /^(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|Etc)\//.test(id)
+            ? new DateTimeZone(ZoneId.of(id))
+            : unsupported('the ID is an alias');
     }
-    static getDefault() { return new DateTimeZone(use('ZoneId').systemDefault()); }
-    getID() { return String(this.zone.getId()); }
-    toString() { return String(this.zone.getId()); }
-    static UTC = new DateTimeZone(use('ZoneId').of('UTC'));
+    static getDefault() { return new DateTimeZone(ZoneId.systemDefault()); }
+    getID() { return this.zone_.id_; }
+    equals(other) { return other instanceof DateTimeZone && other.zone_.id_ === this.zone_.id_; }
+    toString() { return this.zone_.id_; }
+    static UTC = new DateTimeZone(ZoneId.of('UTC'));
 }
-// Joda's letters that java.time has under other names: x (week year), e (weekday, Monday 1), Z and
-// ZZ and ZZZ.
-const translated = (pattern) => pattern.replace(/'[^']*'|x+|e+|Z+|Y+|C+/g, (run) => {
-    switch (run[0]) {
-    case 'Z': return run.length === 1 ? 'xx' : run.length === 2 ? 'xxx' : 'VV';
-    case 'Y': return 'y'.repeat(run.length);
-    case 'x': return 'Y'.repeat(run.length);
-    default: return run;
-    }
-});
-const plain = (value) => (value === undefined ? null : value.zone);
+const zoneOf = (zone) => (zone ? zone.zone_ : ZoneId.systemDefault());
+// Unlike java.time, Joda rejects a local time that the zone skips.
+const existing = (local, zone) => {
+    const time = local.atZone(zone);
+    return time.toLocalDateTime().equals(local)
+        ? time
+        : fail('org.joda.time.IllegalInstantException',
+               'Illegal instant due to time zone offset transition (' + zone + '): ' + local);
+};
+const localOf = (year, month, day, hour = 0, minute = 0, second = 0, milli = 0) =>
+    checkedFields(() => LocalDateTime.of(year, month, day, hour, minute, second,
+                                         Math.max(-1, Math.min(milli, 1000)) * 1e6));
+
+// Parsed text is a local time and, if the text has one, an offset.
+const isoText =
+    /^(\d{4})(?:-(\d\d?)(?:-(\d\d?))?)?(?:T(\d\d?)(?::(\d\d?)(?::(\d\d?)(?:[.,](\d+))?)?)?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
+const readIso = (text) => {
+    const [, year, month = 1, day = 1, hour = 0, minute = 0, second = 0, fraction = '', offset] =
+        isoText.exec(text) || unsupported('the text is not an ISO 8601 calendar date');
+    return {
+        local: localOf(
+            ...[year, month, day, hour, minute, second, fraction.padEnd(3, '0').slice(0, 3)].map(
+                Number)),
+        offset: offset && ZoneOffset.of(offset)
+    };
+};
+const inZone = ({local, offset}, zone) =>
+    (offset ? local.atOffset(offset).atZoneSameInstant(zone) : existing(local, zone));
+const timeOf = (value, zone) => {
+    if (value instanceof DateTime)
+        return zone ? value.time_.withZoneSameInstant(zone.zone_) : value.time_;
+    if (typeof value === 'string')
+        return inZone(readIso(value), zoneOf(zone));
+    return Instant.ofEpochMilli(typeof value === 'number' ? value : value.getTime())
+        .atZone(zoneOf(zone));
+};
+
 class DateTime {
     static implements = ['org.joda.time.ReadableInstant', 'java.lang.Comparable'];
-    constructor(first, ...rest) {
-        let time;
-        if (first === undefined || first instanceof DateTimeZone)
-            time = use('ZonedDateTime').now(plain(first) || use('ZoneId').systemDefault());
-        else if (rest.length >= 2)
-            time = use('ZonedDateTime')
-                       .of(int(first), int(rest[0]), int(rest[1]), int(rest[2] || 0),
-                           int(rest[3] || 0),
-                           int(rest[4] instanceof DateTimeZone ? 0 : rest[4] || 0), 0,
-                           rest.at(-1) instanceof DateTimeZone ? rest.at(-1).zone
-                                                               : use('ZoneId').systemDefault());
-        else
-            time = instantOf(first).atZone(plain(rest[0]) || use('ZoneId').systemDefault());
-        define(this, {time});
+    static construct = (...args) => {
+        const zone = args.at(-1) instanceof DateTimeZone ? args.pop() : undefined;
+        return new DateTime(args.length > 1 ? existing(localOf(...args), zoneOf(zone))
+                                            : timeOf(args[0] ?? Date.now(), zone));
+    };
+    constructor(time) { define(this, {time_: time}); }
+    static now(...zone) { return DateTime.construct(...zone); }
+    static parse(text, formatter) {
+        if (formatter)
+            return formatter.parseDateTime(text);
+        const parsed = readIso(text);
+        return new DateTime(inZone(parsed,
+                                   parsed.offset?.seconds_ === 0 ? DateTimeZone.UTC.zone_
+                                                                 : parsed.offset || zoneOf()));
     }
-    static of(time) {
-        const made = new DateTime(0);
-        define(made, {time});
-        return made;
+    // Units of dates keep the local time, and prefer the earlier of two offsets.
+    moved_(count, unit) {
+        return new DateTime(
+            unit.isDateBased() && count !== 0
+                ? this.time_.toLocalDateTime().plus(count, unit).atZone(this.time_.zone_)
+                : this.time_.plus(count, unit));
     }
-    static now(zone) { return new DateTime(zone); }
-    static parse(text) { return new DateTime(String(text)); }
-    getMillis() { return this.time.toInstant().toEpochMilli(); }
-    getYear() { return this.time.getYear(); }
-    getMonthOfYear() { return this.time.getMonthValue(); }
-    getDayOfMonth() { return this.time.getDayOfMonth(); }
-    getDayOfWeek() { return this.time.getDayOfWeek().getValue(); }
-    getDayOfYear() { return this.time.getDayOfYear(); }
-    getHourOfDay() { return this.time.getHour(); }
-    getMinuteOfHour() { return this.time.getMinute(); }
-    getSecondOfMinute() { return this.time.getSecond(); }
-    getMillisOfSecond() { return Math.floor(this.time.getNano() / 1e6); }
-    plusYears(count) { return DateTime.of(this.time.plusYears(count)); }
-    plusMonths(count) { return DateTime.of(this.time.plusMonths(count)); }
-    plusWeeks(count) { return DateTime.of(this.time.plusWeeks(count)); }
-    plusDays(count) { return DateTime.of(this.time.plusDays(count)); }
-    plusHours(count) { return DateTime.of(this.time.plusHours(count)); }
-    plusMinutes(count) { return DateTime.of(this.time.plusMinutes(count)); }
-    plusSeconds(count) { return DateTime.of(this.time.plusSeconds(count)); }
-    minusYears(count) { return DateTime.of(this.time.minusYears(count)); }
-    minusMonths(count) { return DateTime.of(this.time.minusMonths(count)); }
-    minusDays(count) { return DateTime.of(this.time.minusDays(count)); }
-    minusHours(count) { return DateTime.of(this.time.minusHours(count)); }
-    minusMinutes(count) { return DateTime.of(this.time.minusMinutes(count)); }
-    minusSeconds(count) { return DateTime.of(this.time.minusSeconds(count)); }
-    withZone(zone) { return DateTime.of(this.time.withZoneSameInstant(zone.zone)); }
+    getMillis() { return this.time_.toInstant().toEpochMilli(); }
+    getHourOfDay() { return this.time_.getHour(); }
+    getMinuteOfHour() { return this.time_.getMinute(); }
+    getSecondOfMinute() { return this.time_.getSecond(); }
+    getMillisOfSecond() { return this.time_.getNano() / 1e6; }
+    withZone(zone) { return new DateTime(timeOf(this, zone)); }
     withTimeAtStartOfDay() {
-        return DateTime.of(this.time.toLocalDate().atStartOfDay(this.time.getZone()));
+        return new DateTime(this.time_.toLocalDate().atStartOfDay(this.time_.zone_));
     }
-    isBefore(other) { return this.getMillis() < other.getMillis(); }
-    isAfter(other) { return this.getMillis() > other.getMillis(); }
+    isBefore(other) { return this.time_.isBefore(timeOf(other)); }
+    isAfter(other) { return this.time_.isAfter(timeOf(other)); }
     isBeforeNow() { return this.getMillis() < Date.now(); }
     isAfterNow() { return this.getMillis() > Date.now(); }
-    compareTo(other) { return Math.sign(this.getMillis() - other.getMillis()); }
-    equals(other) { return other instanceof DateTime && String(other) === String(this); }
-    hashCode() { return hashOf(String(this)); }
+    compareTo(other) { return this.time_.order_(other.time_); }
+    equals(other) { return other instanceof DateTime && other.time_.equals(this.time_); }
     toDate() { return new JavaDate(this.getMillis()); }
-    toLocalDate() { return new LocalDate(this.time.toLocalDate()); }
-    toString(format) {
-        if (format !== undefined)
-            return java.isString(format) ? String(DateTimeFormat.forPattern(format).print(this))
-                                         : String(format.print(this));
-        return String(this.time.format(
-            use('format.DateTimeFormatter').ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX")));
-    }
+    toLocalDate() { return new LocalDate(this.time_.toLocalDate()); }
+    toString(format = ISODateTimeFormat.dateTime()) { return printed(this, format); }
 }
-const instantOf = (value) => {
-    if (java.isNumber(value))
-        return use('Instant').ofEpochMilli(value);
-    if (typeof value.getMillis === 'function')
-        return use('Instant').ofEpochMilli(value.getMillis());
-    if (typeof value.getTime === 'function')
-        return use('Instant').ofEpochMilli(value.getTime());
-    const text = String(value);
-    const whole = text.includes('T') ? text : text + 'T00:00:00';
-    return /(Z|[+-]\d\d:\d\d)$/.test(whole)
-        ? use('OffsetDateTime').parse(whole).toInstant()
-        : use('LocalDateTime').parse(whole).atZone(use('ZoneId').systemDefault()).toInstant();
-};
 class LocalDate {
-    constructor(first, month, day) {
-        define(this, {
-            date: first === undefined ? use('LocalDate').now()
-                : month !== undefined ? use('LocalDate').of(first, month, day)
-                : typeof first === 'object' && typeof first.toEpochDay === 'function'
-                ? first
-                : instantOf(first).atZone(use('ZoneId').systemDefault()).toLocalDate()
+    static construct = (first = Date.now(), ...rest) => {
+        if (typeof first === 'string' && first.includes('T'))
+            unsupported('the text has a time');
+        const time = rest.length > 0    ? localOf(first, ...rest)
+            : typeof first === 'string' ? readIso(first).local
+                                        : timeOf(first);
+        return new LocalDate(JavaLocalDate.from(time));
+    };
+    constructor(date) { define(this, {time_: date}); }
+    static now() { return LocalDate.construct(); }
+    moved_(count, unit) { return new LocalDate(this.time_.plus(count, unit)); }
+    isBefore(other) { return this.time_.isBefore(other.time_); }
+    isAfter(other) { return this.time_.isAfter(other.time_); }
+    equals(other) { return other instanceof LocalDate && other.time_.equals(this.time_); }
+    toString(format = ISODateTimeFormat.date()) { return printed(this, format); }
+}
+const printed = (value, format) =>
+    String((typeof format === 'string' ? DateTimeFormat.forPattern(format) : format).print(value));
+const dateWords = ['Years', 'Months', 'Weeks', 'Days'];
+const sharedSignatures = {
+    toString: '| String | JodaDateTimeFormatter'
+};
+for (const [type, words] of [[LocalDate, dateWords],
+                             [DateTime, [...dateWords, 'Hours', 'Minutes', 'Seconds', 'Millis']]]) {
+    define(type.prototype, {
+        ...noHash,
+        getYear() { return this.time_.getYear(); },
+        getMonthOfYear() { return this.time_.getMonthValue(); },
+        getDayOfMonth() { return this.time_.getDayOfMonth(); },
+        getDayOfWeek() { return this.time_.getDayOfWeek().getValue(); },
+        getDayOfYear() { return this.time_.getDayOfYear(); },
+    });
+    for (const word of words) {
+        const unit = ChronoUnit[word.toUpperCase()];
+        define(type.prototype, {
+            ['plus' + word](count) { return this.moved_(count, unit); },
+            ['minus' + word](count) { return this.moved_(-count, unit); },
         });
-    }
-    static now() { return new LocalDate(); }
-    getYear() { return this.date.getYear(); }
-    getMonthOfYear() { return this.date.getMonthValue(); }
-    getDayOfMonth() { return this.date.getDayOfMonth(); }
-    plusDays(count) { return new LocalDate(this.date.plusDays(count)); }
-    plusMonths(count) { return new LocalDate(this.date.plusMonths(count)); }
-    plusYears(count) { return new LocalDate(this.date.plusYears(count)); }
-    minusDays(count) { return new LocalDate(this.date.minusDays(count)); }
-    minusYears(count) { return new LocalDate(this.date.minusYears(count)); }
-    isBefore(other) { return this.date.isBefore(other.date); }
-    isAfter(other) { return this.date.isAfter(other.date); }
-    equals(other) { return other instanceof LocalDate && other.date.equals(this.date); }
-    hashCode() { return hashOf(String(this)); }
-    toString(pattern) {
-        return pattern === undefined
-            ? String(this.date)
-            : String(this.date.format(
-                  use('format.DateTimeFormatter').ofPattern(translated(String(pattern)))));
+        Object.assign(sharedSignatures, each(`plus${word} minus${word}`, 'int'));
     }
 }
-class JodaFormatter {
-    static construct = null;
-    #format;
-    #zone;
-    constructor(format, zone) {
-        this.#format = format;
-        this.#zone = zone;
+define(DateTimeZone.prototype, noHash);
+
+// Joda's pattern letters for numbers, with their fields in java.time.
+const numericFields = {
+    y: 'YEAR',
+    Y: 'YEAR_OF_ERA',
+    M: 'MONTH_OF_YEAR',
+    d: 'DAY_OF_MONTH',
+    D: 'DAY_OF_YEAR',
+    e: 'DAY_OF_WEEK',
+    H: 'HOUR_OF_DAY',
+    k: 'CLOCK_HOUR_OF_DAY',
+    K: 'HOUR_OF_AMPM',
+    h: 'CLOCK_HOUR_OF_AMPM',
+    m: 'MINUTE_OF_HOUR',
+    s: 'SECOND_OF_MINUTE'
+};
+const isNumeric = ([kind, text] = []) =>
+    kind === 'field' && /^([yYdDeHkKhmsSxwC]+|MM?)$/.test(text);
+const printField = (time, run, locale, zeroOffset) => {
+    const [letter] = run, count = run.length;
+    const as = (pattern, used = locale) =>
+        String(JavaFormatter.ofPattern(pattern, used).format(time));
+    if (time.nano_ === null && /[HkKhmsSazZ]/.test(letter))
+        unsupported('the value has no time');
+    if (numericFields[letter] && isNumeric(['field', run])) {
+        const isShortYear = /^(yy|YY)$/.test(run),
+              value = time.field_(isShortYear ? 'YEAR' : numericFields[letter]);
+        return isShortYear ? as ('uu')
+                           : (value < 0 ? '-' : '') + String(Math.abs(value)).padStart(count, '0');
     }
-    #local(text, what) {
-        try {
-            return what(this.#format);
-        } catch (error) {
-            return fail('java.lang.IllegalArgumentException', 'Invalid format: "' + text + '"');
+    switch (letter) {
+    case 'S':
+        return String(time.getNano() / 1e6).padStart(3, '0').padEnd(count, '0').slice(0, count);
+    case 'M':
+    case 'E': return as (letter.repeat(count >= 4 ? 4 : 3));
+    case 'a':
+    case 'G': return as (letter);
+    case 'z': return as (letter.repeat(count >= 4 ? 4 : 1)).replace(/^Z$/, 'UTC');
+    case 'Z':
+        if (count > 2)
+            return time.zone_.id_;
+        return time.offset_ === 0 && zeroOffset ? zeroOffset
+                                                : as (count === 1      ? 'xx'
+                                                          : zeroOffset ? 'xxxxx'
+                                                                       : 'xxx');
+    case 'w':
+    case 'x': // Weeks follow ISO 8601, as in Germany.
+        return as (letter === 'w'    ? 'w'
+                       : count === 2 ? 'YY'
+                                     : 'Y',
+                   java.use('java.util.Locale').GERMANY)
+                      .replace(/\d+/, (digits) => digits.padStart(count, '0'));
+    default: return unsupported('the pattern letter ' + letter + ' is not built in');
+    }
+};
+const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|\/]/g, '\\$&');
+// Returns the expression for a field and a function that converts what it matches.
+const fieldReader = (run, isAdjacent, locale) => {
+    const [letter] = run, count = run.length, data = locale.data_();
+    const names = (list, period) => [
+        [...list].sort((a, b) => b.length - a.length).map(escaped).join('|'),
+        (text) => list.findIndex((name) => name.toLowerCase() === text.toLowerCase()) % period];
+    if (/^(yy|YY)$/.test(run)) {
+        const first = new Date().getFullYear() - 80;
+        return [
+            isAdjacent ? '\\d\\d' : '[+-]?\\d+',
+            (text) => (/^\d\d$/.test(text) ? first + (Number(text) + 100 - first % 100) % 100
+                                           : Number(text))
+        ];
+    }
+    switch (letter) {
+    case 'y': return [`[+-]?\\d{1,${isAdjacent ? count : 9}}`, Number];
+    case 'Y': return [`\\d{1,${isAdjacent ? count : 9}}`, Number];
+    case 'S': return [`\\d{1,${count}}`, (text) => Number(text.padEnd(3, '0').slice(0, 3))];
+    case 'a': return names(data.amPm, 2);
+    case 'E': return names([...data.weekdays, ...data.shortWeekdays], 7);
+    case 'Z':
+        if (count <= 2)
+            return ['Z|[+-]\\d\\d(?::?\\d\\d)?', (text) => ZoneOffset.of(text.toUpperCase())];
+        break;
+    case 'M':
+        if (count >= 3) {
+            const [expression, index] = names([...data.months, ...data.shortMonths], 12);
+            return [expression, (text) => index(text) + 1];
         }
     }
-    #zoneId() { return this.#zone === null ? use('ZoneId').systemDefault() : this.#zone.zone; }
+    return /[MdHhms]/.test(letter)
+        ? [`\\d{1,${Math.max(2, count)}}`, Number]
+        : unsupported('the pattern letter ' + letter + ' cannot be parsed');
+};
+const readPattern = (tokens, text, locale) => {
+    const found = {};
+    let rest = text;
+    tokens.forEach(([kind, run], i) => {
+        const [expression, convert] =
+            kind === 'field' ? fieldReader(run, isNumeric(tokens[i + 1]), locale) : [escaped(run)];
+        const [match] = new RegExp('^(?:' + expression + ')', 'i').exec(rest)
+            || invalid('Invalid format: "' + text + '"'
+                       + (rest === text     ? ''
+                              : rest === '' ? ' is too short'
+                                            : ' is malformed at "' + rest + '"'));
+        if (convert)
+            found[run[0]] = checkedFields(() => convert(match));
+        rest = rest.slice(match.length);
+    });
+    if (rest !== '')
+        invalid('Invalid format: "' + text + '" is malformed at "' + rest + '"');
+    const {M = 1, d = 1, h = 12, a = 0, m, s, S, E} = found;
+    if (h < 1 || h > 12 || found.Y === 0)
+        fail('org.joda.time.IllegalFieldValueException',
+             'Cannot parse "' + text + '": a value is out of range');
+    const local = localOf(found.y ?? found.Y ?? ('M' in found || 'd' in found ? 2000 : 1970), M, d,
+                          found.H ?? h % 12 + 12 * a, m, s, S);
+    if ((E !== undefined && E !== local.getDayOfWeek().getValue() % 7)
+        || ('H' in found && ('a' in found || 'h' in found)))
+        unsupported('the text has fields that compete');
+    return {local, offset: found.Z};
+};
+
+class JodaFormatter {
+    static construct = null;
+    #options;
+    // The options are `tokens` (absent for the ISO parser), `zone`, `locale` and `zeroOffset`.
+    constructor(options) { this.#options = {locale: java.use('java.util.Locale').US, ...options}; }
+    #read(text) {
+        const {tokens, locale} = this.#options;
+        return tokens ? readPattern(tokens, text, locale) : readIso(text);
+    }
     parseDateTime(text) {
-        return this.#local(text, (format) => {
-            try {
-                return DateTime.of(
-                    use('ZonedDateTime').parse(text, format).withZoneSameInstant(this.#zoneId()));
-            } catch (error) { // The text has no zone or no time.
-                try {
-                    return DateTime.of(
-                        use('LocalDateTime').parse(text, format).atZone(this.#zoneId()));
-                } catch (again) {
-                    return DateTime.of(
-                        use('LocalDate').parse(text, format).atStartOfDay(this.#zoneId()));
-                }
-            }
-        });
+        return new DateTime(inZone(this.#read(text), zoneOf(this.#options.zone)));
     }
-    parseLocalDate(text) {
-        return this.#local(text, (format) => new LocalDate(use('LocalDate').parse(text, format)));
-    }
+    parseLocalDate(text) { return new LocalDate(this.#read(text).local.toLocalDate()); }
     parseMillis(text) { return this.parseDateTime(text).getMillis(); }
     print(value) {
-        return String(
-            (value instanceof LocalDate
-                 ? value.date
-                 : (value instanceof DateTime ? value : new DateTime(value))
-                       .time.withZoneSameInstant(this.#zone === null && value instanceof DateTime
-                                                     ? value.time.getZone()
-                                                     : this.#zoneId()))
-                .format(this.#format));
+        const {tokens = unsupported('the format only parses'), zone, locale, zeroOffset} =
+            this.#options;
+        const time = value instanceof LocalDate ? value.time_ : timeOf(value, zone);
+        return tokens
+            .map(([kind, text]) =>
+                     (kind === 'field' ? printField(time, text, locale, zeroOffset) : text))
+            .join('');
     }
-    withZone(zone) { return new JodaFormatter(this.#format, zone); }
-    withZoneUTC() { return new JodaFormatter(this.#format, DateTimeZone.UTC); }
-    withLocale() { return this; }
+    withZone(zone) { return new JodaFormatter({...this.#options, zone}); }
+    withZoneUTC() { return this.withZone(DateTimeZone.UTC); }
+    withLocale(locale) { return new JodaFormatter({...this.#options, locale}); }
 }
 class DateTimeFormat {
     static construct = null;
     static forPattern(pattern) {
-        return new JodaFormatter(
-            use('format.DateTimeFormatter').ofPattern(translated(String(pattern))), null);
+        const tokens = native.datePatternTokens(pattern);
+        const unknown = tokens.find(([kind, text]) =>
+                                        kind === 'field' && !/[GCYxweEyDMdaKhHkmsSzZ]/.test(text));
+        if (unknown || pattern === '')
+            invalid(unknown ? 'Illegal pattern component: ' + unknown[1]
+                            : 'Invalid pattern specification');
+        return new JodaFormatter({tokens});
     }
 }
+const isoFormat = (pattern) =>
+    new JodaFormatter({tokens: native.datePatternTokens(pattern), zeroOffset: 'Z'});
 class ISODateTimeFormat {
     static construct = null;
-    static dateTime() { return DateTimeFormat.forPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZZ"); }
-    static dateTimeNoMillis() { return DateTimeFormat.forPattern("yyyy-MM-dd'T'HH:mm:ssZZ"); }
-    static date() { return DateTimeFormat.forPattern('yyyy-MM-dd'); }
-    static basicDate() { return DateTimeFormat.forPattern('yyyyMMdd'); }
-    static dateTimeParser() { return {parseDateTime: (text) => new DateTime(String(text))}; }
+    static dateTime() { return isoFormat("yyyy-MM-dd'T'HH:mm:ss.SSSZZ"); }
+    static dateTimeNoMillis() { return isoFormat("yyyy-MM-dd'T'HH:mm:ssZZ"); }
+    static date() { return isoFormat('yyyy-MM-dd'); }
+    static basicDate() { return isoFormat('yyyyMMdd'); }
+    static dateTimeParser() { return new JodaFormatter({}); }
 }
-const counted = (unit) => {
-    const word = unit[0] + unit.slice(1).toLowerCase(); // Days
-    const part = (value) => (value instanceof LocalDate ? value.date : value.time);
+// Returns the class for Days, Months or Years, and its overloads.
+const counted = (word) => {
+    const unit = ChronoUnit[word.toUpperCase()], between = word.toLowerCase() + 'Between';
+    // A month from January 31 is complete on the last day of February.
+    const distance = (from, to) => {
+        if (to.isBefore(from))
+            return 0 - distance(to, from);
+        const count = from.until(to, unit);
+        return from.plus(count + 1, unit).isAfter(to) ? count : count + 1;
+    };
     const type = class {
         static construct = null;
         #count;
         constructor(count) { this.#count = count; }
-        static[unit.toLowerCase() + 'Between'](from, to) {
-            return new type(use('temporal.ChronoUnit')[unit].between(part(from), part(to)));
+        static[between](from, to) {
+            const local = ({time_: time}) =>
+                (time.zone_ ? time.withZoneSameInstant(from.time_.zone_).toLocalDateTime() : time);
+            return new type(distance(local(from), local(to)));
         }
         ['get' + word]() { return this.#count; }
-        toString() { return 'P' + this.#count + unit[0]; }
+        equals(other) { return other instanceof type && other.#count === this.#count; }
+        toString() { return 'P' + this.#count + word[0]; }
     };
-    return type;
+    define(type.prototype, noHash);
+    return [type, {[between]: 'JodaDateTime, JodaDateTime | JodaLocalDate, JodaLocalDate'}];
 };
 
+const instants = ['long', 'String', 'Date', 'JodaDateTime'];
+const dateTimeParts = [...instants, ...[5, 6, 7].map((count) => 'int '.repeat(count)), ''];
 java.interfaces({'org.joda.time.ReadableInstant': {}});
-java.define({
-    'org.joda.time.DateTime': DateTime,
-    'org.joda.time.DateTimeZone': DateTimeZone,
-    'org.joda.time.LocalDate': LocalDate,
-    'org.joda.time.Days': counted('DAYS'),
-    'org.joda.time.Months': counted('MONTHS'),
-    'org.joda.time.Years': counted('YEARS'),
-    'org.joda.time.format.DateTimeFormatter': JodaFormatter,
-    'org.joda.time.format.DateTimeFormat': DateTimeFormat,
-    'org.joda.time.format.ISODateTimeFormat': ISODateTimeFormat,
+overloads.define({
+    'org.joda.time.DateTime': [
+        DateTime, {
+            ...sharedSignatures,
+            new: dateTimeParts.flatMap((list) => [list, list + ' JodaDateTimeZone']).join('|'),
+            now: '| JodaDateTimeZone',
+            parse: 'String | String, JodaDateTimeFormatter',
+            withZone: 'JodaDateTimeZone',
+            ...each('isBefore isAfter', 'JodaDateTime | long'),
+            compareTo: 'JodaDateTime',
+        }
+    ],
+    'org.joda.time.DateTimeZone': [DateTimeZone, {forID: 'String'}],
+    'org.joda.time.LocalDate': [
+        LocalDate, {
+            ...sharedSignatures,
+            new: ['', 'int, int, int', ...instants].join('|'),
+            ...each('isBefore isAfter', 'JodaLocalDate'),
+        }
+    ],
+    'org.joda.time.Days': counted('Days'),
+    'org.joda.time.Months': counted('Months'),
+    'org.joda.time.Years': counted('Years'),
+    'org.joda.time.format.DateTimeFormatter': [
+        JodaFormatter, {
+            ...each('parseDateTime parseLocalDate parseMillis', 'String'),
+            print: 'JodaDateTime | JodaLocalDate | long',
+            withZone: 'JodaDateTimeZone',
+            withLocale: 'Locale',
+        }
+    ],
+    'org.joda.time.format.DateTimeFormat': [DateTimeFormat, {forPattern: 'String'}],
+    'org.joda.time.format.ISODateTimeFormat': [ISODateTimeFormat],
 });
 })

@@ -1,263 +1,241 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.text: date and number formats, in English. See classes.js.
+// java.text. Date patterns are implemented in engine/text/java_date_format.cpp, and number formats
+// in number_format.js. See classes.js.
 (function(kit) {
 'use strict';
 
-const {native, java, JavaDate, javaText} = kit;
-const {javaDouble, javaLong} = native;
-const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
-const {fail, int} = java;
+const {native, java, define, JavaDate, javaText, hashOf} = kit;
+const {Array, Date, Math, Number, String} = kit.builtIns;
+const {fail} = java;
+const overloads = java.part('javaOverloads');
+const {unsupported, each, simpleName, isNumeric} = overloads;
+const defaultLocale = () => java.use('java.util.Locale').US;
+const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
 
 java.throwables({'java.text.ParseException': 'java.lang.Exception'});
+java.part('javaNumberFormat');
 
 class ParsePosition {
     #index;
     #error = -1;
-    constructor(index) { this.#index = int(index); }
+    static construct = (index) => new ParsePosition(index);
+    constructor(index) { this.#index = index; }
     getIndex() { return this.#index; }
-    setIndex(index) { this.#index = int(index); }
+    setIndex(index) { this.#index = index; }
     getErrorIndex() { return this.#error; }
-    setErrorIndex(index) { this.#error = int(index); }
+    setErrorIndex(index) { this.#error = index; }
+    equals(other) {
+        return other instanceof ParsePosition && other.#index === this.#index
+            && other.#error === this.#error;
+    }
+    hashCode() { return (this.#error << 16) | this.#index; }
+    toString() {
+        return 'java.text.ParsePosition[index=' + this.#index + ',errorIndex=' + this.#error + ']';
+    }
 }
 
+const isDate = (value) => JavaDate.is(value) || value instanceof Date;
 class SimpleDateFormat {
     #pattern;
+    #locale;
     #zone = native.localZone();
-    #lenient = true;
-    constructor(pattern, locale) { // every locale is English here
-        if (locale !== undefined
-            && (locale === null || typeof locale !== 'object' || native.isJava(locale)))
-            java.cannotConvert(locale, 'java.util.Locale');
-        this.#pattern = pattern === undefined ? 'M/d/yy h:mm a' : String(pattern);
-        native.formatDate(this.#pattern, 0); // throws for a letter that Java does not know
+    #isLenient = true;
+    static construct = (pattern = defaultLocale().pattern_(3, 3), locale = defaultLocale()) =>
+        new SimpleDateFormat(pattern, locale);
+    constructor(pattern, locale) {
+        this.#locale = locale;
+        this.#apply(pattern);
     }
+    #arguments(pattern = this.#pattern) {
+        const {firstDay, minimalDays} = this.#locale.data_();
+        return [this.#zone, firstDay, minimalDays, this.#isLenient, this.#locale.id_(), pattern];
+    }
+    #apply(pattern) {
+        native.formatLocalDate(...this.#arguments(pattern), 0); // Validates the pattern.
+        this.#pattern = pattern;
+    }
+    #has(letter) { return this.#pattern.replace(/'[^']*'/g, '').includes(letter); }
     format(date) {
-        if (date === null || date === undefined
-            || (typeof date !== 'object' && typeof date !== 'number'))
-            fail('java.lang.IllegalArgumentException', 'Cannot format given Object as a Date');
-        const time = typeof date.getTime === 'function' ? date.getTime() : date;
-        return native.formatDate(
-            this.#pattern,
-            Number(typeof time === 'object' && typeof time.getTime === 'function' ? time.getTime()
-                                                                                  : time),
-            this.#zone);
+        if (date === null)
+            fail('java.lang.NullPointerException', 'date must not be null');
+        if (!isDate(date) && !isNumeric(date))
+            invalid('Cannot format given Object as a Date');
+        const text = native.formatLocalDate(
+            ...this.#arguments(), isDate(date) ? date.getTime() : Math.trunc(Number(date)));
+        // Only the abbreviation of UTC is the same in all languages.
+        if (this.#has('z') && (this.#has('zzzz') || !/^(Etc\/)?UTC$/.test(this.#zone)))
+            this.#locale.checkZoneNames_();
+        return text;
     }
     parse(text, position) {
-        const source = String(text), start = position === undefined ? 0 : position.getIndex();
-        try {
-            const [time, end] =
-                native.parseDate(this.#pattern, source.slice(start), this.#zone, !this.#lenient);
-            if (position !== undefined)
-                position.setIndex(start + end);
-            return new JavaDate(time);
-        } catch (error) {
-            if (position === undefined)
-                throw error;
-            position.setErrorIndex(start);
-            return null;
+        const start = position ? position.getIndex() : 0;
+        if (start < 0 || start > text.length)
+            unsupported('the position is outside the text');
+        const [time, end, zone] = native.scanLocalDate(...this.#arguments(), text.slice(start));
+        this.#zone = zone || this.#zone; // Java keeps the zone that it has read.
+        if (time === null || (!position && end === 0)) {
+            return position ? (position.setErrorIndex(start + end), null)
+                            : fail('java.text.ParseException', 'Unparseable date: "' + text + '"');
         }
+        position?.setIndex(start + end);
+        return new JavaDate(time);
     }
-    setLenient(lenient) { this.#lenient = Boolean(lenient.valueOf()); }
-    isLenient() { return this.#lenient; }
-    setTimeZone(zone) { this.#zone = String(zone.getID()); }
-    getTimeZone() { return java.use('java.util.TimeZone').getTimeZone(this.#zone); }
-    applyPattern(pattern) {
-        native.formatDate(String(pattern), 0);
-        this.#pattern = String(pattern);
-    }
+    setLenient(isLenient) { this.#isLenient = isLenient; }
+    isLenient() { return this.#isLenient; }
+    setTimeZone(zone) { this.#zone = zone.id_; }
+    getTimeZone() { return new (java.type('java.util.TimeZone'))(this.#zone); }
+    applyPattern(pattern) { this.#apply(pattern); }
     toPattern() { return this.#pattern; }
+    equals(other) {
+        return other instanceof SimpleDateFormat
+            && String(other.#arguments()) === String(this.#arguments());
+    }
+    hashCode() { return hashOf(this.#pattern); }
 }
+
+const styledFormat = (dateStyle, timeStyle, locale = defaultLocale()) => {
+    for (const [style, part] of [[timeStyle, 'time'], [dateStyle, 'date']]) {
+        if (style < 0 || style > 3)
+            invalid('Illegal ' + part + ' style ' + style);
+    }
+    return new SimpleDateFormat(locale.pattern_(dateStyle, timeStyle), locale);
+};
+const styles = {
+    FULL: 0,
+    LONG: 1,
+    MEDIUM: 2,
+    SHORT: 3,
+    DEFAULT: 2
+};
+const dateFormatStatics = {
+    ...styles,
+    getInstance: () => styledFormat(3, 3),
+    getDateInstance: (style = 2, locale) => styledFormat(style, null, locale),
+    getTimeInstance: (style = 2, locale) => styledFormat(null, style, locale),
+    getDateTimeInstance: (date = 2, time = 2, locale) => styledFormat(date, time, locale),
+};
 class DateFormat {
     static construct = null;
     static isInstance = (value) => value instanceof SimpleDateFormat;
-    static getDateInstance() { return new SimpleDateFormat('MMM d, yyyy'); }
-    static getTimeInstance() { return new SimpleDateFormat('h:mm:ss a'); }
-    static getDateTimeInstance() { return new SimpleDateFormat('MMM d, yyyy, h:mm:ss a'); }
-    static SHORT = 3;
-    static MEDIUM = 2;
-    static LONG = 1;
-    static FULL = 0;
 }
+define(DateFormat, dateFormatStatics);
+define(SimpleDateFormat, dateFormatStatics);
 
-// Parses the positive or negative subpattern, including its prefix and suffix.
-const halfPattern = (text, whole) => {
-    const found =
-        /^((?:[^#0,.']|'[^']*')*)([#,]*[0,]*)(?:\.(0*)(#*))?(E0+)?((?:[^#0,.']|'[^']*')*)$/.exec(
-            text);
-    if (!found)
-        fail('java.lang.IllegalArgumentException', 'Malformed pattern "' + whole + '"');
-    const plain = (part) =>
-        part.replace(/'([^']*)'/g, (all, quoted) => (quoted === '' ? "'" : quoted));
-    const [, prefix, digits, zeros = '', optional = '', exponent = '', suffix] = found;
-    const group = digits.lastIndexOf(',');
-    return {
-        prefix: plain(prefix),
-        suffix: plain(suffix),
-        group: group < 0 ? 0 : digits.length - group - 1,
-        least: (digits.match(/0/g) || []).length,
-        minFraction: zeros.length,
-        maxFraction: zeros.length + optional.length,
-        exponent: exponent.length - 1
-    };
+// Returns the format for the type and style of an element such as {0,number,integer}.
+const elementFormat = (type, style, locale) => {
+    const keyword = style.trim().toUpperCase();
+    switch (type.trim().toLowerCase()) {
+    case '': return null;
+    case 'number': {
+        const factory = {
+            '': 'get',
+            INTEGER: 'getInteger',
+            CURRENCY: 'getCurrency',
+            PERCENT: 'getPercent'
+        }[keyword];
+        return factory ? java.use('java.text.NumberFormat')[factory + 'Instance'](locale)
+                       : java.use('java.text.DecimalFormat')(
+                             style, java.use('java.text.DecimalFormatSymbols')(locale));
+    }
+    case 'date':
+    case 'time': {
+        const index = keyword === '' ? 2 : keyword === 'DEFAULT' ? undefined : styles[keyword];
+        if (index === undefined)
+            return new SimpleDateFormat(style, locale);
+        return /date/i.test(type) ? styledFormat(index, null, locale)
+                                  : styledFormat(null, index, locale);
+    }
+    case 'choice': return unsupported('choice formats are not built in');
+    default: return invalid('unknown format type: ' + type);
+    }
 };
-const roundingModes =
-    ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY'];
-
-class DecimalFormat {
-    #pattern;
-    #positive;
-    #negative;
-    #factor;
-    #rounding = 'HALF_EVEN';
-    #symbols = {point: '.', group: ','};
-    constructor(pattern) { this.applyPattern(pattern === undefined ? '#,##0.###' : pattern); }
-    applyPattern(pattern) {
-        const whole = this.#pattern = String(pattern);
-        const [first, second] = whole.split(/;(?=(?:[^']*'[^']*')*[^']*$)/);
-        this.#positive = halfPattern(first, whole);
-        this.#negative =
-            second === undefined ? {...this.#positive, prefix: '-' + this.#positive.prefix} : {
-                ...this.#positive,
-                prefix: halfPattern(second, whole).prefix,
-                suffix: halfPattern(second, whole).suffix
-            };
-        const around = this.#positive.prefix + this.#positive.suffix;
-        this.#factor = around.includes('%') ? 2 : around.includes('\u2030') ? 3 : 0;
-    }
-    format(value) {
-        const BigDecimal = java.use('java.math.BigDecimal');
-        const isBig = value !== null && typeof value === 'object' && !native.isJava(value);
-        if (!isBig && !java.isNumber(value))
-            fail('java.lang.IllegalArgumentException', 'Cannot format given Object as a Number');
-        if (!isBig && !Number.isFinite(Number(value)))
-            return Number.isNaN(Number(value))
-                ? 'NaN'
-                : (Number(value) < 0 ? this.#negative.prefix : this.#positive.prefix) + '\u221e';
-        const decimal = BigDecimal(isBig ? String(value) : value).movePointRight(this.#factor);
-        const half = this.#positive;
-        let text, power = '';
-        if (half.exponent > 0) {
-            const size =
-                decimal.signum() === 0 ? 0 : decimal.precision() - decimal.scale() - half.least;
-            text = String(decimal.movePointLeft(size)
-                              .setScale(half.maxFraction, this.#rounding)
-                              .abs()
-                              .toPlainString());
-            power =
-                'E' + (size < 0 ? '-' : '') + String(Math.abs(size)).padStart(half.exponent, '0');
-        } else {
-            text = String(decimal.setScale(half.maxFraction, this.#rounding).abs().toPlainString());
-        }
-        let [whole, fraction = ''] = text.split('.');
-        while (fraction.length > half.minFraction && fraction.endsWith('0'))
-            fraction = fraction.slice(0, -1);
-        whole = whole.replace(/^0+/, '').padStart(half.least, '0');
-        if (whole === '' && fraction === '')
-            whole = '0';
-        if (half.group > 0)
-            whole = whole.replace(new RegExp('\\B(?=(\\d{' + half.group + '})+$)', 'g'),
-                                  this.#symbols.group);
-        const isNegative =
-            decimal.signum() < 0 || (decimal.signum() === 0 && Object.is(Number(value), -0));
-        const {prefix, suffix} = isNegative ? this.#negative : half;
-        return prefix + whole + (fraction === '' ? '' : this.#symbols.point + fraction) + power
-            + suffix;
-    }
-    parse(text) {
-        const source = String(text);
-        const {prefix, suffix} = this.#positive;
-        const escape = (part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-        const found = new RegExp('^(' + escape(this.#negative.prefix) + '|' + escape(prefix)
-                                 + ')([0-9,]*\\.?[0-9]*(?:E-?[0-9]+)?)')
-                          .exec(source);
-        if (!found || !/[0-9]/.test(found[2]))
-            fail('java.text.ParseException', 'Unparseable number: "' + source + '"');
-        const isNegative = found[1] === this.#negative.prefix && this.#negative.prefix !== prefix;
-        const value =
-            Number(found[2].replace(/,/g, '')) * (isNegative ? -1 : 1) / 10 ** this.#factor;
-        return Number.isInteger(value) && Math.abs(value) < 2 ** 63 ? javaLong(value)
-                                                                    : javaDouble(value);
-    }
-    setRoundingMode(mode) {
-        this.#rounding = java.isNumber(mode) ? roundingModes[int(mode)] : String(mode);
-    }
-    setMinimumFractionDigits(count) {
-        this.#positive.minFraction = int(count);
-        this.#positive.maxFraction = Math.max(this.#positive.maxFraction, int(count));
-    }
-    setMaximumFractionDigits(count) {
-        this.#positive.maxFraction = int(count);
-        this.#positive.minFraction = Math.min(this.#positive.minFraction, int(count));
-    }
-    setMinimumIntegerDigits(count) { this.#positive.least = int(count); }
-    setGroupingUsed(used) { this.#positive.group = used ? this.#positive.group || 3 : 0; }
-    setGroupingSize(size) { this.#positive.group = int(size); }
-    setDecimalFormatSymbols(symbols) {
-        this.#symbols = {point: String(symbols.point), group: String(symbols.group)};
-    }
-    toPattern() { return this.#pattern; }
-}
-class DecimalFormatSymbols {
-    point = '.';
-    group = ',';
-    static getInstance() { return new DecimalFormatSymbols(); }
-    setDecimalSeparator(c) { this.point = String.fromCharCode(java.char(c)); }
-    setGroupingSeparator(c) { this.group = String.fromCharCode(java.char(c)); }
-    getDecimalSeparator() { return this.point.charCodeAt(0); }
-    getGroupingSeparator() { return this.group.charCodeAt(0); }
-}
-class NumberFormat {
-    static construct = null;
-    static isInstance = (value) => value instanceof DecimalFormat;
-    static getInstance() { return new DecimalFormat(); }
-    static getNumberInstance() { return new DecimalFormat(); }
-    static getIntegerInstance() { return new DecimalFormat('#,##0'); }
-    static getPercentInstance() { return new DecimalFormat('#,##0%'); }
-    static getCurrencyInstance() { return new DecimalFormat("'$'#,##0.00;'-$'#,##0.00"); }
-}
+const isList = (value) => Array.isArray(value) || value instanceof kit.JavaArray;
 class MessageFormat {
-    #pattern;
-    constructor(pattern) { this.#pattern = String(pattern); }
-    static format(pattern, ...args) {
-        return MessageFormat.text(String(pattern),
-                                  args.length === 1 && Array.isArray(args[0]) ? args[0] : args);
+    #parts = []; // Texts, and elements as [index, format].
+    #locale;
+    static construct = (pattern, locale = defaultLocale()) => new MessageFormat(pattern, locale);
+    constructor(pattern, locale) {
+        this.#locale = locale;
+        const token =
+            /''|'((?:[^']|'')*)'?|\{([^,{}']*)(?:,([^,{}']*)(?:,((?:[^{}']|'[^']*')*))?)?\}|[^]/g;
+        for (const [all, quoted, index, type = '', style = ''] of pattern.matchAll(token)) {
+            if (all === '{' && pattern.includes('}'))
+                unsupported('the pattern has nested or unmatched braces');
+            if (all === '{')
+                invalid('Unmatched braces in the pattern.');
+            if (index !== undefined && !/^\+?\d{1,9}$/.test(index))
+                invalid("can't parse argument number: " + index);
+            this.#parts.push(index !== undefined
+                                 ? [Number(index), elementFormat(type, style, locale)]
+                                 : (quoted ?? all).replaceAll("''", "'"));
+        }
     }
-    static text(pattern, args) {
-        return pattern.replace(
-            /'((?:[^']|'')*)'|\{(\d+)(?:,\s*(number|date)(?:,([^}]*))?)?\}/g,
-            (all, quoted, index, kind, style) => {
-                if (index === undefined)
-                    return quoted === '' ? "'" : quoted.replace(/''/g, "'");
-                const value = java.boxed(args[Number(index)]);
-                if (Number(index) >= args.length)
-                    return '{' + index + '}';
-                if (kind === 'date' || JavaDate.is(value))
-                    return String(new SimpleDateFormat(style || 'M/d/yy h:mm a').format(value));
-                return java.isNumber(value)
-                    ? String(new DecimalFormat(style || undefined).format(value))
-                    : javaText(value);
-            });
+    #argument(value, format) {
+        if (value === null)
+            return 'null';
+        if (format)
+            return String(format.format(value));
+        if (isNumeric(value) || /^Big(Decimal|Integer)$/.test(simpleName(value)))
+            return String(elementFormat('number', '', this.#locale).format(value));
+        return JavaDate.is(value) ? String(styledFormat(3, 3, this.#locale).format(value))
+                                  : javaText(value);
     }
-    format(args) { return MessageFormat.text(this.#pattern, args); }
+    #text(args) {
+        return this.#parts
+            .map((part) => {
+                if (typeof part === 'string')
+                    return part;
+                return part[0] < args.length ? this.#argument(args[part[0]], part[1])
+                                             : '{' + part[0] + '}';
+            })
+            .join('');
+    }
+    format(args) {
+        return this.#text(isList(args) ? args : unsupported('the argument is not an array'));
+    }
+    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    static format_(pattern, ...args) {
+        if (pattern === null)
+            fail('java.lang.NullPointerException', null);
+        const values = args.length === 1 && args[0] === null ? []
+            : args.length === 1 && isList(args[0])           ? args[0]
+                                                             : args;
+        return MessageFormat.construct(String(pattern)).#text(values);
+    }
 }
+
 class Normalizer {
     static construct = null;
-    static normalize(text, form) { return String(text).normalize(String(form)); }
-    static isNormalized(text, form) {
-        return String(text) === String(text).normalize(String(form));
-    }
+    static normalize(text, form) { return text.normalize(String(form)); }
+    static isNormalized(text, form) { return text === text.normalize(String(form)); }
 }
+java.enumeration('java.text.Normalizer.Form', ['NFD', 'NFC', 'NFKD', 'NFKC']);
 
-java.enumeration('java.text.Normalizer.Form', ['NFC', 'NFD', 'NFKC', 'NFKD']);
-kit.define(Normalizer, {Form: java.use('java.text.Normalizer.Form')});
+const dateFormatSignatures = {
+    ...each('getDateInstance getTimeInstance', '| int | int, Locale'),
+    getDateTimeInstance: '| int, int | int, int, Locale',
+};
+overloads.define({
+    'java.text.SimpleDateFormat': [
+        SimpleDateFormat, {
+            ...dateFormatSignatures,
+            new: '| String | String, Locale',
+            format: 'Object',
+            parse: 'String | String, ParsePosition',
+            setLenient: 'boolean',
+            setTimeZone: 'TimeZone',
+            applyPattern: 'String',
+        }
+    ],
+    'java.text.DateFormat': [DateFormat, dateFormatSignatures],
+    'java.text.ParsePosition': [ParsePosition, each('new setIndex setErrorIndex', 'int')],
+});
+// These two have static members that lists of overloads cannot describe.
+overloads.check('java.text.MessageFormat', MessageFormat,
+                {new: 'String | String, Locale', format: 'Object'});
+overloads.check('java.text.Normalizer', Normalizer, each('normalize isNormalized', 'String, Form'));
 java.define({
-    'java.text.SimpleDateFormat': SimpleDateFormat,
-    'java.text.DateFormat': DateFormat,
-    'java.text.ParsePosition': ParsePosition,
-    'java.text.DecimalFormat': DecimalFormat,
-    'java.text.DecimalFormatSymbols': DecimalFormatSymbols,
-    'java.text.NumberFormat': NumberFormat,
-    'java.text.MessageFormat': MessageFormat,
-    'java.text.Normalizer': Normalizer,
+    'java.text.MessageFormat': define(MessageFormat, {format: MessageFormat.format_}),
+    'java.text.Normalizer': define(Normalizer, {Form: java.type('java.text.Normalizer.Form')}),
 });
 })

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // java.time. Dates are stored as days since 1970 and times as nanoseconds of the day. Zone offsets
-// come from zone_natives.cpp and formats from time_format.js. See classes.js.
+// come from zone_natives.cpp, amounts from time_amounts.js and formats from time_format.js. See
+// classes.js.
 (function(kit) {
 'use strict';
 
-const {native, java, define, hashOf, JavaDate} = kit;
+const {native, java, define, hashOf} = kit;
 const {Array, BigInt, Date, Math, Number, Object, String} = kit.builtIns;
-const {fail, int, long} = java;
+const {fail} = java;
+const overloads = java.part('javaOverloads');
+const {unsupported, each} = overloads;
 
 java.throwables({
     'java.time.DateTimeException': 'java.lang.RuntimeException',
@@ -14,910 +17,844 @@ java.throwables({
     'java.time.zone.ZoneRulesException': 'java.time.DateTimeException',
     'java.time.temporal.UnsupportedTemporalTypeException': 'java.time.DateTimeException',
 });
+const {
+    Duration,
+    Period,
+    ChronoUnit,
+    camelCaseEnum,
+    dayNanos,
+    floorDiv,
+    floorMod,
+    longHash,
+    exactLong,
+    unsupportedType
+} = java.part('javaTimeAmounts');
 const wrong = (message) => fail('java.time.DateTimeException', message);
-const dayNanos = 86400e9;
 const two = (number) => String(number).padStart(2, '0');
-const floorDiv = (a, b) => Math.floor(a / b), floorMod = (a, b) => a - b * Math.floor(a / b);
 
-// Enumerations
-const titled = (name) => name[0] + name.slice(1).toLowerCase();
-class NamedMembers {
-    #index;
-    constructor(index) { this.#index = index; }
-    getValue() { return this.#index; }
-    getDisplayName(style) {
-        return java.text(/SHORT/.test(String(style))        ? titled(String(this)).slice(0, 3)
-                             : /NARROW/.test(String(style)) ? String(this)[0]
-                                                            : titled(String(this)));
-    }
-}
-const numbered = (names) => Object.fromEntries(names.map((name, i) => [name, i + 1]));
+// The calendar
 const days = ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY', 'SATURDAY', 'SUNDAY'];
 const months = [
     'JANUARY', 'FEBRUARY', 'MARCH', 'APRIL', 'MAY', 'JUNE', 'JULY', 'AUGUST', 'SEPTEMBER',
     'OCTOBER', 'NOVEMBER', 'DECEMBER'
 ];
-const dayOf = (number) => java.use('java.time.DayOfWeek')[days[floorMod(number - 1, 7)]];
-const monthOf = (number) => java.use('java.time.Month')[months[floorMod(number - 1, 12)]];
-class DayMembers extends NamedMembers {
-    static of(number) { return dayOf(int(number)); }
-    static from(date) { return date.getDayOfWeek(); }
-    plus(count) { return dayOf(this.getValue() + int(count)); }
-    minus(count) { return dayOf(this.getValue() - int(count)); }
-}
-class MonthMembers extends NamedMembers {
-    static of(number) {
-        return int(number) >= 1 && number <= 12 ? monthOf(int(number))
-                                                : wrong('Invalid value for MonthOfYear: ' + number);
-    }
-    static from(date) { return date.getMonth(); }
-    plus(count) { return monthOf(this.getValue() + int(count)); }
-    minus(count) { return monthOf(this.getValue() - int(count)); }
-    length(leap) {
-        return this.getValue() === 2                  ? (leap ? 29 : 28)
-            : [4, 6, 9, 11].includes(this.getValue()) ? 30
-                                                      : 31;
-    }
-    maxLength() { return this.length(true); }
-}
-java.enumeration('java.time.DayOfWeek', numbered(days), DayMembers);
-java.enumeration('java.time.Month', numbered(months), MonthMembers);
-
 const isLeap = (year) => (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-const monthLength = (year, month) => (month === 2                         ? (isLeap(year) ? 29 : 28)
-                                          : [4, 6, 9, 11].includes(month) ? 30
-                                                                          : 31);
+// The month and day may be out of range. Years that start in March end with the leap day.
 const epochDay = (year, month, day) => {
-    const at = new Date(0);
-    at.setUTCFullYear(year, month - 1, day);
-    return Math.round(at.getTime() / 86400000);
+    const y = year + Math.floor((month - 3) / 12);
+    return 365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400)
+        + Math.floor((153 * floorMod(month - 3, 12) + 2) / 5) + day - 719469;
 };
+const monthLength = (year, month) => epochDay(year, month + 1, 1) - epochDay(year, month, 1);
 const dateParts = (day) => {
-    const at = new Date(day * 86400000);
-    return [at.getUTCFullYear(), at.getUTCMonth() + 1, at.getUTCDate()];
+    let count = 1970 * 12 + Math.floor(day / 30.436875) + 1;
+    while (epochDay(0, count + 1, 1) > day)
+        --count;
+    return [Math.floor(count / 12), floorMod(count, 12) + 1, day - epochDay(0, count + 1, 1) + 1];
+};
+const clampedDate = (year, month, day) =>
+    epochDay(year, month, Math.min(day, monthLength(year, month)));
+const plusMonths = (day, count) => {
+    const [year, month, date] = dateParts(day);
+    return clampedDate(year, month + count, date);
+};
+const weekdayOf = (day) => floorMod(day + 3, 7) + 1;
+
+// A field needs one part of a value, has a range, and has functions to get it and to compute the
+// day and nanosecond after setting it.
+const timeField = (size, count, first = 0) => ({
+    part: 'nano_',
+    range: [first, count - 1 + first],
+    get: (t) => Math.floor(t.nano_ / size) % count || first * count,
+    set: (t,
+          value) => [t.day_, t.nano_ + (value % count - Math.floor(t.nano_ / size) % count) * size],
+});
+const fractionField = (size, whole) => ({
+    ...timeField(size, whole / size),
+    set: (t, value) => [t.day_, t.nano_ - t.nano_ % whole + value * size],
+});
+const dateField = (range, get, set) => ({
+    part: 'day_',
+    range,
+    get: (t) => get(t.day_, ...dateParts(t.day_)),
+    set: (t, value) => [set ? set(value, ...dateParts(t.day_))
+                            : t.day_ + value - get(t.day_, ...dateParts(t.day_)),
+                        t.nano_],
+});
+const dayOfYear = (day, year) => day - epochDay(year, 1, 0);
+const alignedWeek = (last, index) => {
+    const field = dateField([1, last], (...date) => Math.floor((index(...date) - 1) / 7) + 1);
+    return {...field, set: (t, value) => [t.day_ + 7 * (value - field.get(t)), t.nano_]};
+};
+const maxYear = 999999999;
+const fields = {
+    NANO_OF_SECOND: fractionField(1, 1e9),
+    NANO_OF_DAY: fractionField(1, dayNanos),
+    MICRO_OF_SECOND: fractionField(1e3, 1e9),
+    MICRO_OF_DAY: fractionField(1e3, dayNanos),
+    MILLI_OF_SECOND: fractionField(1e6, 1e9),
+    MILLI_OF_DAY: fractionField(1e6, dayNanos),
+    SECOND_OF_MINUTE: timeField(1e9, 60),
+    SECOND_OF_DAY: timeField(1e9, 86400),
+    MINUTE_OF_HOUR: timeField(60e9, 60),
+    MINUTE_OF_DAY: timeField(60e9, 1440),
+    HOUR_OF_AMPM: timeField(3600e9, 12),
+    CLOCK_HOUR_OF_AMPM: timeField(3600e9, 12, 1),
+    HOUR_OF_DAY: timeField(3600e9, 24),
+    CLOCK_HOUR_OF_DAY: timeField(3600e9, 24, 1),
+    AMPM_OF_DAY: timeField(43200e9, 2),
+    DAY_OF_WEEK: dateField([1, 7], weekdayOf),
+    ALIGNED_DAY_OF_WEEK_IN_MONTH: dateField([1, 7], (day, y, m, d) => (d - 1) % 7 + 1),
+    ALIGNED_DAY_OF_WEEK_IN_YEAR: dateField([1, 7], (day, y) => (dayOfYear(day, y) - 1) % 7 + 1),
+    DAY_OF_MONTH:
+        dateField([1, 31, '28/31'], (day, y, m, d) => d, (d, y, m) => checkedDate(y, m, d)),
+    DAY_OF_YEAR: dateField([1, 366, '365/366'], dayOfYear, (d, y) => checkedYearDay(y, d)),
+    EPOCH_DAY: dateField([-365243219162, 365241780471], (day) => day),
+    ALIGNED_WEEK_OF_MONTH: alignedWeek(5, (day, y, m, d) => d),
+    ALIGNED_WEEK_OF_YEAR: alignedWeek(53, dayOfYear),
+    MONTH_OF_YEAR:
+        dateField([1, 12], (day, y, m) => m, (month, y, m, d) => clampedDate(y, month, d)),
+    PROLEPTIC_MONTH: dateField([-maxYear * 12, maxYear * 12 + 11], (day, y, m) => y * 12 + m - 1,
+                               (month, y, m, d) => clampedDate(0, month + 1, d)),
+    YEAR_OF_ERA:
+        dateField([1, maxYear + 1, '999999999/1000000000'], (day, y) => (y > 0 ? y : 1 - y),
+                  (year, y, m, d) => clampedDate(y > 0 ? year : 1 - year, m, d)),
+    YEAR: dateField([-maxYear, maxYear], (day, y) => y, (year, y, m, d) => clampedDate(year, m, d)),
+    ERA: dateField([0, 1], (day, y) => (y > 0 ? 1 : 0),
+                   (era, y, m, d) => clampedDate((y > 0) === (era === 1) ? y : 1 - y, m, d)),
+    INSTANT_SECONDS: {part: 'offset_', range: [-Infinity, Infinity], get: (t) => secondsOf(t)},
+    OFFSET_SECONDS: {part: 'offset_', range: [-64800, 64800], get: (t) => t.offset_},
+};
+const ChronoField = camelCaseEnum('java.time.temporal.ChronoField', Object.keys(fields));
+const valid = (name, value) => {
+    const [low, high, highText = high] = fields[name].range;
+    return value >= low && value <= high
+        ? value
+        : wrong(`Invalid value for ${ChronoField[name]} (valid values ${low} - ${highText}): ${
+              value}`);
 };
 const checkedDate = (year, month, day) => {
-    if (!(month >= 1 && month <= 12))
-        wrong('Invalid value for MonthOfYear (valid values 1 - 12): ' + month);
-    if (!(day >= 1 && day <= 31))
-        wrong('Invalid value for DayOfMonth (valid values 1 - 28/31): ' + day);
-    if (day > monthLength(year, month))
+    valid('YEAR', year);
+    valid('MONTH_OF_YEAR', month);
+    if (valid('DAY_OF_MONTH', day) > monthLength(year, month))
         wrong(day === 29 ? "Invalid date 'February 29' as '" + year + "' is not a leap year"
                          : "Invalid date '" + months[month - 1] + ' ' + day + "'");
     return epochDay(year, month, day);
 };
-// Adds months, clamping the day to the length of the month.
-const plusMonths = (day, count) => {
-    const [year, month, date] = dateParts(day);
-    const total = year * 12 + month - 1 + count, newYear = floorDiv(total, 12),
-          newMonth = floorMod(total, 12) + 1;
-    return epochDay(newYear, newMonth, Math.min(date, monthLength(newYear, newMonth)));
+const checkedYearDay = (year, day) => {
+    if (!isLeap(valid('YEAR', year)) && day === 366)
+        wrong("Invalid date 'DayOfYear 366' as '" + year + "' is not a leap year");
+    return epochDay(year, 1, valid('DAY_OF_YEAR', day));
 };
+const timeOf = (hour, minute = 0, second = 0, nano = 0) => valid('HOUR_OF_DAY', hour) * 3600e9
+    + valid('MINUTE_OF_HOUR', minute) * 60e9 + valid('SECOND_OF_MINUTE', second) * 1e9
+    + valid('NANO_OF_SECOND', nano);
+const exactSeconds = (seconds) =>
+    (Number.isSafeInteger(seconds) ? seconds : unsupported('the time has more than 53 bits'));
+const wallSeconds = (t) => exactSeconds(t.day_ * 86400 + Math.floor(t.nano_ / 1e9));
+const secondsOf = (t) => wallSeconds(t) - t.offset_;
 
-// Units: a size in nanoseconds, or in months.
-const units = {
-    NANOS: 1,
-    MICROS: 1e3,
-    MILLIS: 1e6,
-    SECONDS: 1e9,
-    MINUTES: 60e9,
-    HOURS: 3600e9,
-    HALF_DAYS: 43200e9,
-    DAYS: dayNanos,
-    WEEKS: 7 * dayNanos,
-    MONTHS: -1,
-    YEARS: -12,
-    DECADES: -120,
-    CENTURIES: -1200
-};
-class UnitMembers {
-    #size;
-    constructor(size) { this.#size = size; }
-    // Uses local time if both values have it, otherwise instants.
-    between(from, to) { return java.type('java.time.LocalDateTime').until(from, to, this.#size); }
-    isDateBased() { return this.#size < 0 || this.#size >= dayNanos; }
-    getDuration() { return Duration.of(Math.abs(this.#size)); }
-    static sizeOf(unit) { return unit.#size; }
-}
-java.enumeration('java.time.temporal.ChronoUnit', units, UnitMembers);
-const fields = [
-    'NANO_OF_SECOND', 'NANO_OF_DAY',      'MICRO_OF_SECOND', 'MILLI_OF_SECOND',
-    'MILLI_OF_DAY',   'SECOND_OF_MINUTE', 'SECOND_OF_DAY',   'MINUTE_OF_HOUR',
-    'MINUTE_OF_DAY',  'HOUR_OF_DAY',      'DAY_OF_WEEK',     'DAY_OF_MONTH',
-    'DAY_OF_YEAR',    'EPOCH_DAY',        'MONTH_OF_YEAR',   'YEAR',
-    'YEAR_OF_ERA',    'INSTANT_SECONDS',  'OFFSET_SECONDS',  'AMPM_OF_DAY'
-];
-java.enumeration('java.time.temporal.ChronoField', fields);
+// Enumerations
 java.enumeration(
     'java.time.format.TextStyle',
     ['FULL', 'FULL_STANDALONE', 'SHORT', 'SHORT_STANDALONE', 'NARROW', 'NARROW_STANDALONE']);
 java.enumeration('java.time.format.FormatStyle', ['FULL', 'LONG', 'MEDIUM', 'SHORT']);
-
-// Shared behavior. Each class has `day`, `nano`, `offset` (seconds) and `zone`, null if not
-// applicable, and with_(day, nano) to create a modified copy.
-const get = {
-    YEAR: (t) => dateParts(t.day)[0],
-    YEAR_OF_ERA: (t) => dateParts(t.day)[0],
-    MONTH_OF_YEAR: (t) => dateParts(t.day)[1],
-    DAY_OF_MONTH: (t) => dateParts(t.day)[2],
-    DAY_OF_YEAR: (t) => t.day - epochDay(dateParts(t.day)[0], 1, 1) + 1,
-    DAY_OF_WEEK: (t) => floorMod(t.day + 3, 7) + 1,
-    EPOCH_DAY: (t) => t.day,
-    HOUR_OF_DAY: (t) => Math.floor(t.nano / 3600e9),
-    MINUTE_OF_HOUR: (t) => Math.floor(t.nano / 60e9) % 60,
-    SECOND_OF_MINUTE: (t) => Math.floor(t.nano / 1e9) % 60,
-    NANO_OF_SECOND: (t) => t.nano % 1e9,
-    MICRO_OF_SECOND: (t) => Math.floor(t.nano % 1e9 / 1e3),
-    MILLI_OF_SECOND: (t) => Math.floor(t.nano % 1e9 / 1e6),
-    NANO_OF_DAY: (t) => t.nano,
-    MILLI_OF_DAY: (t) => Math.floor(t.nano / 1e6),
-    SECOND_OF_DAY: (t) => Math.floor(t.nano / 1e9),
-    MINUTE_OF_DAY: (t) => Math.floor(t.nano / 60e9),
-    AMPM_OF_DAY: (t) => (t.nano < dayNanos / 2 ? 0 : 1),
-    INSTANT_SECONDS: (t) => secondsOf(t),
-    OFFSET_SECONDS: (t) => t.offset,
-};
-const isDateField = (field) => /YEAR|MONTH_OF|DAY_OF|EPOCH/.test(field) && !/_OF_DAY/.test(field);
-const isTimeField = (field) => /_OF_DAY|_OF_HOUR|_OF_MINUTE|_OF_SECOND/.test(field);
-const unsupported = (field) =>
-    fail('java.time.temporal.UnsupportedTemporalTypeException', 'Unsupported field: ' + field);
-const secondsOf = (t) => t.day * 86400 + Math.floor(t.nano / 1e9) - t.offset;
-class Temporal {
-    static construct = null;
-    constructor(day, nano, offset, zone) { define(this, {day, nano, offset, zone}); }
-    get(field) {
-        const name = String(field);
-        if (!get[name] || (isDateField(name) && this.day === null)
-            || (isTimeField(name) && this.nano === null)
-            || (/SECONDS$/.test(name) && this.offset === null))
-            unsupported(name);
-        return get[name](this);
+const cyclicEnum = (name, constants, field, letter, extra = {}, signatures = {}) => {
+    const at = (number) => type[constants[floorMod(number - 1, constants.length)]];
+    class Members {
+        constructor(value) { define(this, {value_: value}); }
+        static of(number) {
+            return number >= 1 && number <= constants.length
+                ? at(number)
+                : wrong('Invalid value for ' + ChronoField[field] + ': ' + number);
+        }
+        static from(temporal) {
+            return at(temporal.has_(field) ? temporal.field_(field) : unobtainable(name, temporal));
+        }
+        getValue() { return this.value_; }
+        plus(count) { return at(this.value_ + count % constants.length); }
+        minus(count) { return this.plus(-count); }
+        getDisplayName(style, locale) {
+            const [width, standalone] = String(style).split('_');
+            return java.text(formats.namesOf(letter[standalone ? 1 : 0],
+                                             {SHORT: 3, FULL: 4, NARROW: 5}[width],
+                                             locale)[this.value_ - 1]);
+        }
     }
-    getLong(field) { return this.get(field); }
-    isSupported(field) {
-        return isDateField(String(field)) ? this.day !== null
-            : isTimeField(String(field))  ? this.nano !== null
-                                          : this.offset !== null;
+    overloads.check('java.time.' + name, (define(Members.prototype, extra), Members), {
+        of: 'int',
+        from: 'TemporalAccessor',
+        getDisplayName: 'TextStyle, Locale',
+        ...each('plus minus', 'long'),
+        ...signatures
+    });
+    const type = java.enumeration(
+        'java.time.' + name, Object.fromEntries(constants.map((key, i) => [key, i + 1])), Members);
+    return at;
+};
+const dayOf = cyclicEnum('DayOfWeek', days, 'DAY_OF_WEEK', 'Ec');
+const monthOf = cyclicEnum('Month', months, 'MONTH_OF_YEAR', 'ML', {
+    length(isLeapYear) { return monthLength(isLeapYear ? 4 : 1, this.value_); },
+    maxLength() { return this.length(true); },
+},
+                           {length: 'boolean'});
+
+const unobtainable = (name, t) => wrong('Unable to obtain ' + name + ' from TemporalAccessor: '
+                                        + (t instanceof Parsed ? 'the parsed fields' : t));
+// A value has a day, a nanosecond of the day, an offset in seconds and a zone, each of which is
+// null if it does not apply.
+class Accessor {
+    constructor(day, nano, offset, zone) {
+        if (day !== null)
+            valid('EPOCH_DAY', day);
+        define(this, {day_: day, nano_: nano, offset_: offset, zone_: zone});
+    }
+    has_(name) { return this[fields[name].part] !== null; }
+    field_(name) {
+        return this.has_(name) ? fields[name].get(this)
+                               : unsupportedType('Unsupported field: ' + ChronoField[name]);
+    }
+    get(field) {
+        const name = String(field.name()), value = this.field_(name);
+        return fields[name].range[1] < 2 ** 31
+            ? value
+            : unsupportedType("Invalid field '" + field
+                              + "' for get() method, use getLong() instead");
+    }
+    getLong(field) { return this.field_(String(field.name())); }
+    isSupported(field) { return this.has_(String(field.name())); }
+}
+// What DateTimeFormatter.parse() returns. `rest` has the fields that make up no date or time.
+class Parsed extends Accessor {
+    static construct = null;
+    constructor(day, nano, offset, zone, rest) {
+        super(day, nano, offset, zone);
+        define(this, {rest_: rest});
+    }
+    has_(name) {
+        if (name !== 'INSTANT_SECONDS')
+            return name in this.rest_ || super.has_(name);
+        return this.day_ !== null && this.nano_ !== null && (this.offset_ ?? this.zone_) !== null;
+    }
+    field_(name) {
+        if (name === 'INSTANT_SECONDS' && this.has_(name) && this.offset_ === null)
+            return secondsOf(zonedAt(this.day_, this.nano_, this.zone_));
+        return this.rest_[name] ?? super.field_(name);
+    }
+    hashCode() { return java.identityHash(this); }
+    toString() { return unsupported('convert the result with a method such as LocalDate.from'); }
+}
+
+// Subclasses have with_(day, nano), which returns a modified copy, and from().
+class Temporal extends Accessor {
+    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
+    hasUnit_(unit) { return (unit.isDateBased() ? this.day_ : this.nano_) !== null; }
+    checkUnit_(unit) {
+        if (!this.hasUnit_(unit))
+            unsupportedType('Unsupported unit: ' + unit);
+    }
+    // Like with_(), for a change of the instant rather than of the local time.
+    shifted_(day, nano) { return this.with_(day, nano); }
+    moved_(count, unit) {
+        this.checkUnit_(unit);
+        if (unit === ChronoUnit.HALF_DAYS && Math.abs(count) >= 256 && this.has_('EPOCH_DAY'))
+            unsupported('Java miscounts 256 or more half days');
+        if (unit.size_ < 0)
+            return this.with_(plusMonths(this.day_, Number(count) * -unit.size_), this.nano_);
+        if (unit.size_ >= dayNanos)
+            return this.with_(this.day_ + Number(count) * (unit.size_ / dayNanos), this.nano_);
+        const nanos = BigInt(this.nano_) + BigInt(count) * BigInt(unit.size_),
+              day = BigInt(dayNanos);
+        return this.shifted_(this.day_ + Number(floorDiv(nanos, day)),
+                             Number(floorMod(nanos, day)));
     }
     plus(amount, unit) {
         if (unit !== undefined)
-            return this.moved(long(amount), UnitMembers.sizeOf(unit));
-        if (amount instanceof Period)
-            return this.moved(amount.totalMonths(), -1).moved(amount.getDays(), dayNanos);
-        const [seconds, nanos] = Duration.partsOf(amount);
-        return this.moved(seconds, 1e9).moved(nanos, 1);
+            return this.moved_(amount, unit);
+        const steps = amount instanceof Period
+            ? [[amount.toTotalMonths(), ChronoUnit.MONTHS], [amount.getDays(), ChronoUnit.DAYS]]
+            : [[amount.nanos_, ChronoUnit.NANOS]];
+        return steps.reduce((t, step) => (step[0] ? t.moved_(...step) : t), this);
     }
-    minus(amount, unit) {
-        return unit !== undefined ? this.plus(-long(amount), unit) : this.plus(amount.negated());
-    }
-    moved(count, size) {
-        if (size < 0)
-            return this.with_(plusMonths(this.day, count * -size), this.nano);
-        if (size >= dayNanos)
-            return this.with_(this.day + count * (size / dayNanos), this.nano);
-        // Split into days and a remainder to stay within exact integers.
-        const perDay = dayNanos / size, whole = Math.trunc(count / perDay);
-        const nano = this.nano + (count - whole * perDay) * size,
-              carried = Math.floor(nano / dayNanos);
-        return this.with_(this.day === null ? null : this.day + whole + carried,
-                          nano - carried * dayNanos, true);
+    minus(amount, unit) { return unit ? this.plus(-amount, unit) : this.plus(amount.negated()); }
+    withField_(name, value) {
+        valid(name, value);
+        this.field_(name);
+        return fields[name].set ? this.with_(...fields[name].set(this, value))
+                                : unsupported('the field cannot be set');
     }
     with(first, second) {
-        if (second === undefined) {
-            if (first instanceof LocalDate)
-                return this.with_(first.day, this.nano);
-            if (first instanceof LocalTime)
-                return this.with_(this.day, first.nano);
-            return first.adjustInto(this);
-        }
-        const value = long(second),
-              [year, month, day] = this.day === null ? [1970, 1, 1] : dateParts(this.day);
-        const cut = (y, m) => epochDay(y, m, Math.min(day, monthLength(y, m)));
-        switch (String(first)) {
-        case 'YEAR': return this.with_(cut(value, month), this.nano);
-        case 'MONTH_OF_YEAR':
-            return this.with_(cut(year, (checkedDate(year, value, 1), value)), this.nano);
-        case 'DAY_OF_MONTH': return this.with_(checkedDate(year, month, value), this.nano);
-        case 'DAY_OF_YEAR': return this.with_(epochDay(year, 1, 1) + value - 1, this.nano);
-        case 'DAY_OF_WEEK': return this.with_(this.day + value - get.DAY_OF_WEEK(this), this.nano);
-        case 'EPOCH_DAY': return this.with_(value, this.nano);
-        case 'HOUR_OF_DAY': return this.with_(this.day, value * 3600e9 + this.nano % 3600e9);
-        case 'MINUTE_OF_HOUR':
-            return this.with_(this.day,
-                              get.HOUR_OF_DAY(this) * 3600e9 + value * 60e9 + this.nano % 60e9);
-        case 'SECOND_OF_MINUTE':
-            return this.with_(this.day,
-                              Math.floor(this.nano / 60e9) * 60e9 + value * 1e9 + this.nano % 1e9);
-        case 'NANO_OF_SECOND':
-            return this.with_(this.day, Math.floor(this.nano / 1e9) * 1e9 + value);
-        case 'NANO_OF_DAY': return this.with_(this.day, value);
-        default: return unsupported(first);
-        }
+        if (second !== undefined)
+            return this.withField_(String(first.name()), second);
+        if (first instanceof LocalTime)
+            return this.withField_('NANO_OF_DAY', first.nano_);
+        if (first instanceof LocalDate)
+            return this.withField_('EPOCH_DAY', first.day_);
+        if (first instanceof Adjuster)
+            return this.withField_(
+                'EPOCH_DAY', first.change_(this.field_('EPOCH_DAY'), ...dateParts(this.day_)));
+        return this.withField_(first.length ? 'MONTH_OF_YEAR' : 'DAY_OF_WEEK', first.value_);
     }
-    truncatedTo(unit) {
-        const size = UnitMembers.sizeOf(unit);
-        return this.with_(this.day, size >= dayNanos ? 0 : Math.floor(this.nano / size) * size);
+    // Returns `other` as this class, in this zone.
+    aligned_(other) { return this.constructor.from(other); }
+    // Returns the nanoseconds to `other`, in local time for a unit of dates.
+    distance_(other, unit) {
+        const end = this.aligned_(other);
+        this.checkUnit_(unit);
+        const offsets = unit.isDateBased() ? 0 : end.offset_ - this.offset_;
+        return BigInt(end.day_ - this.day_) * BigInt(dayNanos)
+            + BigInt(end.nano_ - this.nano_ - offsets * 1e9);
     }
-    until(end, unit) {
-        return unit === undefined ? Period.between(this, end) : unit.between(this, end);
+    until(other, unit) {
+        if (unit === undefined)
+            return this.period_(other);
+        const nanos = this.distance_(other, unit);
+        if (unit.size_ > 0)
+            return exactLong(nanos / BigInt(unit.size_));
+        // A last day that is not complete does not count.
+        const end = this.aligned_(other), direction = Math.sign(end.day_ - this.day_);
+        const last = end.day_ - (Math.sign(end.nano_ - this.nano_) === -direction ? direction : 0);
+        const packed = ([year, month, day]) => (year * 12 + month) * 32 + day;
+        return Math.trunc((packed(dateParts(last)) - packed(dateParts(this.day_)))
+                          / (32 * -unit.size_));
     }
-    #order(other) {
-        const line = (t) =>
-            (t.offset === null ? [t.day || 0, t.nano || 0] : [secondsOf(t), t.nano % 1e9]);
-        const a = line(this), b = line(other);
-        return Math.sign(a[0] - b[0]) || Math.sign(a[1] - b[1]);
+    order_(other) {
+        return Math.sign((this.day_ - other.day_) * dayNanos + this.nano_ - other.nano_
+                         - (this.offset_ - other.offset_) * 1e9);
     }
-    isBefore(other) { return this.#order(other) < 0; }
-    isAfter(other) { return this.#order(other) > 0; }
-    isEqual(other) { return this.#order(other) === 0; }
-    compareTo(other) { return this.#order(other); }
-    equals(other) {
-        return other !== null && other !== undefined && other.constructor === this.constructor
-            && String(other) === String(this);
+    isBefore(other) { return this.order_(other) < 0; }
+    isAfter(other) { return this.order_(other) > 0; }
+    // Java returns the difference of the first fields that differ, or just its sign.
+    compareTo(other) {
+        const [a, b] = [this, other].map((t) => dateParts(t.day_));
+        const local =
+            a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || Math.sign(this.nano_ - other.nano_);
+        if (this.offset_ === null
+            || (this instanceof OffsetDateTime && this.offset_ === other.offset_))
+            return local;
+        return Math.sign(secondsOf(this) - secondsOf(other)) || this.nano_ % 1e9 - other.nano_ % 1e9
+            || local || (this.zone_ ? java.text(this.zone_.id_).compareTo(other.zone_.id_) : 0);
     }
-    hashCode() { return hashOf(String(this)); }
-    format(formatter) { return formatter.format(this); }
+    equals(other) { return other instanceof this.constructor && String(other) === String(this); }
+    hashCode() {
+        const [year, month, day] = dateParts(this.day_),
+                            zone = this.zone_ ? this.zone_.hashCode() : 0;
+        return (this.day_ === null ? 0 : (year & 0xfffff800) ^ ((year << 11) + (month << 6) + day))
+            ^ longHash(this.nano_ ?? 0) ^ this.offset_ ^ ((zone << 3) | (zone >>> 29));
+    }
     toJSON() { return String(this); }
 }
-const mixin = (type, members) => define(type.prototype, members);
-const count = (sign, size) => function(amount) { return this.moved(sign * long(amount), size); };
-const withField = (field) => function(value) { return this.with(field, value); };
-const getField = (field) => function() { return this.get(field); };
-const dateMembers = {
-    getYear: getField('YEAR'),
-    getMonthValue: getField('MONTH_OF_YEAR'),
-    getDayOfMonth: getField('DAY_OF_MONTH'),
-    getDayOfYear: getField('DAY_OF_YEAR'),
-    getMonth() { return monthOf(get.MONTH_OF_YEAR(this)); },
-    getDayOfWeek() { return dayOf(get.DAY_OF_WEEK(this)); },
-    plusDays: count(1, dayNanos),
-    minusDays: count(-1, dayNanos),
-    plusWeeks: count(1, 7 * dayNanos),
-    minusWeeks: count(-1, 7 * dayNanos),
-    plusMonths: count(1, -1),
-    minusMonths: count(-1, -1),
-    plusYears: count(1, -12),
-    minusYears: count(-1, -12),
-    withYear: withField('YEAR'),
-    withMonth: withField('MONTH_OF_YEAR'),
-    withDayOfMonth: withField('DAY_OF_MONTH'),
-    withDayOfYear: withField('DAY_OF_YEAR'),
-    toLocalDate() { return new LocalDate(this.day); },
+
+// Members and their overloads, which several classes share.
+const shared = {
+    ...each('get getLong isSupported', 'ChronoField'),
+    ...each('plus minus', 'TemporalAmount | long, ChronoUnit'),
+    with: 'ChronoField, long | LocalDate | LocalTime | TemporalAdjuster | DayOfWeek | Month',
+    until: 'Temporal, ChronoUnit',
+    truncatedTo: 'ChronoUnit',
+    format: 'DateTimeFormatter',
+    from: 'TemporalAccessor',
+    parse: 'String | String, DateTimeFormatter',
+    now: '| ZoneId | Clock',
+    ofInstant: 'Instant, ZoneId',
 };
+const arithmetic = (...words) => Object.fromEntries(words.flatMap((word) => {
+    const unit = ChronoUnit[word.toUpperCase()];
+    Object.assign(shared, each(`plus${word} minus${word}`, 'long'));
+    return [
+        ['plus' + word, function(count) { return this.moved_(count, unit); }],
+        ['minus' + word, function(count) { return this.moved_(-count, unit); }]
+    ];
+}));
+const accessors = (table) => Object.fromEntries(Object.entries(table).flatMap(([word, name]) => {
+    shared['with' + word] = 'int';
+    return [
+        ['get' + word, function() { return this.field_(name); }],
+        ['with' + word, function(value) { return this.withField_(name, value); }]
+    ];
+}));
+const dateMembers = {
+    ...arithmetic('Days', 'Weeks', 'Months', 'Years'),
+    ...accessors({
+        Year: 'YEAR',
+        Month: 'MONTH_OF_YEAR',
+        DayOfMonth: 'DAY_OF_MONTH',
+        DayOfYear: 'DAY_OF_YEAR'
+    }),
+    getMonthValue() { return this.field_('MONTH_OF_YEAR'); },
+    getMonth() { return monthOf(this.field_('MONTH_OF_YEAR')); },
+    getDayOfWeek() { return dayOf(weekdayOf(this.day_)); },
+    isEqual(other) { return this.order_(other) === 0; },
+    format(formatter) { return formatter.format(this); },
+};
+function truncatedTo(unit) {
+    if (unit.size_ < 0 || unit.size_ > dayNanos)
+        unsupportedType('Unit is too large to be used for truncation');
+    return this.with_(this.day_, this.nano_ - this.nano_ % unit.size_);
+}
 const timeMembers = {
-    getHour: getField('HOUR_OF_DAY'),
-    getMinute: getField('MINUTE_OF_HOUR'),
-    getSecond: getField('SECOND_OF_MINUTE'),
-    getNano: getField('NANO_OF_SECOND'),
-    plusHours: count(1, 3600e9),
-    minusHours: count(-1, 3600e9),
-    plusMinutes: count(1, 60e9),
-    minusMinutes: count(-1, 60e9),
-    plusSeconds: count(1, 1e9),
-    minusSeconds: count(-1, 1e9),
-    plusNanos: count(1, 1),
-    minusNanos: count(-1, 1),
-    withHour: withField('HOUR_OF_DAY'),
-    withMinute: withField('MINUTE_OF_HOUR'),
-    withSecond: withField('SECOND_OF_MINUTE'),
-    withNano: withField('NANO_OF_SECOND'),
-    toLocalTime() { return new LocalTime(this.nano); },
+    ...arithmetic('Hours', 'Minutes', 'Seconds', 'Nanos'),
+    ...accessors({
+        Hour: 'HOUR_OF_DAY',
+        Minute: 'MINUTE_OF_HOUR',
+        Second: 'SECOND_OF_MINUTE',
+        Nano: 'NANO_OF_SECOND'
+    }),
+    truncatedTo,
+    format: dateMembers.format,
+};
+const dateTimeMembers = {
+    ...dateMembers,
+    ...timeMembers,
+    toLocalDate() { return new LocalDate(this.day_); },
+    toLocalTime() { return new LocalTime(this.nano_); },
 };
 const zonedMembers = {
-    toInstant() { return new Instant(secondsOf(this), this.nano % 1e9); },
+    ...dateTimeMembers,
+    toInstant() { return instantAt(secondsOf(this), this.nano_ % 1e9); },
     toEpochSecond() { return secondsOf(this); },
-    getOffset() { return new ZoneOffset(this.offset); },
-    toLocalDateTime() { return new LocalDateTime(this.day, this.nano); },
+    getOffset() { return new ZoneOffset(this.offset_); },
+    toLocalDateTime() { return new LocalDateTime(this.day_, this.nano_); },
 };
+// Returns the static members that all classes but Instant have. `convert` returns the class for
+// a value that has `needs`, the names of fields.
+const factories = (name, format, needs, convert) => {
+    const from = (t) =>
+        (needs.every((field) => t.has_(field)) && convert(t)) || unobtainable(name, t);
+    return {
+        construct: null,
+        from,
+        parse: (text, formatter = formats.iso[format]) => formatter.read_(text, from),
+        now: (zone) => from(zonedFrom(Instant.now(), zoneOfClock(zone))),
+        ofInstant: (instant, zone) => from(zonedFrom(instant, zone)),
+    };
+};
+const zoneOfClock = (zone = ZoneId.systemDefault()) =>
+    (zone instanceof Clock ? zone.getZone() : zone);
 
 const dateText = (day) => {
     const [year, month, date] = dateParts(day);
-    return (year >= 0 && year <= 9999 ? String(year).padStart(4, '0')
-                                      : (year > 0 ? '+' : '') + year)
-        + '-' + two(month) + '-' + two(date);
+    return (year < 0          ? '-'
+                : year > 9999 ? '+'
+                              : '')
+        + String(Math.abs(year)).padStart(4, '0') + '-' + two(month) + '-' + two(date);
 };
-const timeText = (nano) => {
-    const second = Math.floor(nano / 1e9) % 60, rest = nano % 1e9;
-    let text = two(Math.floor(nano / 3600e9)) + ':' + two(Math.floor(nano / 60e9) % 60);
-    if (second > 0 || rest > 0)
-        text += ':' + two(second);
-    return rest > 0 ? text + fractionText(rest) : text;
+const timeText = (nano, alwaysSeconds) => {
+    const fraction = ('.' + String(nano % 1e9).padStart(9, '0')).replace(/\.0{9}$|(000){1,2}$/, '');
+    return two(Math.floor(nano / 3600e9)) + ':' + two(Math.floor(nano / 60e9) % 60)
+        + (alwaysSeconds || nano % 60e9 > 0 ? ':' + two(Math.floor(nano / 1e9) % 60) + fraction
+                                            : '');
 };
-const fractionText = (rest) => {
-    const digits = String(rest).padStart(9, '0');
-    return '.'
-        + (rest % 1e6 === 0       ? digits.slice(0, 3)
-               : rest % 1e3 === 0 ? digits.slice(0, 6)
-                                  : digits);
-};
-const offsetText = (seconds) => {
-    const size = Math.abs(seconds);
-    return seconds === 0 ? 'Z'
-                         : (seconds < 0 ? '-' : '+') + two(Math.floor(size / 3600)) + ':'
-            + two(Math.floor(size / 60) % 60) + (size % 60 ? ':' + two(size % 60) : '');
-};
-const timeOf = (hour, minute = 0, second = 0, nano = 0) => {
-    for (const [value, limit, name] of [[hour, 24, 'HourOfDay (valid values 0 - 23)'],
-                                        [minute, 60, 'MinuteOfHour (valid values 0 - 59)'],
-                                        [second, 60, 'SecondOfMinute (valid values 0 - 59)']]) {
-        if (!(value >= 0 && value < limit))
-            wrong('Invalid value for ' + name + ': ' + value);
-    }
-    return int(hour) * 3600e9 + int(minute) * 60e9 + int(second) * 1e9 + int(nano);
-};
-const monthNumber = (month) => (java.isNumber(month) ? int(month) : month.getValue());
-const nowIn = (zone) =>
-    ZonedDateTime.at(Math.floor(Date.now() / 1000), floorMod(Date.now(), 1000) * 1e6,
-                     zone === undefined ? ZoneId.systemDefault() : zone);
+const offsetText = (seconds) =>
+    (seconds === 0 ? 'Z' : (seconds < 0 ? '-' : '+') + timeText(Math.abs(seconds) * 1e9));
+const monthNumber = (month) => (typeof month === 'number' ? month : month.value_);
 
 class LocalDate extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
     constructor(day) { super(day, null, null, null); }
     with_(day) { return new LocalDate(day); }
     static of(year, month, day) {
-        return new LocalDate(checkedDate(int(year), monthNumber(month), int(day)));
+        return new LocalDate(checkedDate(year, monthNumber(month), day));
     }
-    static ofEpochDay(day) { return new LocalDate(long(day)); }
-    static ofYearDay(year, day) { return new LocalDate(epochDay(int(year), 1, 1) + int(day) - 1); }
-    static ofInstant(instant, zone) { return LocalDateTime.ofInstant(instant, zone).toLocalDate(); }
-    static now(zone) { return nowIn(zone).toLocalDate(); }
-    static from(temporal) { return temporal.toLocalDate(); }
-    static parse(text, formatter) {
-        return formats.parsed(text, formatter, 'ISO_LOCAL_DATE', 'LocalDate',
-                              (f) => new LocalDate(formats.need(f.day, 'LocalDate', text)));
+    static ofEpochDay(day) { return new LocalDate(day); }
+    static ofYearDay(year, day) { return new LocalDate(checkedYearDay(year, day)); }
+    period_(end) {
+        const [y1, m1, d1] = dateParts(this.day_), [y2, m2, d2] = dateParts(end.day_);
+        let total = (y2 - y1) * 12 + m2 - m1, rest = d2 - d1;
+        if (total > 0 && rest < 0) {
+            rest = end.day_ - plusMonths(this.day_, --total);
+        } else if (total < 0 && rest > 0) {
+            ++total;
+            rest -= monthLength(y2, m2);
+        }
+        return new Period(Math.trunc(total / 12), total % 12, rest);
     }
-    lengthOfMonth() {
-        const [year, month] = dateParts(this.day);
-        return monthLength(year, month);
-    }
-    lengthOfYear() { return isLeap(this.get('YEAR')) ? 366 : 365; }
-    isLeapYear() { return isLeap(this.get('YEAR')); }
-    toEpochDay() { return this.day; }
+    lengthOfMonth() { return monthLength(...dateParts(this.day_)); }
+    lengthOfYear() { return this.isLeapYear() ? 366 : 365; }
+    isLeapYear() { return isLeap(this.getYear()); }
+    toEpochDay() { return this.day_; }
     atTime(...time) {
-        return new LocalDateTime(this.day,
-                                 time[0] instanceof LocalTime ? time[0].nano : timeOf(...time));
+        return new LocalDateTime(this.day_, time.length > 1 ? timeOf(...time) : time[0].nano_);
     }
     atStartOfDay(zone) {
-        return zone === undefined ? new LocalDateTime(this.day, 0)
-                                  : ZonedDateTime.of(new LocalDateTime(this.day, 0), zone);
+        return zone ? zonedAt(this.day_, 0, zone) : new LocalDateTime(this.day_, 0);
     }
     datesUntil(end) {
-        return kit.javaStream(
-            Array.from({length: end.day - this.day}, (unused, i) => new LocalDate(this.day + i)));
+        if (end.day_ < this.day_)
+            fail('java.lang.IllegalArgumentException', end + ' < ' + this);
+        return kit.javaStream(Array.from({length: end.day_ - this.day_},
+                                         (unused, i) => new LocalDate(this.day_ + i)));
     }
-    toString() { return dateText(this.day); }
-    static MIN = new LocalDate(-365243219162);
+    toString() { return dateText(this.day_); }
+    static MIN = new LocalDate(fields.EPOCH_DAY.range[0]);
+    static MAX = new LocalDate(fields.EPOCH_DAY.range[1]);
     static EPOCH = new LocalDate(0);
 }
-mixin(LocalDate, dateMembers);
+define(LocalDate.prototype, dateMembers);
+define(LocalDate,
+       factories('LocalDate', 'ISO_LOCAL_DATE', ['EPOCH_DAY'], (t) => new LocalDate(t.day_)));
 
 class LocalTime extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
     constructor(nano) { super(null, nano, null, null); }
     with_(day, nano) { return new LocalTime(nano); }
     static of(...time) { return new LocalTime(timeOf(...time)); }
-    static ofSecondOfDay(second) { return new LocalTime(long(second) * 1e9); }
-    static ofNanoOfDay(nano) { return new LocalTime(long(nano)); }
-    static now(zone) { return nowIn(zone).toLocalTime(); }
-    static from(temporal) { return temporal.toLocalTime(); }
-    static parse(text, formatter) {
-        return formats.parsed(text, formatter, 'ISO_LOCAL_TIME', 'LocalTime',
-                              (f) => new LocalTime(formats.need(f.nano, 'LocalTime', text)));
-    }
-    toSecondOfDay() { return Math.floor(this.nano / 1e9); }
-    toNanoOfDay() { return this.nano; }
-    atDate(date) { return new LocalDateTime(date.day, this.nano); }
-    toString() { return timeText(this.nano); }
+    static ofSecondOfDay(second) { return new LocalTime(valid('SECOND_OF_DAY', second) * 1e9); }
+    static ofNanoOfDay(nano) { return new LocalTime(valid('NANO_OF_DAY', nano)); }
+    toSecondOfDay() { return Math.floor(this.nano_ / 1e9); }
+    toNanoOfDay() { return this.nano_; }
+    atDate(date) { return new LocalDateTime(date.day_, this.nano_); }
+    toString() { return timeText(this.nano_); }
     static MIDNIGHT = new LocalTime(0);
     static NOON = new LocalTime(12 * 3600e9);
     static MIN = new LocalTime(0);
     static MAX = new LocalTime(dayNanos - 1);
 }
-mixin(LocalTime, timeMembers);
+define(LocalTime.prototype, timeMembers);
+define(LocalTime,
+       factories('LocalTime', 'ISO_LOCAL_TIME', ['NANO_OF_DAY'], (t) => new LocalTime(t.nano_)));
 
 class LocalDateTime extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
     constructor(day, nano) { super(day, nano, null, null); }
     with_(day, nano) { return new LocalDateTime(day, nano); }
     static of(first, ...rest) {
-        if (first instanceof LocalDate)
-            return new LocalDateTime(first.day, rest[0].nano);
-        return new LocalDateTime(checkedDate(int(first), monthNumber(rest[0]), int(rest[1])),
+        if (first instanceof Temporal)
+            return new LocalDateTime(first.day_, (rest[0] || first).nano_);
+        return new LocalDateTime(checkedDate(first, monthNumber(rest[0]), rest[1]),
                                  timeOf(...rest.slice(2)));
     }
     static ofEpochSecond(second, nano, offset) {
-        return new Instant(long(second), int(nano)).atOffset(offset).toLocalDateTime();
+        return LocalDateTime.ofInstant(instantAt(second, valid('NANO_OF_SECOND', nano)), offset);
     }
-    static ofInstant(instant, zone) { return instant.atZone(zone).toLocalDateTime(); }
-    static now(zone) { return nowIn(zone).toLocalDateTime(); }
-    static from(temporal) { return temporal.toLocalDateTime(); }
-    static parse(text, formatter) {
-        return formats.parsed(text, formatter, 'ISO_LOCAL_DATE_TIME', 'LocalDateTime',
-                              (f) =>
-                                  new LocalDateTime(formats.need(f.day, 'LocalDateTime', text),
-                                                    formats.need(f.nano, 'LocalDateTime', text)));
-    }
-    // Returns the number of units of `size` between two temporal values.
-    static until(from, to, size) {
-        const isLine = (t) => t.offset !== null;
-        const nano = (t) => (t.nano === null ? 0 : t.nano);
-        const end = isLine(from) && isLine(to) && size >= dayNanos
-                && typeof to.withZoneSameInstant === 'function' && from.zone !== null
-            ? to.withZoneSameInstant(from.zone)
-            : to;
-        if (size < 0) {
-            const [y1, m1, d1] = dateParts(from.day), [y2, m2, d2] = dateParts(end.day);
-            const total = (y2 - y1) * 12 + m2 - m1,
-                  early = total > 0 ? d2 < d1 || (d2 === d1 && nano(end) < nano(from))
-                                    : d2 > d1 || (d2 === d1 && nano(end) > nano(from));
-            return Math.trunc((total > 0       ? total - (early ? 1 : 0)
-                                   : total < 0 ? total + (early ? 1 : 0)
-                                               : 0)
-                              / -size);
-        }
-        return Number(LocalDateTime.nanosBetween(from, end, size < dayNanos) / BigInt(size));
-    }
-    // Compares instants if `onLine` is set and both have one, otherwise local times.
-    static nanosBetween(from, to, onLine) {
-        const seconds = (t) =>
-            (onLine && t.offset !== null ? secondsOf(t)
-                                         : (t.day || 0) * 86400 + Math.floor((t.nano || 0) / 1e9));
-        return BigInt(seconds(to) - seconds(from)) * 1000000000n
-            + BigInt((to.nano || 0) % 1e9 - (from.nano || 0) % 1e9);
-    }
-    atZone(zone) { return ZonedDateTime.of(this, zone); }
-    atOffset(offset) { return new OffsetDateTime(this.day, this.nano, offset.getTotalSeconds()); }
+    atZone(zone) { return zonedAt(this.day_, this.nano_, zone); }
+    atOffset(offset) { return new OffsetDateTime(this.day_, this.nano_, offset.seconds_); }
     toInstant(offset) { return this.atOffset(offset).toInstant(); }
-    toEpochSecond(offset) { return this.atOffset(offset).toEpochSecond(); }
-    toString() { return dateText(this.day) + 'T' + timeText(this.nano); }
+    toEpochSecond(offset) { return secondsOf(this.atOffset(offset)); }
+    toString() { return dateText(this.day_) + 'T' + timeText(this.nano_); }
 }
-mixin(LocalDateTime, {...dateMembers, ...timeMembers});
+define(LocalDateTime.prototype, dateTimeMembers);
+define(LocalDateTime,
+       factories('LocalDateTime', 'ISO_LOCAL_DATE_TIME', ['EPOCH_DAY', 'NANO_OF_DAY'],
+                 (t) => new LocalDateTime(t.day_, t.nano_)));
 
+class ZoneRules {
+    static construct = null;
+    #zone;
+    constructor(zone) { this.#zone = zone; }
+    getOffset(t) {
+        if (t instanceof Instant)
+            return new ZoneOffset(this.#zone.offsetAt_(secondsOf(t)));
+        // In a gap, this is the offset before it.
+        return new ZoneOffset(wallSeconds(t) - secondsOf(zonedAt(t.day_, t.nano_, this.#zone)));
+    }
+}
 class ZoneId {
     static construct = null;
-    constructor(id) { define(this, {id}); }
+    // `seconds` is the offset if it is fixed.
+    constructor(id, seconds = null) { define(this, {id_: id, seconds_: seconds}); }
     static of(id) {
-        const name = String(id);
-        if (name === 'Z' || /^[+-]/.test(name))
-            return ZoneOffset.of(name);
-        const fixed = /^(?:UTC|GMT|UT)([+-].*)$/.exec(name);
-        if (fixed)
-            ZoneOffset.of(fixed[1]);
-        else if (!native.zoneExists(name))
-            fail(/^[A-Za-z][A-Za-z0-9~\/._+-]+$/.test(name) ? 'java.time.zone.ZoneRulesException'
-                                                            : 'java.time.DateTimeException',
-                 /^[A-Za-z][A-Za-z0-9~\/._+-]+$/.test(name)
-                     ? 'Unknown time-zone ID: ' + name
-                     : 'Invalid ID for region-based ZoneId, invalid format: ' + name);
-        return new ZoneId(name);
+        if (id.length <= 1 || /^[+-]/.test(id))
+            return ZoneOffset.of(id);
+        const [, prefix, offset = 'Z'] = /^(UTC|GMT|UT)([+-].*)?$/.exec(id) || [];
+        if (prefix) {
+            const seconds = ZoneOffset.of(offset).seconds_;
+            return new ZoneId(prefix + (seconds === 0 ? '' : offsetText(seconds)), seconds);
+        }
+        if (!/^[A-Za-z][A-Za-z0-9~\/._+-]+$/.test(id))
+            wrong('Invalid ID for region-based ZoneId, invalid format: ' + id);
+        // Only java.util.TimeZone knows abbreviations such as EST.
+        if (/^(?![CEMW]ET|PRC|ROK|UCT)[A-Z]{3}$/.test(id) || !native.zoneExists(id))
+            fail('java.time.zone.ZoneRulesException', 'Unknown time-zone ID: ' + id);
+        return new ZoneId(id);
     }
     static systemDefault() { return new ZoneId(native.localZone()); }
     static getAvailableZoneIds() { return java.use('java.util.HashSet')(native.zoneIds()); }
-    static offsetAt(zone, second) {
-        const fixed = /^(?:UTC|GMT|UT)([+-].*)$/.exec(zone.id);
-        return zone instanceof ZoneOffset ? zone.getTotalSeconds()
-            : fixed                       ? ZoneOffset.of(fixed[1]).getTotalSeconds()
-                                          : native.zoneOffset(zone.id, second * 1000);
-    }
-    getId() { return this.id; }
-    getRules() {
-        return {
-            getOffset: (instant) => new ZoneOffset(ZoneId.offsetAt(
-                this,
-                instant.getEpochSecond ? instant.getEpochSecond()
-                                       : ZonedDateTime.of(instant, this).toEpochSecond()))
-        };
-    }
-    equals(other) { return other instanceof ZoneId && other.id === this.id; }
-    hashCode() { return hashOf(this.id); }
-    toString() { return this.id; }
+    offsetAt_(second) { return this.seconds_ ?? native.zoneOffset(this.id_, zoneMillis(second)); }
+    getId() { return this.id_; }
+    getRules() { return new ZoneRules(this); }
+    equals(other) { return other instanceof ZoneId && other.id_ === this.id_; }
+    hashCode() { return this instanceof ZoneOffset ? this.seconds_ : hashOf(this.id_); }
+    toString() { return this.id_; }
 }
+const zoneMillis = (second) =>
+    (Math.abs(second) < 8.64e12 ? second * 1000
+                                : unsupported('the zone has no rules for that year'));
 class ZoneOffset extends ZoneId {
-    #seconds;
+    static construct = null;
     constructor(seconds) {
-        super(offsetText(seconds));
-        this.#seconds = seconds;
+        super(offsetText(seconds), seconds + 0);
+        if (Math.abs(seconds) > 64800)
+            wrong('Zone offset not in valid range: -18:00 to +18:00');
     }
     static of(text) {
-        const found = /^(?:Z|([+-])(\d{1,2})(?::?(\d{2})(?::?(\d{2}))?)?)$/.exec(String(text));
-        if (!found)
-            wrong('Invalid ID for ZoneOffset, invalid format: ' + text);
-        return new ZoneOffset(found[1] === undefined ? 0
-                                                     : (found[1] === '-' ? -1 : 1)
-                                      * (Number(found[2]) * 3600 + Number(found[3] || 0) * 60
-                                         + Number(found[4] || 0)));
+        const found = /^(?:Z|([+-])(?:(\d)|(\d\d)(?:(:?)(\d\d)(?:\4(\d\d))?)?))$/.exec(text)
+            || wrong('Invalid ID for ZoneOffset, invalid format: ' + text);
+        const [hours, minutes, seconds] = [found[2] ?? found[3], found[5], found[6]].map(
+            (count = 0) => (found[1] === '-' ? -count : Number(count)));
+        return offsetOfParts(hours, minutes, seconds);
     }
-    static ofHours(hours) { return new ZoneOffset(int(hours) * 3600); }
-    static ofHoursMinutes(hours, minutes) {
-        return new ZoneOffset(int(hours) * 3600 + int(minutes) * 60);
-    }
-    static ofTotalSeconds(seconds) { return new ZoneOffset(int(seconds)); }
-    getTotalSeconds() { return this.#seconds; }
-    compareTo(other) { return other.getTotalSeconds() - this.#seconds; }
+    static ofHours(hours) { return offsetOfParts(hours, 0, 0); }
+    static ofHoursMinutes(hours, minutes) { return offsetOfParts(hours, minutes, 0); }
+    static ofTotalSeconds(seconds) { return new ZoneOffset(seconds); }
+    getTotalSeconds() { return this.seconds_; }
+    compareTo(other) { return other.seconds_ - this.seconds_; }
     static UTC = new ZoneOffset(0);
     static MIN = new ZoneOffset(-18 * 3600);
     static MAX = new ZoneOffset(18 * 3600);
 }
+const offsetOfParts = (hours, minutes, seconds) => {
+    if (hours * minutes < 0 || Math.abs(minutes) > 59 || Math.abs(seconds) > 59)
+        wrong('Zone offset minutes and seconds must be within 59 and have the sign of the hours');
+    return new ZoneOffset(hours * 3600 + minutes * 60 + seconds);
+};
 
+const instantAt = (second, nano) =>
+    new Instant(floorDiv(exactSeconds(second), 86400), floorMod(second, 86400) * 1e9 + nano);
 class Instant extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
-    constructor(second, nano) {
-        super(Math.floor(second / 86400), floorMod(second, 86400) * 1e9 + nano, 0, null);
-    }
-    with_(day, nano) {
-        return new Instant(day * 86400 + Math.floor(nano / 1e9), floorMod(nano, 1e9));
-    }
+    static construct = null;
+    constructor(day, nano) { super(day, nano, 0, null); }
+    with_(day, nano) { return new Instant(day, nano); }
+    has_(name) { return /_OF_SECOND|INSTANT/.test(name); }
+    hasUnit_(unit) { return unit.size_ > 0 && unit.size_ <= dayNanos; }
     static ofEpochMilli(time) {
-        return new Instant(Math.floor(long(time) / 1000), floorMod(long(time), 1000) * 1e6);
+        return instantAt(floorDiv(time, 1000), floorMod(time, 1000) * 1e6);
     }
     static ofEpochSecond(second, nano = 0) {
-        return new Instant(long(second) + Math.floor(long(nano) / 1e9), floorMod(long(nano), 1e9));
+        return instantAt(second + floorDiv(nano, 1e9), floorMod(nano, 1e9));
     }
     static now() { return Instant.ofEpochMilli(Date.now()); }
-    static from(temporal) { return temporal.toInstant(); }
-    static parse(text) { return OffsetDateTime.parse(text).toInstant(); }
-    toEpochMilli() { return secondsOf(this) * 1000 + Math.floor(this.nano % 1e9 / 1e6); }
-    getEpochSecond() { return secondsOf(this); }
-    getNano() { return this.nano % 1e9; }
-    plusSeconds(amount) { return this.moved(long(amount), 1e9); }
-    minusSeconds(amount) { return this.moved(-long(amount), 1e9); }
-    plusMillis(amount) { return this.moved(long(amount), 1e6); }
-    minusMillis(amount) { return this.moved(-long(amount), 1e6); }
-    plusNanos(amount) { return this.moved(long(amount), 1); }
-    atZone(zone) { return ZonedDateTime.at(secondsOf(this), this.nano % 1e9, zone); }
-    atOffset(offset) { return OffsetDateTime.ofInstant(this, offset); }
-    toString() {
-        return dateText(this.day) + 'T' + two(get.HOUR_OF_DAY(this)) + ':'
-            + two(get.MINUTE_OF_HOUR(this)) + ':' + two(get.SECOND_OF_MINUTE(this))
-            + (this.nano % 1e9 ? fractionText(this.nano % 1e9) : '') + 'Z';
+    static from(t) {
+        return t.has_('INSTANT_SECONDS') ? instantAt(t.field_('INSTANT_SECONDS'), t.nano_ % 1e9)
+                                         : unobtainable('Instant', t);
     }
+    static parse(text) { return formats.iso.ISO_INSTANT.read_(text, Instant.from); }
+    toEpochMilli() {
+        return exactLong(BigInt(secondsOf(this)) * 1000n
+                         + BigInt(Math.floor(this.nano_ % 1e9 / 1e6)));
+    }
+    getEpochSecond() { return secondsOf(this); }
+    getNano() { return this.nano_ % 1e9; }
+    atZone(zone) { return zonedFrom(this, zone); }
+    atOffset(offset) { return OffsetDateTime.ofInstant(this, offset); }
+    hashCode() { return (longHash(secondsOf(this)) + Math.imul(51, this.getNano())) | 0; }
+    toString() { return dateText(this.day_) + 'T' + timeText(this.nano_, true) + 'Z'; }
     static EPOCH = new Instant(0, 0);
 }
+define(Instant.prototype, {...arithmetic('Seconds', 'Millis', 'Nanos'), truncatedTo});
 
 class OffsetDateTime extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
     constructor(day, nano, offset) { super(day, nano, offset, null); }
-    with_(day, nano) { return new OffsetDateTime(day, nano, this.offset); }
-    static of(first, ...rest) {
-        const offset = rest.at(-1).getTotalSeconds();
-        const local =
-            first instanceof LocalDateTime ? first : LocalDateTime.of(first, ...rest.slice(0, -1));
-        return new OffsetDateTime(local.day, local.nano, offset);
-    }
-    static ofInstant(instant, zone) {
-        const at = instant.atZone(zone);
-        return new OffsetDateTime(at.day, at.nano, at.offset);
-    }
-    static now(zone) { return nowIn(zone).toOffsetDateTime(); }
-    static from(temporal) { return temporal.toOffsetDateTime(); }
-    static parse(text, formatter) {
-        return formats.parsed(
-            text, formatter, 'ISO_OFFSET_DATE_TIME', 'OffsetDateTime',
-            (f) => new OffsetDateTime(formats.need(f.day, 'OffsetDateTime', text),
-                                      formats.need(f.nano, 'OffsetDateTime', text),
-                                      formats.need(f.offset, 'OffsetDateTime', text)));
-    }
-    atZoneSameInstant(zone) { return this.toInstant().atZone(zone); }
-    withOffsetSameInstant(offset) { return OffsetDateTime.ofInstant(this.toInstant(), offset); }
+    with_(day, nano) { return new OffsetDateTime(day, nano, this.offset_); }
+    aligned_(other) { return OffsetDateTime.from(other).withOffsetSameInstant(this.getOffset()); }
+    static of(...parts) { return LocalDateTime.of(...parts.slice(0, -1)).atOffset(parts.at(-1)); }
+    atZoneSameInstant(zone) { return zonedFrom(this, zone); }
+    withOffsetSameInstant(offset) { return zonedFrom(this, offset).toOffsetDateTime(); }
     withOffsetSameLocal(offset) {
-        return new OffsetDateTime(this.day, this.nano, offset.getTotalSeconds());
+        return new OffsetDateTime(this.day_, this.nano_, offset.seconds_);
     }
-    toZonedDateTime() { return this.toInstant().atZone(new ZoneOffset(this.offset)); }
-    toOffsetDateTime() { return this; }
-    toString() { return dateText(this.day) + 'T' + timeText(this.nano) + offsetText(this.offset); }
+    toZonedDateTime() { return zonedFrom(this, this.getOffset()); }
+    toString() {
+        return dateText(this.day_) + 'T' + timeText(this.nano_) + offsetText(this.offset_);
+    }
 }
-mixin(OffsetDateTime, {...dateMembers, ...timeMembers, ...zonedMembers});
+define(OffsetDateTime.prototype, zonedMembers);
+define(OffsetDateTime,
+       factories('OffsetDateTime', 'ISO_OFFSET_DATE_TIME', ['INSTANT_SECONDS', 'OFFSET_SECONDS'],
+                 (t) => new OffsetDateTime(t.day_, t.nano_, t.offset_)));
 
+// Returns the instant of `t` in `zone`.
+const zonedFrom = (t, zone) => {
+    const second = t.field_('INSTANT_SECONDS'), offset = zone.offsetAt_(second);
+    const local = instantAt(second + offset, t.nano_ % 1e9);
+    return new ZonedDateTime(local.day_, local.nano_, offset, zone);
+};
+// Returns a local time in `zone`, with the `preferred` offset if the time occurs twice.
+const zonedAt = (day, nano, zone, preferred = zone.seconds_) => {
+    const wall = wallSeconds({day_: day, nano_: nano});
+    if (preferred !== null && zone.offsetAt_(wall - preferred) === preferred)
+        return new ZonedDateTime(day, nano, preferred, zone);
+    const second = zone.seconds_ === null ? native.zoneInstant(zone.id_, zoneMillis(wall)) / 1000
+                                          : wall - zone.seconds_;
+    return zonedFrom(instantAt(second, nano % 1e9), zone);
+};
+const zoneOf = (t) => t.zone_ ?? (t.has_('OFFSET_SECONDS') ? new ZoneOffset(t.offset_) : null);
 class ZonedDateTime extends Temporal {
-    static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
-    // Time units are added to the instant, date units to the local date.
-    with_(day, nano, onLine) {
-        if (onLine)
-            return ZonedDateTime.at(day * 86400 + Math.floor(nano / 1e9) - this.offset,
-                                    floorMod(nano, 1e9), this.zone);
-        return ZonedDateTime.of(new LocalDateTime(day, nano), this.zone);
+    with_(day, nano) { return zonedAt(day, nano, this.zone_, this.offset_); }
+    shifted_(day, nano) {
+        return zonedFrom(new OffsetDateTime(day, nano, this.offset_), this.zone_);
     }
-    static at(second, nano, zone) {
-        const offset = ZoneId.offsetAt(zone, second), wall = second + offset;
-        return new ZonedDateTime(Math.floor(wall / 86400), floorMod(wall, 86400) * 1e9 + nano,
-                                 offset, zone);
+    aligned_(other) { return zonedFrom(ZonedDateTime.from(other), this.zone_); }
+    // A period is added to the local date in one step.
+    plus(amount, ...unit) {
+        const local = amount instanceof Period ? this.toLocalDateTime().plus(amount) : null;
+        return local ? this.with_(local.day_, local.nano_) : super.plus(amount, ...unit);
     }
-    static of(first, ...rest) {
-        const zone = rest.at(-1);
-        const local = first instanceof LocalDateTime ? first
-            : first instanceof LocalDate             ? LocalDateTime.of(first, rest[0])
-                                         : LocalDateTime.of(first, ...rest.slice(0, -1));
-        const wall = local.day * 86400 + Math.floor(local.nano / 1e9);
-        if (zone instanceof ZoneOffset || /^(UTC|GMT|UT)[+-]/.test(zone.id))
-            return ZonedDateTime.at(wall - ZoneId.offsetAt(zone, 0), local.nano % 1e9, zone);
-        return ZonedDateTime.at(Math.floor(native.zoneInstant(zone.id, wall * 1000) / 1000),
-                                local.nano % 1e9, zone);
-    }
-    static ofInstant(instant, zone) { return instant.atZone(zone); }
-    static now(zone) { return nowIn(zone); }
-    static from(temporal) {
-        return temporal.toZonedDateTime ? temporal.toZonedDateTime() : temporal;
-    }
-    static parse(text, formatter) {
-        return formats.parsed(text, formatter, 'ISO_ZONED_DATE_TIME', 'ZonedDateTime', (f) => {
-            const local = new LocalDateTime(formats.need(f.day, 'ZonedDateTime', text),
-                                            formats.need(f.nano, 'ZonedDateTime', text));
-            const zone = f.zone ? ZoneId.of(f.zone)
-                                : new ZoneOffset(formats.need(f.offset, 'ZonedDateTime', text));
-            return f.offset !== undefined
-                ? local.atOffset(new ZoneOffset(f.offset)).atZoneSameInstant(zone)
-                : local.atZone(zone);
-        });
-    }
-    getZone() { return this.zone; }
-    withZoneSameInstant(zone) { return this.toInstant().atZone(zone); }
-    withZoneSameLocal(zone) { return ZonedDateTime.of(this.toLocalDateTime(), zone); }
-    toOffsetDateTime() { return new OffsetDateTime(this.day, this.nano, this.offset); }
+    static of(...parts) { return LocalDateTime.of(...parts.slice(0, -1)).atZone(parts.at(-1)); }
+    getZone() { return this.zone_; }
+    withZoneSameInstant(zone) { return zonedFrom(this, zone); }
+    withZoneSameLocal(zone) { return zonedAt(this.day_, this.nano_, zone, this.offset_); }
+    toOffsetDateTime() { return new OffsetDateTime(this.day_, this.nano_, this.offset_); }
     toString() {
-        return dateText(this.day) + 'T' + timeText(this.nano) + offsetText(this.offset)
-            + (this.zone instanceof ZoneOffset ? '' : '[' + this.zone.id + ']');
+        return this.toOffsetDateTime()
+            + (this.zone_ instanceof ZoneOffset ? '' : '[' + this.zone_.id_ + ']');
     }
 }
-mixin(ZonedDateTime, {...dateMembers, ...timeMembers, ...zonedMembers});
-
-class Duration {
-    static construct = null;
-    #seconds;
-    #nanos;
-    constructor(seconds, nanos) {
-        this.#seconds = seconds + Math.floor(nanos / 1e9);
-        this.#nanos = floorMod(nanos, 1e9);
-    }
-    static partsOf(duration) { return [duration.#seconds, duration.#nanos]; }
-    static of(count, unit) {
-        const size = unit === undefined ? 1 : UnitMembers.sizeOf(unit);
-        const total = BigInt(long(count)) * BigInt(size);
-        return new Duration(Number(total / 1000000000n), Number(total % 1000000000n));
-    }
-    static ofDays(count) { return new Duration(long(count) * 86400, 0); }
-    static ofHours(count) { return new Duration(long(count) * 3600, 0); }
-    static ofMinutes(count) { return new Duration(long(count) * 60, 0); }
-    static ofSeconds(count, nanos = 0) { return new Duration(long(count), long(nanos)); }
-    static ofMillis(count) {
-        return new Duration(Math.floor(long(count) / 1000), floorMod(long(count), 1000) * 1e6);
-    }
-    static ofNanos(count) {
-        return new Duration(Math.floor(long(count) / 1e9), floorMod(long(count), 1e9));
-    }
-    static between(from, to) {
-        const nanos = LocalDateTime.nanosBetween(from, to, true);
-        return new Duration(Number(nanos / 1000000000n), Number(nanos % 1000000000n));
-    }
-    static parse(text) {
-        const found =
-            /^([+-])?P(?:([+-]?\d+)D)?(?:T(?:([+-]?\d+)H)?(?:([+-]?\d+)M)?(?:([+-]?\d+)(?:[.,](\d{0,9}))?S)?)?$/i
-                .exec(String(text));
-        if (!found || /[PT]$/i.test(String(text)))
-            fail('java.time.format.DateTimeParseException', 'Text cannot be parsed to a Duration');
-        const sign = found[1] === '-' ? -1 : 1;
-        const seconds = Number(found[2] || 0) * 86400 + Number(found[3] || 0) * 3600
-            + Number(found[4] || 0) * 60 + Number(found[5] || 0);
-        return new Duration(sign * seconds,
-                            sign * (String(found[5])[0] === '-' ? -1 : 1)
-                                * Number((found[6] || '').padEnd(9, '0')));
-    }
-    getSeconds() { return this.#seconds; }
-    getNano() { return this.#nanos; }
-    toDays() { return Math.trunc(this.#seconds / 86400); }
-    toHours() { return Math.trunc(this.#seconds / 3600); }
-    toMinutes() { return Math.trunc(this.#seconds / 60); }
-    toSeconds() { return this.#seconds; }
-    toMillis() { return this.#seconds * 1000 + Math.floor(this.#nanos / 1e6); }
-    toNanos() { return this.#seconds * 1e9 + this.#nanos; }
-    toHoursPart() { return this.toHours() % 24; }
-    toMinutesPart() { return this.toMinutes() % 60; }
-    toSecondsPart() { return this.#seconds % 60; }
-    toMillisPart() { return Math.floor(this.#nanos / 1e6); }
-    plus(other, unit) {
-        const [seconds, nanos] =
-            Duration.partsOf(unit === undefined ? other : Duration.of(other, unit));
-        return new Duration(this.#seconds + seconds, this.#nanos + nanos);
-    }
-    minus(other, unit) {
-        return this.plus((unit === undefined ? other : Duration.of(other, unit)).negated());
-    }
-    plusSeconds(count) { return new Duration(this.#seconds + long(count), this.#nanos); }
-    plusMinutes(count) { return this.plusSeconds(long(count) * 60); }
-    plusHours(count) { return this.plusSeconds(long(count) * 3600); }
-    plusDays(count) { return this.plusSeconds(long(count) * 86400); }
-    plusMillis(count) { return this.plus(Duration.ofMillis(count)); }
-    multipliedBy(by) { return new Duration(this.#seconds * long(by), this.#nanos * long(by)); }
-    dividedBy(by) { return Duration.ofNanos(Math.trunc(this.toNanos() / long(by))); }
-    negated() { return new Duration(-this.#seconds, -this.#nanos); }
-    abs() { return this.isNegative() ? this.negated() : this; }
-    isZero() { return this.#seconds === 0 && this.#nanos === 0; }
-    isNegative() { return this.#seconds < 0; }
-    compareTo(other) {
-        const [seconds, nanos] = Duration.partsOf(other);
-        return Math.sign(this.#seconds - seconds) || Math.sign(this.#nanos - nanos);
-    }
-    equals(other) { return other instanceof Duration && this.compareTo(other) === 0; }
-    hashCode() { return hashOf(String(this)); }
-    toString() {
-        if (this.isZero())
-            return 'PT0S';
-        const total = this.#seconds < 0 && this.#nanos > 0
-            ? this.#seconds + 1
-            : this.#seconds; // -0.5 s is -1 s and 500 ms
-        const hours = Math.trunc(total / 3600), minutes = Math.trunc(total % 3600 / 60),
-              seconds = total % 60;
-        const nanos = this.#seconds < 0 && this.#nanos > 0 ? 1e9 - this.#nanos : this.#nanos;
-        let text = 'PT' + (hours ? hours + 'H' : '') + (minutes ? minutes + 'M' : '');
-        if (seconds || nanos)
-            text += (seconds === 0 && this.#seconds < 0 ? '-0' : seconds)
-                + (nanos ? '.' + String(nanos).padStart(9, '0').replace(/0+$/, '') : '') + 'S';
-        return text;
-    }
-    static ZERO = new Duration(0, 0);
-}
-
-class Period {
-    static construct = null;
-    #years;
-    #months;
-    #days;
-    constructor(years, months, days) {
-        this.#years = years;
-        this.#months = months;
-        this.#days = days;
-    }
-    static of(years, months, days) { return new Period(int(years), int(months), int(days)); }
-    static ofDays(count) { return new Period(0, 0, int(count)); }
-    static ofWeeks(count) { return new Period(0, 0, int(count) * 7); }
-    static ofMonths(count) { return new Period(0, int(count), 0); }
-    static ofYears(count) { return new Period(int(count), 0, 0); }
-    static between(from, to) {
-        let total = LocalDateTime.until(from, to, -1);
-        const days = to.day - plusMonths(from.day, total);
-        return new Period(Math.trunc(total / 12), total % 12, days);
-    }
-    static parse(text) {
-        const found =
-            /^([+-])?P(?:([+-]?\d+)Y)?(?:([+-]?\d+)M)?(?:([+-]?\d+)W)?(?:([+-]?\d+)D)?$/i.exec(
-                String(text));
-        if (!found || /P$/i.test(String(text)))
-            fail('java.time.format.DateTimeParseException', 'Text cannot be parsed to a Period');
-        const sign = found[1] === '-' ? -1 : 1;
-        return new Period(sign * Number(found[2] || 0), sign * Number(found[3] || 0),
-                          sign * (Number(found[4] || 0) * 7 + Number(found[5] || 0)));
-    }
-    getYears() { return this.#years; }
-    getMonths() { return this.#months; }
-    getDays() { return this.#days; }
-    toTotalMonths() { return this.totalMonths(); }
-    totalMonths() { return this.#years * 12 + this.#months; }
-    plusDays(count) { return new Period(this.#years, this.#months, this.#days + int(count)); }
-    plusMonths(count) { return new Period(this.#years, this.#months + int(count), this.#days); }
-    plusYears(count) { return new Period(this.#years + int(count), this.#months, this.#days); }
-    negated() { return new Period(-this.#years, -this.#months, -this.#days); }
-    isNegative() { return this.#years < 0 || this.#months < 0 || this.#days < 0; }
-    isZero() { return !this.#years && !this.#months && !this.#days; }
-    normalized() {
-        const total = this.totalMonths();
-        return new Period(Math.trunc(total / 12), total % 12, this.#days);
-    }
-    equals(other) { return other instanceof Period && String(other) === String(this); }
-    hashCode() { return hashOf(String(this)); }
-    toString() {
-        return this.isZero() ? 'P0D'
-                             : 'P' + (this.#years ? this.#years + 'Y' : '')
-                + (this.#months ? this.#months + 'M' : '') + (this.#days ? this.#days + 'D' : '');
-    }
-    static ZERO = new Period(0, 0, 0);
-}
+define(ZonedDateTime.prototype, zonedMembers);
+define(ZonedDateTime,
+       factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME', ['INSTANT_SECONDS'],
+                 (t) => zoneOf(t) && zonedFrom(t, zoneOf(t))));
 
 class Year {
     static construct = null;
     #year;
-    constructor(year) { this.#year = year; }
-    static of(year) { return new Year(int(year)); }
-    static now(zone) { return new Year(nowIn(zone).getYear()); }
-    static isLeap(year) { return isLeap(long(year)); }
-    isLeap() { return isLeap(this.#year); }
+    constructor(year) { this.#year = valid('YEAR', year); }
+    static of(year) { return new Year(year); }
+    static now(...zone) { return new Year(LocalDate.now(...zone).getYear()); }
+    static isLeap(year) { return isLeap(year); }
+    isLeap(...year) { return isLeap(year[0] ?? this.#year); }
     length() { return isLeap(this.#year) ? 366 : 365; }
     getValue() { return this.#year; }
     atDay(day) { return LocalDate.ofYearDay(this.#year, day); }
+    equals(other) { return other instanceof Year && other.#year === this.#year; }
+    hashCode() { return this.#year; }
     toString() { return String(this.#year); }
 }
 class Clock {
     static construct = null;
-    static systemUTC() { return new Clock(); }
-    static systemDefaultZone() { return new Clock(); }
+    #zone;
+    constructor(zone) { this.#zone = zone; }
+    static systemUTC() { return new Clock(ZoneOffset.UTC); }
+    static systemDefaultZone() { return new Clock(ZoneId.systemDefault()); }
+    getZone() { return this.#zone; }
     millis() { return Date.now(); }
     instant() { return Instant.now(); }
+    equals(other) { return other instanceof Clock && other.#zone.equals(this.#zone); }
+    hashCode() { return (this.#zone.hashCode() + 1) | 0; }
+    toString() { return 'SystemClock[' + this.#zone + ']'; }
 }
+// `change` returns the new day for a day and its year and month.
+class Adjuster {
+    static construct = null;
+    constructor(change) { define(this, {change_: change}); }
+}
+const toWeekday = (weekday, skipped, direction) => new Adjuster((day) => {
+    const from = day + direction * skipped;
+    return from + direction * floorMod(direction * (weekday.value_ - weekdayOf(from)), 7);
+});
 class TemporalAdjusters {
     static construct = null;
-    static #date(change) { return {adjustInto: (t) => t.with_(change(t.day), t.nano)}; }
-    static firstDayOfMonth() {
-        return TemporalAdjusters.#date((day) => {
-            const [y, m] = dateParts(day);
-            return epochDay(y, m, 1);
-        });
-    }
-    static lastDayOfMonth() {
-        return TemporalAdjusters.#date((day) => {
-            const [y, m] = dateParts(day);
-            return epochDay(y, m, monthLength(y, m));
-        });
-    }
-    static firstDayOfYear() {
-        return TemporalAdjusters.#date((day) => epochDay(dateParts(day)[0], 1, 1));
-    }
-    static lastDayOfYear() {
-        return TemporalAdjusters.#date((day) => epochDay(dateParts(day)[0], 12, 31));
-    }
-    static firstDayOfNextMonth() {
-        return TemporalAdjusters.#date((day) => {
-            const [y, m] = dateParts(day);
-            return epochDay(y, m + 1, 1);
-        });
-    }
-    static next(weekday) {
-        return TemporalAdjusters.#date(
-            (day) => day + 1 + floorMod(weekday.getValue() - 1 - floorMod(day + 4, 7), 7));
-    }
-    static nextOrSame(weekday) {
-        return TemporalAdjusters.#date(
-            (day) => day + floorMod(weekday.getValue() - 1 - floorMod(day + 3, 7), 7));
-    }
-    static previous(weekday) {
-        return TemporalAdjusters.#date(
-            (day) => day - 1 - floorMod(floorMod(day + 2, 7) - weekday.getValue() + 1, 7));
-    }
+    static firstDayOfMonth() { return new Adjuster((day, y, m) => epochDay(y, m, 1)); }
+    static lastDayOfMonth() { return new Adjuster((day, y, m) => epochDay(y, m + 1, 0)); }
+    static firstDayOfYear() { return new Adjuster((day, y) => epochDay(y, 1, 1)); }
+    static lastDayOfYear() { return new Adjuster((day, y) => epochDay(y, 12, 31)); }
+    static firstDayOfNextMonth() { return new Adjuster((day, y, m) => epochDay(y, m + 1, 1)); }
+    static next(weekday) { return toWeekday(weekday, 1, 1); }
+    static nextOrSame(weekday) { return toWeekday(weekday, 0, 1); }
+    static previous(weekday) { return toWeekday(weekday, 1, -1); }
+    static previousOrSame(weekday) { return toWeekday(weekday, 0, -1); }
 }
+
+java.interfaces({
+    'java.time.temporal.Temporal': {},
+    'java.time.temporal.TemporalAccessor': {isInstance: (value) => value instanceof Accessor},
+    'java.time.temporal.TemporalAmount':
+        {isInstance: (value) => value instanceof Duration || value instanceof Period}
+});
+const temporal = (name, signatures) =>
+    ({...shared, ...each('isBefore isAfter isEqual compareTo', name), ...signatures});
+const times = ['int, int', 'int, int, int', 'int, int, int, int'];
+const dates = ['int, int, int', 'int, Month, int'];
+const zonedParts = (zone) => ['LocalDateTime', 'LocalDate, LocalTime', dates[0] + ',' + times[2]]
+                                 .map((list) => list + ',' + zone)
+                                 .join('|');
+overloads.define({
+    'java.time.LocalDate': [
+        LocalDate, temporal('LocalDate', {
+            of: dates.join('|'),
+            ofEpochDay: 'long',
+            ofYearDay: 'int, int',
+            until: 'LocalDate |' + shared.until,
+            atTime: 'LocalTime |' + times.join('|'),
+            atStartOfDay: '| ZoneId',
+            datesUntil: 'LocalDate',
+        })
+    ],
+    'java.time.LocalTime': [
+        LocalTime, temporal('LocalTime', {
+            of: times.join('|'),
+            ...each('ofSecondOfDay ofNanoOfDay', 'long'),
+            atDate: 'LocalDate',
+        })
+    ],
+    'java.time.LocalDateTime': [
+        LocalDateTime, temporal('LocalDateTime', {
+            of: [
+                'LocalDate, LocalTime', 'LocalDateTime',
+                ...dates.flatMap((date) => times.map((time) => date + ',' + time))
+            ].join('|'),
+            ofEpochSecond: 'long, int, ZoneOffset',
+            atZone: 'ZoneId',
+            ...each('atOffset toInstant toEpochSecond', 'ZoneOffset'),
+        })
+    ],
+    'java.time.Instant': [
+        Instant, temporal('Instant', {
+            now: '| Clock',
+            parse: 'String',
+            ofEpochMilli: 'long',
+            ofEpochSecond: 'long | long, long',
+            atZone: 'ZoneId',
+            atOffset: 'ZoneOffset',
+        })
+    ],
+    'java.time.OffsetDateTime': [
+        OffsetDateTime, temporal('OffsetDateTime', {
+            of: zonedParts('ZoneOffset'),
+            atZoneSameInstant: 'ZoneId',
+            ...each('withOffsetSameInstant withOffsetSameLocal', 'ZoneOffset'),
+        })
+    ],
+    'java.time.ZonedDateTime': [
+        ZonedDateTime, temporal('ZonedDateTime', {
+            of: zonedParts('ZoneId'),
+            ...each('withZoneSameInstant withZoneSameLocal', 'ZoneId'),
+        })
+    ],
+    'java.time.ZoneOffset': [
+        ZoneOffset, {
+            of: 'String',
+            ...each('ofHours ofTotalSeconds', 'int'),
+            ofHoursMinutes: 'int, int',
+            compareTo: 'ZoneOffset',
+        }
+    ],
+    'java.time.ZoneId': [ZoneId, {of: 'String'}],
+    'java.time.zone.ZoneRules': [ZoneRules, {getOffset: 'Instant | LocalDateTime'}],
+    'java.time.Year': [Year, {...each('of atDay', 'int'), now: shared.now, isLeap: '| long'}],
+    'java.time.Clock': [Clock],
+    'java.time.format.Parsed': [Parsed, shared],
+    'java.time.temporal.TemporalAdjuster': [Adjuster],
+    'java.time.temporal.TemporalAdjusters':
+        [TemporalAdjusters, each('next nextOrSame previous previousOrSame', 'DayOfWeek')],
+});
 
 const formats = native.part('javaTimeFormat')({
     ...kit,
     time: {
-        get,
-        isDateField,
-        isTimeField,
+        fields,
+        ChronoField,
+        valid,
         dateParts,
         checkedDate,
+        checkedYearDay,
         epochDay,
         monthLength,
-        isLeap,
         timeOf,
-        offsetText,
-        dateText,
-        timeText,
-        fractionText,
-        days,
-        months,
-        titled,
-        two,
+        zonedFrom,
         ZoneId,
+        ZoneOffset,
         Instant,
-        dayNanos
+        Parsed,
+        dayNanos,
+        floorMod
     }
-});
-define(JavaDate.prototype, {toInstant() { return Instant.ofEpochMilli(this.getTime()); }});
-
-java.interfaces({
-    'java.time.temporal.Temporal': {},
-    'java.time.temporal.TemporalAccessor': {isInstance: (value) => value instanceof Temporal},
-    'java.time.temporal.TemporalAmount':
-        {isInstance: (value) => value instanceof Duration || value instanceof Period}
-});
-java.define({
-    'java.time.LocalDate': LocalDate,
-    'java.time.LocalTime': LocalTime,
-    'java.time.LocalDateTime': LocalDateTime,
-    'java.time.Instant': Instant,
-    'java.time.OffsetDateTime': OffsetDateTime,
-    'java.time.ZonedDateTime': ZonedDateTime,
-    'java.time.ZoneId': ZoneId,
-    'java.time.ZoneOffset': ZoneOffset,
-    'java.time.Duration': Duration,
-    'java.time.Period': Period,
-    'java.time.Year': Year,
-    'java.time.Clock': Clock,
-    'java.time.temporal.TemporalAdjusters': TemporalAdjusters,
 });
 })

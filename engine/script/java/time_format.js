@@ -1,481 +1,594 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // java.time.format.DateTimeFormatter, loaded by time.js. It shares the pattern syntax of
-// SimpleDateFormat, but many letters mean something else and it works on partial dates. A format is
-// a list of elements, each with a print function and a regular expression for parsing.
+// SimpleDateFormat, but many letters mean something else and it works on partial dates.
+//
+// A format is a list of elements. print(value, locale) returns the text of an element.
+// parse(text, at, found, locale) adds to `found` and returns the next position, or the complement
+// of the position of an error.
 (function(kit) {
 'use strict';
 
-const {native, java, time} = kit;
+const {native, java} = kit;
 const {Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail} = java;
+const overloads = java.part('javaOverloads');
+const {unsupported, each} = overloads;
 const {
-    get,
+    fields,
+    ChronoField,
+    valid,
     dateParts,
     checkedDate,
+    checkedYearDay,
     epochDay,
     monthLength,
     timeOf,
-    offsetText,
-    dateText,
-    fractionText,
-    days,
-    months,
-    titled,
-    two,
+    zonedFrom,
     ZoneId,
-    dayNanos
-} = time;
+    ZoneOffset,
+    Instant,
+    Parsed,
+    dayNanos,
+    floorMod
+} = kit.time;
 
-const field = (t, name) => t.get(name);
-const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|\/]/g, '\\$&');
-const digits = (number, width) =>
-    (number < 0 ? '-' : '') + String(Math.abs(number)).padStart(width, '0');
-// The week of the year as in the US: it starts on Sunday and belongs to the year that has its
-// Saturday.
-const saturday = (t) => t.day + 6 - (((t.day + 4) % 7) + 7) % 7;
-const weekYear = (t) => dateParts(saturday(t))[0];
-const week = (t) => Math.floor((saturday(t) - epochDay(weekYear(t), 1, 1)) / 7) + 1;
-const offsetOf = (t) => (t.offset === null ? field(t, 'OFFSET_SECONDS') : t.offset);
-const hourMinute = (seconds, colon, withSeconds) => {
-    const size = Math.abs(seconds);
-    return (seconds < 0 ? '-' : '+') + two(Math.floor(size / 3600)) + colon
-        + two(Math.floor(size / 60) % 60)
-        + (withSeconds && size % 60 ? colon + two(size % 60) : '');
+const wrong = (message) => fail('java.time.DateTimeException', message);
+const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
+const isDateTimeError = (error) =>
+    java.isThrowable(error.javaException, 'java.time.DateTimeException');
+const two = (number) => String(number).padStart(2, '0');
+const matchAt = (expression, text, at) => {
+    const sticky = new RegExp(expression, expression.flags + 'y');
+    sticky.lastIndex = at;
+    return sticky.exec(text);
 };
-const secondsOf = (text) => {
-    const found = /^(?:GMT|UTC)?(?:([+-])(\d{1,2}):?(\d{2})?:?(\d{2})?)?/.exec(text);
-    return found[1] === undefined ? 0
-                                  : (found[1] === '-' ? -1 : 1)
-            * (Number(found[2]) * 3600 + Number(found[3] || 0) * 60 + Number(found[4] || 0));
+const store = (found, name, value, from, to) =>
+    ((found[name] ?? value) === value ? (found[name] = value, to) : ~from);
+
+// The fields that depend on the locale's week, or that ChronoField lacks. They are only printed.
+const weekOf = (day, first, {firstDay, minimalDays}) => {
+    const start = first + floorMod(firstDay - first - 5, 7);
+    return Math.floor((day - (start - first >= minimalDays ? start - 7 : start)) / 7) + 1;
 };
-const offsetElement = (letter, count) => ({
-    regex: '(Z|(?:GMT)?[+-]\\d{1,2}(?::?\\d{2}(?::?\\d{2})?)?|GMT|UTC)',
-    print(t) {
-        const seconds = offsetOf(t);
-        if (letter === 'O' || (letter === 'Z' && count === 4)) {
-            if (seconds === 0)
-                return 'GMT';
-            return 'GMT'
-                + (count === 4
-                       ? hourMinute(seconds, ':', true)
-                       : hourMinute(seconds, ':', true).replace(/^([+-])0?(\d+):00$/, '$1$2'));
-        }
-        if (seconds === 0 && (letter === 'X' || (letter === 'Z' && count === 5)))
-            return 'Z';
-        if (count === 1 && letter !== 'Z')
-            return hourMinute(seconds, '').replace(/00$/, '');
-        return hourMinute(seconds, count === 3 || count === 5 ? ':' : '', count >= 4);
-    },
-    read(text, f) { f.offset = secondsOf(text); },
-});
-const names = (all, short, print, store) => ({
-    regex: '('
-        + all.map((name) => escaped(short ? titled(name).slice(0, 3) : titled(name))).join('|')
-        + ')',
-    print: (t) => (short ? titled(all[print(t)]).slice(0, 3) : titled(all[print(t)])),
-    read(text, f) {
-        store(f,
-              all.findIndex((name) => titled(name).slice(0, 3).toLowerCase()
-                                === text.slice(0, 3).toLowerCase()));
+const weekYear = (day, week) => {
+    const [year] = dateParts(day);
+    return [year + 1, year, year - 1].find((y) => weekOf(day, epochDay(y, 1, 1), week) >= 1);
+};
+const derived = {
+    __proto__: null,
+    Y: weekYear,
+    w: (day, week) => weekOf(day, epochDay(weekYear(day, week), 1, 1), week),
+    W: (day, week) => weekOf(day, day - dateParts(day)[2] + 1, week),
+    e: (day, week) => floorMod(day + 5 - week.firstDay, 7) + 1,
+    Q: (day) => Math.ceil(dateParts(day)[1] / 3),
+};
+const valueOf = (t, name, locale) =>
+    (derived[name] ? derived[name](t.field_('EPOCH_DAY'), locale.data_()) : t.field_(name));
+const checkParsable = (name) => derived[name] && unsupported('weeks and quarters cannot be parsed');
+
+const literal = (value) => ({
+    print: () => value,
+    parse: (text, at, found) => {
+        const part = text.slice(at, at + value.length);
+        return (found.ignoresCase ? part.toLowerCase() === value.toLowerCase() : part === value)
+            ? at + value.length
+            : ~at;
     },
 });
-const number = (name, count, print, store, largest = 19) => ({
-    regex: '(' + (count === 1 ? '[+-]?\\d{1,' + largest + '}' : '\\d{' + count + '}') + ')',
-    print: (t) => digits(print(t), count),
-    read(text, f) { store(f, Number(text)); },
+// `sign` is 'never', 'negative', or 'wide' for a plus sign before more than `least` digits.
+// `reserved` counts the digits that directly following numbers need.
+const number = (name, least, most, sign) => ({
+    fixedWidth: least === most && sign === 'never' ? least : 0,
+    reserved: 0,
+    print(t, locale) {
+        const value = valueOf(t, name, locale), digits = String(Math.abs(value));
+        if (digits.length > most || (value < 0 && sign === 'never'))
+            wrong('Field ' + name + ' cannot be printed as the value ' + value + ' does not fit');
+        return (value < 0                                      ? '-'
+                    : sign === 'wide' && digits.length > least ? '+'
+                                                               : '')
+            + digits.padStart(least, '0');
+    },
+    parse(text, at, found) {
+        checkParsable(name);
+        const [, mark, run] = matchAt(/([+-]?)(\d*)/, text, at), from = at + mark.length;
+        if (mark && (sign === 'never' || (mark === '+' && sign !== 'wide')))
+            return ~at;
+        const length = Math.min(most, Math.max(least, run.length - this.reserved));
+        if (run.length < least)
+            return ~from;
+        const value = Number(mark + run.slice(0, length));
+        if (Object.is(value, -0)
+            || (sign === 'wide' && mark !== '-' && (mark === '+') !== (length > least)))
+            return ~at;
+        return store(found, name, value, from, from + length);
+    },
 });
-const of = (name) => (t) => field(t, name);
-const put = (name) => (f, value) => { f[name] = value; };
+const fixed = (name, width) => number(name, width, width, 'never');
+// Digits that stand for a part of a field's value.
+const partial = (name, width, toDigits, fromDigits) => ({
+    fixedWidth: width,
+    reserved: 0,
+    print: (t, locale) => toDigits(valueOf(t, name, locale)),
+    parse(text, at, found) {
+        checkParsable(name);
+        const digits = text.slice(at, at + width);
+        return digits.length === width && /^\d+$/.test(digits)
+            ? store(found, name, fromDigits(digits), at, at + width)
+            : ~at;
+    },
+});
+const nanoDigits = (nano) => String(nano).padStart(9, '0');
+const nanoOf = (digits) => Number(digits.padEnd(9, '0'));
 
-const element = (letter, count) => {
+// Returns the names for a pattern letter, in the order of its field's values.
+const namesOf = (letter, count, locale) => {
+    const data = locale.data_(), isLong = count === 4, id = locale.id_();
+    if (id === ''
+        || (!id.startsWith('en')
+            && (count === 5 || /[cQq]/.test(letter) || (letter === 'G' && isLong))))
+        unsupported('the locale has no such names');
+    const sized = (long, short) => (count === 5  ? long.map((name) => name[0])
+                                        : isLong ? long
+                                                 : short);
+    const fromMonday = (names) => [...names.slice(1), names[0]];
     switch (letter) {
-    case 'G':
-        return {
-            regex: '(AD|BC|A|B)',
-            print: (t) => (field(t, 'YEAR') > 0 ? (count === 4       ? 'Anno Domini'
-                                                       : count === 5 ? 'A'
-                                                                     : 'AD')
-                                                : 'BC'),
-            read() {}
-        };
+    case 'G': return sized(['Before Christ', 'Anno Domini'], data.eras);
+    case 'a': return data.amPm;
+    case 'M': return sized(data.months, data.shortMonths);
+    case 'L': return sized(data.standaloneMonths, data.shortStandaloneMonths);
+    case 'Q':
+    case 'q':
+        return sized(['1st', '2nd', '3rd', '4th'].map((nth) => nth + ' quarter'),
+                     ['Q1', 'Q2', 'Q3', 'Q4']);
+    default: return fromMonday(sized(data.weekdays, data.shortWeekdays));
+    }
+};
+const named = (name, letter, count, fixedLocale) => {
+    const first = fields[name] ? fields[name].range[0] : 1;
+    return {
+        print: (t, locale) =>
+            namesOf(letter, count, fixedLocale || locale)[valueOf(t, name, locale) - first],
+        parse(text, at, found, locale) {
+            checkParsable(name);
+            if (count === 5)
+                unsupported('narrow names cannot be parsed');
+            const ends = namesOf(letter, count, fixedLocale || locale)
+                             .map((each) => literal(each).parse(text, at, found));
+            const end = Math.max(...ends);
+            return end < 0 ? ~at : store(found, name, ends.indexOf(end) + first, at, end);
+        },
+    };
+};
+
+const offsetParts =
+    (seconds) => [Math.abs(seconds) / 3600, Math.abs(seconds) / 60 % 60, Math.abs(seconds) % 60]
+                     .map(Math.floor);
+const storeOffset = (found, at, [all, sign, hours = 0, minutes = 0, seconds = 0]) => {
+    if (hours > 23)
+        wrong('Value out of range: Hour[0-23], Minute[0-59], Second[0-59]');
+    const size = hours * 3600 + minutes * 60 + Number(seconds);
+    return store(found, 'OFFSET_SECONDS', sign === '-' ? 0 - size : size, at, at + all.length);
+};
+// `shape` shows the parts, as in +HH:MM:ss. Those in lower case are left out if they are zero.
+const offset = (shape, zero, parsedShape = shape) => {
+    const colon = shape.includes(':') ? ':' : '', part = '(?:' + colon + '([0-5]\\d))';
+    const expression =
+        new RegExp('([+-])([0-5]\\d)(?:' + part + (/ss/.test(parsedShape) ? part + '?' : '')
+                   + (/mm/.test(parsedShape) ? ')?' : ')'));
+    return {
+        print(t) {
+            const total = t.field_('OFFSET_SECONDS'),
+                  [hours, minutes, seconds] = offsetParts(total);
+            const shown = /ss/.test(shape) && seconds ? [hours, minutes, seconds]
+                : /MM/.test(shape) || minutes         ? [hours, minutes]
+                                                      : [hours];
+            return shown.some(Boolean) ? (total < 0 ? '-' : '+') + shown.map(two).join(colon)
+                                       : zero;
+        },
+        parse(text, at, found) {
+            const match =
+                literal(zero).parse(text, at, found) >= 0 ? [zero] : matchAt(expression, text, at);
+            return match ? storeOffset(found, at, match) : ~at;
+        },
+    };
+};
+const gmtOffset = (isFull) => ({
+    print(t) {
+        const total = t.field_('OFFSET_SECONDS'), [hours, minutes, seconds] = offsetParts(total);
+        return total === 0 ? 'GMT'
+                           : (total < 0 ? 'GMT-' : 'GMT+') + (isFull ? two(hours) : hours)
+                + (isFull || minutes || seconds ? ':' + two(minutes) : '')
+                + (seconds ? ':' + two(seconds) : '');
+    },
+    parse(text, at, found) {
+        const match = matchAt(isFull ? /GMT(?:([+-])(\d\d):(\d\d)(?::(\d\d))?|(?![+-]))/
+                                     : /GMT(?:([+-])(\d\d?)(?::(\d\d)(?::(\d\d))?)?|(?![+-]))/,
+                              text, at);
+        return match ? storeOffset(found, at, match) : ~at;
+    },
+});
+
+// The zones that Java picks for the abbreviations that are common in the US and Europe.
+const shortZones = {
+    __proto__: null,
+    E: 'America/New_York',
+    C: 'America/Chicago',
+    M: 'America/Denver',
+    P: 'America/Los_Angeles',
+    CE: 'Europe/Paris'
+};
+const zone = (letters) => ({
+    print(t, locale) {
+        const id = t.zone_;
+        if (id === null)
+            wrong('Unable to extract ZoneId from temporal ' + t);
+        if (letters === 0 || id instanceof ZoneOffset || /^(UTC?|GMT)[+-]|^UT$/.test(id.id_))
+            return id.id_;
+        if (letters === 4 || !/^(Etc\/)?UTC$/.test(id.id_))
+            locale.checkZoneNames_();
+        if (!t.has_('INSTANT_SECONDS'))
+            unsupported('the name of a zone needs an instant');
+        const daylight =
+            native.calendarFields(id.id_, 1, 1, true, t.field_('INSTANT_SECONDS') * 1000).at(-1);
+        return native.zoneName(id.id_, daylight !== 0, letters);
+    },
+    parse(text, at, found) {
+        const [id = ''] =
+            matchAt(/(?:UTC|GMT|UT)?[+-]\d\d:\d\d(?::\d\d)?|[A-Za-z]+(?:\/[\w+-]+)*/, text, at) ||
+            [];
+        const name =
+            letters > 0 && letters < 4 && shortZones[id.replace(/(?<=^CE)S?T$|(?<=^.)[SD]T$/, '')];
+        try {
+            found.zone = ZoneId.of(name || id);
+        } catch (error) {
+            return letters > 0 && id !== '' ? unsupported('the name of the zone is not known')
+                                            : ~at;
+        }
+        return at + id.length;
+    },
+});
+
+const printAll = (elements, t, locale) =>
+    elements.map((element) => element.print(t, locale)).join('');
+const parseAll = (elements, text, at, found, locale) => elements.reduce(
+    (next, element) => (next < 0 ? next : element.parse(text, next, found, locale)), at);
+const optional = (...elements) => ({
+    print(t, locale) {
+        try {
+            return printAll(elements, t, locale);
+        } catch (error) {
+            if (/Unsupported field|Unable to extract/.test(error.message))
+                return '';
+            throw error;
+        }
+    },
+    parse(text, at, found, locale) {
+        const copy = {...found}, end = parseAll(elements, text, at, copy, locale);
+        return end < 0 ? at : (Object.assign(found, copy), end);
+    },
+});
+
+const numericFields = {
+    d: 'DAY_OF_MONTH',
+    H: 'HOUR_OF_DAY',
+    k: 'CLOCK_HOUR_OF_DAY',
+    K: 'HOUR_OF_AMPM',
+    h: 'CLOCK_HOUR_OF_AMPM',
+    m: 'MINUTE_OF_HOUR',
+    s: 'SECOND_OF_MINUTE',
+    M: 'MONTH_OF_YEAR',
+    L: 'MONTH_OF_YEAR',
+    F: 'ALIGNED_DAY_OF_WEEK_IN_MONTH',
+    A: 'MILLI_OF_DAY',
+    n: 'NANO_OF_SECOND',
+    N: 'NANO_OF_DAY',
+    u: 'YEAR',
+    y: 'YEAR_OF_ERA',
+    Y: 'Y',
+    Q: 'Q',
+    q: 'Q'
+};
+const mostLetters = {
+    ...each('a F W', 1),
+    ...each('d H k K h m s w V', 2),
+    D: 3,
+    ...each('z O', 4),
+    ...each('G M L Q q E e c X x Z', 5),
+    S: 9,
+    ...each('u y Y A n N', 19)
+};
+const element = (letter, count) => {
+    if ('Bgpv'.includes(letter))
+        unsupported('the pattern letter ' + letter + ' is not built in');
+    if (!mostLetters[letter])
+        invalid('Unknown pattern letter: ' + letter);
+    if (count > mostLetters[letter])
+        invalid('Too many pattern letters: ' + letter);
+    if (/^(V|cc|OOO?)$/.test(letter.repeat(count)))
+        invalid('Invalid number of pattern letters: ' + letter);
+    const name = numericFields[letter];
+    const shape = ['+HHmm', '+HHMM', '+HH:MM', '+HHMMss', '+HH:MM:ss'][count - 1];
+    switch (letter) {
+    case 'G': return named('ERA', letter, count);
+    case 'a': return named('AMPM_OF_DAY', letter, count);
     case 'u':
     case 'y':
-    case 'Y': {
-        const year = letter === 'Y' ? weekYear : of('YEAR');
-        if (count === 2)
-            return {
-                regex: '(\\d{2})',
-                print: (t) => two(((year(t) % 100) + 100) % 100),
-                read(text, f) { f.year = 2000 + Number(text); }
-            };
-        return {
-            regex: count >= 4 ? '([+-]?\\d{' + count + ',19})' : '([+-]?\\d{' + count + ',19})',
-            print: (t) => digits(year(t), count),
-            read(text, f) { f.year = Number(text); }
-        };
-    }
-    case 'M':
-    case 'L':
-        return count >= 3
-            ? (count === 5 ? {
-                  regex: '([JFMASOND])',
-                  print: (t) => months[field(t, 'MONTH_OF_YEAR') - 1][0],
-                  read() {}
-              }
-                           : names(months, count === 3, (t) => field(t, 'MONTH_OF_YEAR') - 1,
-                                   (f, i) => { f.month = i + 1; }))
-            : number('month', count, of('MONTH_OF_YEAR'), put('month'), 2);
+    case 'Y':
+        return count === 2 ? partial(name, 2, (year) => two(Math.abs(year) % 100),
+                                     (digits) => 2000 + Number(digits))
+                           : number(name, count, 19, count < 4 ? 'negative' : 'wide');
     case 'E':
     case 'e':
     case 'c':
-        if (letter !== 'E' && count <= 2)
-            return number('weekday', count, (t) => field(t, 'DAY_OF_WEEK') % 7 + 1, () => {}, 1);
-        return count === 5
-            ? {regex: '([MTWFS])', print: (t) => days[field(t, 'DAY_OF_WEEK') - 1][0], read() {}}
-            : names(days, count <= 3, (t) => field(t, 'DAY_OF_WEEK') - 1, () => {});
-    case 'Q':
-    case 'q': {
-        const quarter = (t) => Math.floor((field(t, 'MONTH_OF_YEAR') - 1) / 3) + 1;
-        return {
-            regex: '(Q?[1-4](?:st|nd|rd|th)?(?: quarter)?)',
-            read() {},
-            print: (t) => (count === 3 ? 'Q' + quarter(t)
-                               : count === 4
-                               ? quarter(t) + ['st', 'nd', 'rd', 'th'][quarter(t) - 1] + ' quarter'
-                               : digits(quarter(t), count === 5 ? 1 : count))
-        };
-    }
-    case 'D': return number('yearDay', count, of('DAY_OF_YEAR'), put('yearDay'), 3);
-    case 'd': return number('day', count, of('DAY_OF_MONTH'), put('date'), 2);
-    case 'w': return number('week', count, week, () => {}, 2);
-    case 'W':
-        return number(
-            'week', count,
-            (t) => Math.floor((field(t, 'DAY_OF_MONTH') + 6 - field(t, 'DAY_OF_WEEK') % 7 - 1) / 7)
-                + 1,
-            () => {}, 1);
-    case 'F':
-        return number('week', count, (t) => Math.floor((field(t, 'DAY_OF_MONTH') - 1) / 7) + 1,
-                      () => {}, 1);
-    case 'a':
-        return {
-            regex: '(AM|PM)',
-            print: (t) => (field(t, 'AMPM_OF_DAY') ? 'PM' : 'AM'),
-            read(text, f) { f.half = text.toUpperCase() === 'PM' ? 12 : 0; }
-        };
-    case 'h':
-        return number('hour', count, (t) => (field(t, 'HOUR_OF_DAY') + 11) % 12 + 1,
-                      (f, value) => { f.clock = value % 12; }, 2);
-    case 'K': return number('hour', count, (t) => field(t, 'HOUR_OF_DAY') % 12, put('clock'), 2);
-    case 'k':
-        return number('hour', count, (t) => field(t, 'HOUR_OF_DAY') || 24,
-                      (f, value) => { f.hour = value % 24; }, 2);
-    case 'H': return number('hour', count, of('HOUR_OF_DAY'), put('hour'), 2);
-    case 'm': return number('minute', count, of('MINUTE_OF_HOUR'), put('minute'), 2);
-    case 's': return number('second', count, of('SECOND_OF_MINUTE'), put('second'), 2);
+        return letter !== 'E' && count <= 2 ? fixed('e', count)
+                                            : named('DAY_OF_WEEK', letter, count);
+    case 'w':
+    case 'W': return number(letter, count, 2, 'never');
+    case 'D':
+        return count === 1 ? number('DAY_OF_YEAR', 1, 19, 'negative')
+                           : number('DAY_OF_YEAR', count, 3, 'never');
     case 'S':
-        return {
-            regex: '(\\d{' + count + '})',
-            print: (t) => String(field(t, 'NANO_OF_SECOND'))
-                              .padStart(9, '0')
-                              .padEnd(count, '0')
-                              .slice(0, count),
-            read(text, f) { f.fraction = Number(text.padEnd(9, '0').slice(0, 9)); }
-        };
+        return partial('NANO_OF_SECOND', count, (nano) => nanoDigits(nano).slice(0, count), nanoOf);
     case 'A':
-        return number('milli', count, of('MILLI_OF_DAY'),
-                      (f, value) => { f.nanoOfDay = value * 1e6; });
-    case 'n': return number('nano', count, of('NANO_OF_SECOND'), put('fraction'), 9);
-    case 'N': return number('nano', count, of('NANO_OF_DAY'), put('nanoOfDay'));
-    case 'V':
-        return count === 2 ? {
-            regex: '([A-Za-z][A-Za-z0-9~/._+-]*|[+-]\\d{2}:?\\d{2}|Z)',
-            print: (t) => String(t.zone
-                                 || fail('java.time.DateTimeException',
-                                         'Unable to extract ZoneId from temporal ' + t)),
-            read(text, f) { f.zone = text; }
-        }
-                           : null;
-    case 'z':
-        return {
-            regex: '([A-Za-z][A-Za-z/_ ]*)',
-            read(text, f) { f.zone = shortZones[text] || text; },
-            print: (t) =>
-                (t.zone === null
-                     ? (t.offset === null ? fail('java.time.DateTimeException',
-                                                 'Unable to extract ZoneId from temporal ' + t)
-                                          : offsetText(t.offset))
-                     : /^[A-Z]/.test(String(t.zone)) && String(t.zone) !== 'Z'
-                     ? native.zoneName(String(t.zone), t.toEpochSecond() * 1000, count)
-                     : String(t.zone))
-        };
-    case 'O':
-    case 'X':
-    case 'x':
-    case 'Z': return offsetElement(letter, count);
-    default: return undefined;
+    case 'n':
+    case 'N': return number(name, count, 19, 'never');
+    case 'V': return zone(0);
+    case 'z': return zone(count);
+    case 'O': return gmtOffset(count === 4);
+    case 'X': return offset(shape, 'Z');
+    case 'x': return offset(shape, count === 1 ? '+00' : count % 2 === 0 ? '+0000' : '+00:00');
+    case 'Z':
+        return count === 4 ? gmtOffset(true)
+            : count === 5  ? offset(shape, 'Z')
+                           : offset('+HHMM', '+0000');
+    default:
+        return count >= 3 ? named(name, letter, count)
+            : count === 2 ? fixed(name, 2)
+                          : number(name, 1, 19, 'negative');
     }
 };
-const shortZones = {
-    EST: 'America/New_York',
-    EDT: 'America/New_York',
-    CST: 'America/Chicago',
-    CDT: 'America/Chicago',
-    MST: 'America/Denver',
-    MDT: 'America/Denver',
-    PST: 'America/Los_Angeles',
-    PDT: 'America/Los_Angeles',
-    CET: 'Europe/Paris',
-    CEST: 'Europe/Paris'
-};
-
-const literal = (text) => ({regex: escaped(text), print: () => text});
-const open = {
-    regex: '(?:',
-    optional: 1
-},
-      close = {
-          regex: ')?',
-          optional: -1
-      };
-const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
-const compiled = (pattern) => native.datePatternTokens(pattern).map(([kind, text]) => {
-    if (kind === 'quoted')
-        return literal(text);
-    if (kind === 'symbol') {
-        if ('{}#'.includes(text))
+const compiled = (pattern) => {
+    const sections = [[]];
+    const close = () => {
+        const section = sections.pop();
+        sections.at(-1).push(optional(...section));
+    };
+    let first = null; // The number that leaves digits for the fixed-width ones after it.
+    for (const [kind, text] of native.datePatternTokens(pattern)) {
+        const symbol = kind === 'symbol' ? text : null;
+        if (/^[{}#]$/.test(symbol))
             invalid(`Pattern includes reserved character: '${text}'`);
-        return text === '[' ? open : text === ']' ? close : literal(text);
+        if (symbol === ']' && sections.length === 1)
+            invalid('Pattern invalid as it contains ] without previous [');
+        const made = kind === 'field' ? element(text[0], text.length) : literal(text);
+        if (first && made.fixedWidth)
+            first.reserved += made.fixedWidth;
+        else
+            first = made.reserved === 0 ? made : null;
+        if (symbol === '[')
+            sections.push([]);
+        else if (symbol === ']')
+            close();
+        else
+            sections.at(-1).push(made);
     }
-    const letter = text[0];
-    const result = element(letter, text.length);
-    if (result === undefined)
-        invalid('Unknown pattern letter: ' + letter);
-    if (result === null || (text.length > 5 && !'uyYSnNA'.includes(letter)))
-        invalid('Too many pattern letters: ' + letter);
-    return result;
-});
+    while (sections.length > 1)
+        close();
+    return sections[0];
+};
 
-// Elements of the ISO formats that patterns cannot express.
-const isoDate = {
-    regex: '([+-]?\\d{4,9})-(\\d{2})-(\\d{2})',
-    print: (t) => (field(t, 'YEAR'), dateText(t.day)),
-    readAll(parts, f) { [f.year, f.month, f.date] = parts.map(Number); },
-    groups: 3
+// These two consume the entries of `found` that they use, and return null if some are missing.
+const taker = (found) => (name) => {
+    const value = found[name];
+    delete found[name];
+    return value;
 };
-const isoTime = {
-    regex: '(\\d{2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{0,9}))?)?',
-    groups: 4,
-    print: (t) => two(field(t, 'HOUR_OF_DAY')) + ':' + two(field(t, 'MINUTE_OF_HOUR')) + ':'
-        + two(field(t, 'SECOND_OF_MINUTE'))
-        + (field(t, 'NANO_OF_SECOND')
-               ? '.' + String(field(t, 'NANO_OF_SECOND')).padStart(9, '0').replace(/0+$/, '')
-               : ''),
-    readAll([hour, minute, second, fraction], f) {
-        [f.hour, f.minute, f.second, f.fraction] = [
-            Number(hour), Number(minute), Number(second || 0),
-            Number((fraction || '').padEnd(9, '0'))
-        ];
-    },
+const merge = (found, name, value) => {
+    if ((found[name] ?? value) !== value)
+        wrong(`Conflict found: ${ChronoField[name]} ${found[name]} differs from ${value}`);
+    found[name] = value;
 };
-const isoOffset = {
-    regex: '(Z|[+-]\\d{2}(?::\\d{2}(?::\\d{2})?)?)',
-    print: (t) => offsetText(offsetOf(t)),
-    read(text, f) { f.offset = secondsOf(text); }
-};
-const isoZone = {
-    regex: '(?:\\[([^\\]]+)\\])?',
-    print: (t) => (t.zone && !(t.zone instanceof time.ZoneId && /^(Z|[+-])/.test(String(t.zone)))
-                       ? '[' + t.zone + ']'
-                       : ''),
-    read(text, f) {
-        if (text !== undefined)
-            f.zone = text;
+const resolvedDay = (found, style) => {
+    const take = taker(found);
+    if ('YEAR_OF_ERA' in found && (style !== 'STRICT' || 'ERA' in found || 'YEAR' in found)) {
+        const year =
+            style === 'LENIENT' ? take('YEAR_OF_ERA') : valid('YEAR_OF_ERA', take('YEAR_OF_ERA'));
+        merge(found, 'YEAR', (take('ERA') ?? (found.YEAR <= 0 ? 0 : 1)) === 1 ? year : 1 - year);
     }
+    if ('YEAR' in found && 'MONTH_OF_YEAR' in found && 'DAY_OF_MONTH' in found) {
+        const [year, month, day] = ['YEAR', 'MONTH_OF_YEAR', 'DAY_OF_MONTH'].map(take);
+        if (style === 'LENIENT')
+            return epochDay(valid('YEAR', year), month, day);
+        return checkedDate(year, month,
+                           style === 'SMART' && day <= 31 ? Math.min(day, monthLength(year, month))
+                                                          : day);
+    }
+    if (!('YEAR' in found && 'DAY_OF_YEAR' in found))
+        return null;
+    const [year, day] = ['YEAR', 'DAY_OF_YEAR'].map(take);
+    return style === 'LENIENT' ? epochDay(valid('YEAR', year), 1, day) : checkedYearDay(year, day);
 };
-const basicOffset = {
-    regex: '([+-]\\d{4}|GMT)',
-    print: (t) => (offsetOf(t) === 0 ? 'GMT' : hourMinute(offsetOf(t), '')),
-    read(text, f) { f.offset = secondsOf(text); }
+// The result may exceed a day.
+const resolvedNano = (found, style) => {
+    const take = taker(found), isLenient = style === 'LENIENT';
+    const checked = (name) => (isLenient ? take(name) : valid(name, take(name)));
+    for (const [name, last] of [['HOUR_OF_DAY', 24], ['HOUR_OF_AMPM', 12]]) {
+        const clock = 'CLOCK_' + name;
+        if (clock in found) {
+            const hour = style === 'SMART' && found[clock] === 0 ? take(clock) : checked(clock);
+            merge(found, name, hour === last ? 0 : hour);
+        }
+    }
+    if ('AMPM_OF_DAY' in found && 'HOUR_OF_AMPM' in found)
+        merge(found, 'HOUR_OF_DAY', take('AMPM_OF_DAY') * 12 + checked('HOUR_OF_AMPM'));
+    if ('NANO_OF_DAY' in found || 'MILLI_OF_DAY' in found)
+        return 'NANO_OF_DAY' in found ? checked('NANO_OF_DAY') : checked('MILLI_OF_DAY') * 1e6;
+    const names = ['HOUR_OF_DAY', 'MINUTE_OF_HOUR', 'SECOND_OF_MINUTE', 'NANO_OF_SECOND'];
+    if ('AMPM_OF_DAY' in found && style !== 'STRICT' && !names.some((name) => name in found))
+        found.HOUR_OF_DAY = take('AMPM_OF_DAY') * 12 + 6;
+    if (!(names[0] in found)
+        || names.some((name, i) => i > 0 && name in found && !(names[i - 1] in found)))
+        return null;
+    const [hour, minute = 0, second = 0, nano = 0] = names.map(take);
+    if (isLenient || (style === 'SMART' && hour === 24 && minute + second + nano === 0))
+        return ((hour * 60 + minute) * 60 + second) * 1e9 + nano;
+    return timeOf(hour, minute, second, nano);
+};
+const resolved = ({zone: parsedZone, instant, ignoresCase, ...found}, style, defaultZone) => {
+    if (instant)
+        return defaultZone ? zonedFrom(instant, defaultZone) : instant;
+    const day = resolvedDay(found, style), nano = resolvedNano(found, style);
+    const seconds =
+        'OFFSET_SECONDS' in found ? new ZoneOffset(taker(found)('OFFSET_SECONDS')).seconds_ : null;
+    const make = (date) => new Parsed(date, nano === null ? null : nano % dayNanos, seconds,
+                                      parsedZone ?? defaultZone, found);
+    const result = make(day);
+    for (const name of Object.keys(found).filter((key) => result[fields[key].part] !== null)) {
+        const value = fields[name].get(result), parsed = taker(found)(name);
+        if (value !== parsed)
+            wrong(`Conflict found: Field ${ChronoField[name]} ${value} differs from ${
+                ChronoField[name]} ${parsed}`);
+    }
+    return day === null ? result : make(day + Math.floor(nano / dayNanos));
 };
 
 class DateTimeFormatter {
     static construct = null;
-    #elements;
-    #strict;
-    #zone = null;
-    #pattern;
-    constructor(elements, strict, pattern) {
-        this.#elements = elements;
-        this.#strict = strict;
-        this.#pattern = pattern;
+    #options;
+    // `elementsFor` returns the elements for a locale.
+    constructor(options) {
+        this.#options =
+            {style: 'SMART', zone: null, locale: java.use('java.util.Locale').US, ...options};
     }
-    static make(elements, strict) { return new DateTimeFormatter(elements, strict, 'ISO'); }
-    static ofPattern(pattern, locale = '') {
-        if (!/^(en(_US)?)?$/.test(String(locale)))
-            java.unsupported('java.time.format.DateTimeFormatter.ofPattern', [pattern, locale]);
-        return new DateTimeFormatter(compiled(String(pattern)), false, String(pattern));
+    static ofPattern(pattern, ...locale) {
+        const elements = compiled(pattern),
+              made = new DateTimeFormatter({elementsFor: () => elements});
+        return locale.length > 0 ? made.withLocale(...locale) : made;
     }
     static ofLocalizedDate(style) {
-        return DateTimeFormatter.ofPattern({
-            FULL: 'EEEE, MMMM d, yyyy',
-            LONG: 'MMMM d, yyyy',
-            MEDIUM: 'MMM d, yyyy',
-            SHORT: 'M/d/yy'
-        }[String(style)]);
+        return new DateTimeFormatter(
+            {elementsFor: (locale) => compiled(locale.pattern_(style.ordinal(), null))});
     }
-    format(temporal) {
-        const t = this.#zone !== null && temporal.offset !== null
-            ? temporal.toInstant().atZone(this.#zone)
-            : temporal;
-        let text = '', depth = [];
-        for (const part of this.#elements) {
-            if (part.optional === 1) {
-                depth.push(text.length);
-            } else if (part.optional === -1) {
-                depth.pop();
-            } else if (depth.length === 0) {
-                text += part.print(t);
-            } else if (!depth.skipping) {
-                try {
-                    text += part.print(t);
-                } catch (error) { // an optional part that the value does not have
-                    text = text.slice(0, depth.at(-1));
-                }
-            }
-        }
-        return text;
+    format(t) {
+        const {elementsFor, locale, zone: override} = this.#options;
+        let value = t;
+        if (override && t.has_('INSTANT_SECONDS'))
+            value = zonedFrom(t, override);
+        else if (override)
+            value = new Parsed(t.day_, t.nano_, t.offset_, override, t.rest_ ?? {});
+        return printAll(elementsFor(locale), value, locale);
     }
-    withZone(zone) {
-        const made = new DateTimeFormatter(this.#elements, this.#strict, this.#pattern);
-        made.#zone = zone;
-        return made;
-    }
-    withLocale() { return this; }
+    withZone(zone) { return new DateTimeFormatter({...this.#options, zone}); }
+    withLocale(locale) { return new DateTimeFormatter({...this.#options, locale}); }
     withResolverStyle(style) {
-        const made =
-            new DateTimeFormatter(this.#elements, String(style) === 'STRICT', this.#pattern);
-        made.#zone = this.#zone;
-        return made;
+        return new DateTimeFormatter({...this.#options, style: String(style)});
     }
-    parse(text) { return java.use('java.time.LocalDateTime').parse(text, this); }
-    // Not static, because the formatter may be a proxy for an object in a map.
-    fieldsOf_(text) {
-        const elements = this.#elements;
-        const match = (count, end) =>
-            new RegExp('^' + closed(elements.slice(0, count)) + end, 'i').exec(text);
-        const found = match(elements.length, '$');
-        if (!found) {
-            const whole = match(elements.length, '');
-            if (whole)
-                unreadable(text, ', unparsed text found at index ' + whole[0].length);
-            let count = elements.length - 1;
-            while (count > 0 && !match(count, ''))
-                --count;
-            unreadable(text, ' at index ' + (count > 0 ? match(count, '')[0].length : 0));
+    // Parses `text` and passes the result to `convert`.
+    read_(text, convert) {
+        const {elementsFor, locale, style, ignoresCase} = this.#options, found = {ignoresCase};
+        let problem;
+        try {
+            const end = parseAll(elementsFor(locale), text, 0, found, locale);
+            if (end === text.length)
+                return convert(resolved(found, style, this.#options.zone));
+            problem = end < 0 ? ' at index ' + ~end : ', unparsed text found at index ' + end;
+        } catch (error) {
+            if (!isDateTimeError(error))
+                throw error;
+            problem = ': ' + error.javaException.getMessage();
         }
-        const f = {};
-        let group = 1;
-        for (const part of elements) {
-            if (part.readAll) {
-                if (found[group] !== undefined)
-                    part.readAll(found.slice(group, group + part.groups), f);
-                group += part.groups;
-            } else if (part.read) {
-                if (found[group] !== undefined)
-                    part.read(found[group], f);
-                ++group;
-            }
-        }
-        if (this.#zone !== null && f.zone === undefined && f.offset === undefined)
-            f.zone = String(this.#zone);
-        return resolved(f, this.#strict, text);
+        return fail('java.time.format.DateTimeParseException',
+                    "Text '" + (text.length > 64 ? text.slice(0, 64) + '...' : text)
+                        + "' could not be parsed" + problem);
     }
-    toString() { return this.#pattern; }
+    parse(text) { return this.read_(text, (parsed) => parsed); }
+    // Java lists the elements of the format.
+    toString() {
+        return 'java.time.format.DateTimeFormatter@' + java.identityHash(this).toString(16);
+    }
 }
-const closed = (elements) => {
-    const depth = elements.reduce((sum, part) => sum + (part.optional || 0), 0);
-    return elements.map((part) => part.regex).join('') + ')?'.repeat(Math.max(0, depth));
-};
-const unreadable = (text, why) => fail('java.time.format.DateTimeParseException',
-                                       "Text '" + text + "' could not be parsed" + why);
-// Resolves parsed fields to day, nano, offset and zone.
-const resolved = (f, strict, text) => {
-    const result = {offset: f.offset, zone: f.zone};
-    try {
-        if (f.year !== undefined && f.month !== undefined && f.date !== undefined) {
-            const most = f.month >= 1 && f.month <= 12 ? monthLength(f.year, f.month) : 31;
-            result.day = checkedDate(f.year, f.month,
-                                     !strict && f.date > most && f.date <= 31 ? most : f.date);
-        } else if (f.year !== undefined && f.yearDay !== undefined) {
-            result.day = epochDay(f.year, 1, 1) + f.yearDay - 1;
-        }
-        const hour = f.hour !== undefined                   ? f.hour
-            : f.clock !== undefined && f.half !== undefined ? f.clock + f.half
-                                                            : undefined;
-        if (f.nanoOfDay !== undefined)
-            result.nano = f.nanoOfDay;
-        else if (hour !== undefined) {
-            const over = hour === 24 && !f.minute && !f.second && !f.fraction && !strict;
-            result.nano = timeOf(over ? 0 : hour, f.minute || 0, f.second || 0, f.fraction || 0);
-            if (over && result.day !== undefined)
-                ++result.day;
-        }
-    } catch (error) {
-        unreadable(text,
-                   ': ' + (error.javaException ? error.javaException.message : error.message));
-    }
-    return result;
-};
 
-const iso = {
-    ISO_LOCAL_DATE: [[isoDate], true],
-    ISO_DATE: [[isoDate, open, isoOffset, close], true],
-    ISO_LOCAL_TIME: [[isoTime], true],
-    ISO_TIME: [[isoTime, open, isoOffset, close], true],
-    ISO_LOCAL_DATE_TIME: [[isoDate, literal('T'), isoTime], true],
-    ISO_OFFSET_DATE_TIME: [[isoDate, literal('T'), isoTime, isoOffset], true],
-    ISO_ZONED_DATE_TIME: [[isoDate, literal('T'), isoTime, isoOffset, isoZone], true],
-    ISO_DATE_TIME: [[isoDate, literal('T'), isoTime, open, isoOffset, isoZone, close], true],
-    ISO_OFFSET_DATE: [[isoDate, isoOffset], true],
-    ISO_ORDINAL_DATE: [compiled('uuuu-DDD'), true],
-    BASIC_ISO_DATE: [
-        [...compiled('uuuuMMdd'), open, offsetElement('X', 2), close].map(
-            (part, i) => (i === 0 ? {...part, regex: '(\\d{4})'} : part)),
-        true
-    ],
-    RFC_1123_DATE_TIME: [
-        [open, ...compiled('EEE, '), close, ...compiled('d MMM uuuu HH:mm:ss '), basicOffset], false
-    ],
-    ISO_INSTANT: [
-        [{
-            print: (t) => String(t.toInstant ? t.toInstant() : t),
-            regex: isoDate.regex + 'T' + isoTime.regex + 'Z',
-            groups: 7,
-            readAll(parts, f) {
-                isoDate.readAll(parts.slice(0, 3), f);
-                isoTime.readAll(parts.slice(3), f);
-                f.offset = 0;
-            }
-        }],
-        true
-    ],
+// Elements of the ISO formats that patterns cannot express.
+const isoFraction = {
+    print: (t) => ('.' + nanoDigits(t.field_('NANO_OF_SECOND'))).replace(/\.?0*$/, ''),
+    parse(text, at, found) {
+        const match = matchAt(/\.(\d{0,9})/, text, at);
+        return match ? store(found, 'NANO_OF_SECOND', nanoOf(match[1]), at, at + match[0].length)
+                     : at;
+    },
 };
-for (const [name, [elements, strict]] of Object.entries(iso))
-    kit.define(DateTimeFormatter, {[name]: DateTimeFormatter.make(elements, strict)});
+const isoRegion = optional(literal('['), {
+    ...zone(0),
+    print: (t) =>
+        (t.zone_ instanceof ZoneOffset ? wrong('Unable to extract a region') : zone(0).print(t)),
+},
+                           literal(']'));
+const isoYear = number('YEAR', 4, 10, 'wide');
+const isoDate = [isoYear, ...compiled('-MM-dd')];
+const isoSecond = [...compiled(':ss'), isoFraction];
+const isoTime = [...compiled('HH:mm'), optional(...isoSecond)];
+const isoDateTime = [...isoDate, literal('T'), ...isoTime];
+const isoOffset = offset('+HH:MM:ss', 'Z');
+const lenientOffset = offset('+HH:MM:ss', 'Z', '+HH:mm:ss');
+const isoInstant = {
+    print: (t) => String(Instant.from((t.field_('INSTANT_SECONDS'), t))),
+    parse(text, at, found) {
+        const parts = {ignoresCase: true};
+        const end = parseAll([...isoDate, ...compiled("'T'HH:mm"), ...isoSecond, isoOffset], text,
+                             at, parts);
+        if (end < 0)
+            return end;
+        if (parts.SECOND_OF_MINUTE === 60 || parts.HOUR_OF_DAY === 24)
+            unsupported('the text has a leap second or the hour 24');
+        found.instant = Instant.from(resolved(parts, 'STRICT', null));
+        return end;
+    },
+};
+const english = java.use('java.util.Locale').US;
+const iso = Object.fromEntries(
+    Object
+        .entries({
+            ISO_LOCAL_DATE: isoDate,
+            ISO_DATE: [...isoDate, optional(isoOffset)],
+            ISO_OFFSET_DATE: [...isoDate, isoOffset],
+            ISO_LOCAL_TIME: isoTime,
+            ISO_TIME: [...isoTime, optional(isoOffset)],
+            ISO_LOCAL_DATE_TIME: isoDateTime,
+            ISO_OFFSET_DATE_TIME: [...isoDateTime, lenientOffset],
+            ISO_ZONED_DATE_TIME: [...isoDateTime, lenientOffset, isoRegion],
+            ISO_DATE_TIME: [...isoDateTime, optional(isoOffset, isoRegion)],
+            ISO_ORDINAL_DATE: [isoYear, ...compiled('-DDD'), optional(isoOffset)],
+            BASIC_ISO_DATE: [
+                fixed('YEAR', 4), ...compiled('MMdd'), optional(offset('+HHMMss', 'Z', '+HHmmss'))
+            ],
+            RFC_1123_DATE_TIME: [
+                optional(named('DAY_OF_WEEK', 'E', 3, english), literal(', ')),
+                number('DAY_OF_MONTH', 1, 2, 'never'), literal(' '),
+                named('MONTH_OF_YEAR', 'M', 3, english), literal(' '), fixed('YEAR', 4),
+                ...compiled(' HH:mm[:ss] '), offset('+HHMM', 'GMT')
+            ],
+            ISO_INSTANT: [isoInstant],
+        })
+        .map(([name, elements]) => [name, new DateTimeFormatter({
+                                        elementsFor: () => elements,
+                                        style: name.startsWith('RFC') ? 'SMART' : 'STRICT',
+                                        ignoresCase: true
+                                    })]));
 
 java.enumeration('java.time.format.ResolverStyle', ['STRICT', 'SMART', 'LENIENT']);
-java.define({'java.time.format.DateTimeFormatter': DateTimeFormatter});
-
-return {
-    parsed(text, formatter, fallback, kind, make) {
-        if (text === null || text === undefined)
-            fail('java.lang.NullPointerException', 'text');
-        const used = formatter === undefined ? DateTimeFormatter[fallback] : formatter;
-        return make(used.fieldsOf_(String(text)));
-    },
-    need: (value, kind, text) => (
-        value === undefined ? unreadable(text, ': Unable to obtain ' + kind + ' from what was read')
-                            : value),
-};
+overloads.define({
+    'java.time.format.DateTimeFormatter': [
+        kit.define(DateTimeFormatter, iso), {
+            ofPattern: 'String | String, Locale',
+            ofLocalizedDate: 'FormatStyle',
+            format: 'TemporalAccessor',
+            parse: 'String',
+            withZone: 'ZoneId',
+            withLocale: 'Locale',
+            withResolverStyle: 'ResolverStyle',
+        }
+    ],
+});
+return {iso, namesOf};
 })

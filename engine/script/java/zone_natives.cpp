@@ -2,6 +2,7 @@
 // Time zones, by their names in the zone database.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/text/java_calendar.h"
 #include "engine/text/java_time_zone.h"
 
 #include <QDateTime>
@@ -54,10 +55,11 @@ JSValue zoneOffset(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return at ? JS_NewInt32(context, at->zone.offsetFromUtc(at->time)) : JS_EXCEPTION;
 }
 
-JSValue zoneStandardOffset(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+// zoneSavings(zone): the milliseconds that daylight saving time adds at present.
+JSValue zoneSavings(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto at = zoneTime(NativeArguments(context, argc, argv));
-    return at ? JS_NewInt32(context, at->zone.standardTimeOffset(at->time)) : JS_EXCEPTION;
+    const auto name = NativeArguments(context, argc, argv).utf8(0);
+    return name ? JS_NewInt32(context, daylightSavings(javaTimeZone(*name))) : JS_EXCEPTION;
 }
 
 // zoneInstant(zone, local time): see instantOfLocalTime().
@@ -69,15 +71,17 @@ JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return JS_NewInt64(context, instantOfLocalTime(wall->time.toMSecsSinceEpoch(), wall->zone));
 }
 
-// zoneName(zone, time, letters): "EST", or its long form from four letters on.
+// zoneName(zone, isDaylight, letters): "EST", or its long form from four letters on.
 JSValue zoneName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto at = zoneTime(arguments);
-    const auto letters = at ? arguments.number(2) : std::nullopt;
+    const auto name = arguments.utf8(0);
+    const auto letters = name ? arguments.number(2) : std::nullopt;
     if (!letters)
         return JS_EXCEPTION;
-    return js::newString(context, javaZoneName(at->time.toTimeZone(at->zone), int(*letters)));
+    const auto type = JS_ToBool(context, arguments.value(1)) ? QTimeZone::DaylightTime
+                                                             : QTimeZone::StandardTime;
+    return js::newString(context, javaZoneName(javaTimeZone(*name), type, int(*letters)));
 }
 
 } // namespace
@@ -89,7 +93,7 @@ void addZoneNatives(JSContext *context, JSValueConst native)
                 {"zoneExists", zoneExists, 1},
                 {"zoneIds", zoneIds, 0},
                 {"zoneOffset", zoneOffset, 2},
-                {"zoneStandardOffset", zoneStandardOffset, 2},
+                {"zoneSavings", zoneSavings, 1},
                 {"zoneInstant", zoneInstant, 2},
                 {"zoneName", zoneName, 3}});
 }
