@@ -55,7 +55,8 @@ def rhino(box, script):
     file.write_text(script, encoding="utf-8")
     return json.loads(subprocess.run(
         [program("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Dfile.encoding=UTF-8", "-Duser.language=en",
-         "-Duser.country=US", "-cp", classpath(), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
+         "-Duser.country=US", "--add-exports=java.base/sun.util.calendar=ALL-UNNAMED",
+         "-cp", classpath(), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
         stdout=subprocess.PIPE, check=True).stdout)
 
 

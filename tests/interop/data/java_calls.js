@@ -31,6 +31,16 @@ function describe(value, isResult) {
     }
     if (has(value, 'anyMatch'))
         return isResult ? 'stream ' + describe(value.toArray()) : 'stream';
+    // These print their internals in Java, so their behavior is described instead.
+    if (has(value, 'getTimeInMillis')) {
+        for (i = 0; i < 17; i++)
+            items.push(value.clone().get(i));
+        return 'calendar ' + value.clone().getTimeInMillis() + ' ' + items.join('|');
+    }
+    if (has(value, 'getRawOffset'))
+        return 'zone ' + value.getID();
+    if (has(value, 'withResolverStyle') || /ZoneRules/.test(has(value, 'getOffset') && value.getClass()))
+        return 'object';
     // Unlike String(value), this throws an exception that a script can catch in Rhino.
     var text = String(value.toString());
     // Objects that have no text of their own.
