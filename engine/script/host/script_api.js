@@ -68,7 +68,7 @@ function createSegmentAfter(name, segment) {
     parent.insertChildAfter(before, created);
     return parent.child(before.childIndex() + 1);
 }
-// In OIE, these helpers do not see the script's default XML namespace.
+// In OIE, createSegment() does not see the script's default XML namespace.
 const inNoNamespace = (helper) => (...args) => {
     __e4x.pushNamespace();
     try {
@@ -240,7 +240,7 @@ const api = {
     logger,
     validate,
     createSegment: inNoNamespace(createSegment),
-    createSegmentAfter: inNoNamespace(createSegmentAfter),
+    createSegmentAfter,
     getArrayOrXmlLength,
     router,
     alerts,
