@@ -59,6 +59,11 @@ private Q_SLOTS:
              "D('2.5').divideToIntegralValue(D.TEN).toString(), T(() => D.ONE.setScale(2, "
              "9))].join();",
              "100,0.0,IllegalArgumentException"},
+            {"inexact division",
+             "return '' + new java.math.BigDecimal('1').divide(new "
+             "java.math.BigDecimal('123.4500'), new java.math.MathContext(3)).toString();",
+             "0.00810"},
+            {"box and primitive", "return '' + java.lang.Boolean.TRUE.equals(true);", "true"},
             {"LinkedList",
              "var l = new java.util.LinkedList(java.util.Arrays.asList('b', 'a')); l.push('c'); "
              "return [l.size(), l.pop(), l.pollLast()].join();",
@@ -113,6 +118,8 @@ private Q_SLOTS:
              "org.apache.commons.lang3.ObjectUtils.toString(string)"},
             {"locale", "java.lang.String.format(java.util.Locale.GERMANY, '%.1f', 1)",
              "java.lang.String.format(java.util.Locale, string, number)"},
+            {"bounded queue", "new java.util.concurrent.LinkedBlockingQueue(1)",
+             "new java.util.concurrent.LinkedBlockingQueue(number)"},
             {"inexact Long", "java.lang.Long.valueOf('9007199254740993')",
              "java.lang.Long.valueOf(string)"},
         });

@@ -654,7 +654,8 @@ for (const kind of ['Double', 'Integer', 'Long']) {
                isNaN() { return Number.isNaN(this.valueOf()); },
                isInfinite() { return Math.abs(this.valueOf()) === Infinity; },
                equals(other) {
-                   return kindOfJava(other) === kind && Object.is(other.valueOf(), this.valueOf());
+                   return kindOfJava(boxed(other)) === kind
+                       && Object.is(other.valueOf(), this.valueOf());
                },
                compareTo(other) { return compareNumbers(this.valueOf(), other); },
                hashCode() { return hashOf(this); },
@@ -669,7 +670,7 @@ for (const kind of ['Double', 'Integer', 'Long']) {
 define(prototypes.Boolean, checked('java.lang.Boolean', {
            booleanValue() { return this.valueOf(); },
            equals(other) {
-               return kindOfJava(other) === 'Boolean' && other.valueOf() === this.valueOf();
+               return kindOfJava(boxed(other)) === 'Boolean' && other.valueOf() === this.valueOf();
            },
            compareTo(other) { return Number(this.valueOf()) - Number(other.valueOf()); },
            hashCode() { return hashOf(this); },

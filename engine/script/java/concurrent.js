@@ -100,13 +100,16 @@ java.throwables({
 });
 java.interfaces({'java.util.concurrent.Callable': {method: 'call'}});
 const {named, Queue, ConcurrentHashMap} = java.part('javaUtil');
+const LinkedBlockingQueue = named('java.util.concurrent.LinkedBlockingQueue', Queue);
+LinkedBlockingQueue.signatures = {
+    new: ' | Iterable'
+}; // A capacity would not be enforced.
 java.define({
     'java.util.concurrent.ConcurrentHashMap': ConcurrentHashMap,
     'java.util.concurrent.CopyOnWriteArrayList': named('java.util.concurrent.CopyOnWriteArrayList'),
     'java.util.concurrent.ConcurrentLinkedQueue':
         named('java.util.concurrent.ConcurrentLinkedQueue', Queue),
-    'java.util.concurrent.LinkedBlockingQueue':
-        named('java.util.concurrent.LinkedBlockingQueue', Queue),
+    'java.util.concurrent.LinkedBlockingQueue': LinkedBlockingQueue,
     'java.util.concurrent.atomic.AtomicInteger': AtomicNumber,
     'java.util.concurrent.atomic.AtomicLong': AtomicLong,
     'java.util.concurrent.atomic.AtomicReference': AtomicReference,

@@ -234,9 +234,11 @@ const stripped = (value, scale, least) => {
 
 class MathContext {
     static signatures = {
-        new: 'int | int object',
+        new: 'Object | int object',
     };
     constructor(precision, mode) {
+        if (!java.isNumber(precision))
+            unsupported('new java.math.MathContext', [precision]);
         if (precision < 0)
             fail('java.lang.IllegalArgumentException', 'Digits < 0');
         define(this, {digits: int(precision), mode: mode === undefined ? 'HALF_UP' : modeOf(mode)});
@@ -270,7 +272,7 @@ class BigDecimal {
             [this.#value, this.#scale] = [first, second];
         else if (first instanceof BigInteger)
             [this.#value, this.#scale] =
-                [BigInteger.of(first), second === undefined ? 0 : int(second)];
+                [BigInteger.of(first), java.isNumber(second) ? int(second) : 0];
         else if (java.isNumber(first))
             [this.#value, this.#scale] = exactDouble(Number(first));
         else
@@ -330,6 +332,8 @@ class BigDecimal {
                                                              : -1n);
             const result =
                 new BigDecimal(quotient, this.#scale - by.#scale + shift + 1).round(second);
+            if (result.multiply(by).compareTo(this) !== 0) // Only an exact result loses its zeros.
+                return result;
             const [value, scale] = stripped(result.#value, result.#scale, this.#scale - by.#scale);
             return new BigDecimal(value, value === 0n ? this.#scale - by.#scale : scale);
         }
