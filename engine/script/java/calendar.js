@@ -242,7 +242,8 @@ class GregorianCalendar {
             this.#values[field] = copy.get(field);
     }
     // Returns the time without completing this calendar or rejecting its fields.
-    #comparable() {
+    // Not private, because another calendar may be a proxy for an object in a map.
+    comparable_() {
         const copy = this.clone();
         copy.#isLenient = true;
         return copy.#millis();
@@ -316,7 +317,7 @@ class GregorianCalendar {
     isLeapYear(year) { return isLeapYear(year); }
     before(other) { return other instanceof GregorianCalendar && this.compareTo(other) < 0; }
     after(other) { return other instanceof GregorianCalendar && this.compareTo(other) > 0; }
-    compareTo(other) { return Math.sign(this.#comparable() - other.#comparable()); }
+    compareTo(other) { return Math.sign(this.comparable_() - other.comparable_()); }
     equals(other) {
         return other instanceof GregorianCalendar && this.compareTo(other) === 0
             && String(this.settings_()) === String(other.settings_());
