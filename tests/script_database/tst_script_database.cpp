@@ -185,7 +185,7 @@ private Q_SLOTS:
         row("timestamps",
             "var t = java.sql.Timestamp.valueOf('2026-01-02 03:04:05.5'); return t + ',' + (t "
             "instanceof java.sql.Timestamp) + ',' + new java.sql.Date(t.getTime()) + ',' + "
-            "java.sql.Date.valueOf('2026-01-02').getTime();",
+            "java.sql.Date.valueOf('2026-1-2').getTime();",
             "2026-01-02 03:04:05.5,true,2026-01-02,1767312000000");
         row("PGobject",
             "var o = new Packages.org.postgresql.util.PGobject(); o.setType('json'); "

@@ -224,8 +224,9 @@ const readTime = (pattern, value, name) => {
         fail('java.lang.IllegalArgumentException',
              name + ' format must be yyyy-mm-dd'
                  + (name === 'Timestamp' ? ' hh:mm:ss[.fffffffff]' : ''));
-    return Date.parse(String(value).replace(' ', 'T').replace(/(\.\d{3})\d+$/, '$1')
-                      + (String(value).length > 10 ? '' : 'T00:00:00'));
+    const text = String(value).replace(/-(\d)\b/g, '-0$1');
+    return Date.parse(text.replace(' ', 'T').replace(/(\.\d{3})\d+$/, '$1')
+                      + (text.length > 10 ? '' : 'T00:00:00'));
 };
 class Timestamp extends JavaDate {
     static valueOf(value) {
