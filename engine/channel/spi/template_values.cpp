@@ -6,6 +6,7 @@
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
+#include "engine/text/java_hash_order.h"
 
 #include <QDateTime>
 
@@ -104,19 +105,9 @@ private:
 // Returns a copy of `values` whose keys are in the order of a java.util.HashMap.
 TemplateValue toHashMap(const ValueMap &values)
 {
-    quint32 buckets = 16;
-    while (values.size() > qsizetype(buckets / 4 * 3))
-        buckets *= 2;
-    const auto bucketOf = [buckets](const QString &key) {
-        quint32 hash = 0;
-        for (const QChar c : key)
-            hash = 31 * hash + c.unicode();
-        return (hash ^ (hash >> 16)) & (buckets - 1);
-    };
-    QStringList keys = values.keys();
-    std::ranges::stable_sort(keys, {}, bucketOf);
+    const QStringList keys = inJavaHashOrder(values.keys());
     auto map = std::make_shared<TemplateMap>();
-    for (const QString &key : std::as_const(keys))
+    for (const QString &key : keys)
         map->put(key, toTemplateValue(values.value(key)));
     return map;
 }

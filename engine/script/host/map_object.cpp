@@ -10,6 +10,7 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/sharing/map_values.h"
 #include "engine/script/sharing/run_control.h"
+#include "engine/text/java_hash_order.h"
 
 #include <algorithm>
 #include <span>
@@ -205,21 +206,11 @@ public:
     // are copies in OIE, whose tables are no larger than necessary.
     QStringList keysInJavaOrder() const
     {
-        QStringList sorted = keys();
         const ConnectorMessage *message = m_host.run() ? m_host.run()->context->connectorMessage
                                                        : nullptr;
         const bool isCopy = !m_isView && message && message->metaDataId > 0
             && (m_kind == MapKind::Channel || m_kind == MapKind::Response);
-        quint32 buckets = isCopy ? 2 : 16;
-        while (sorted.size() * 4 > qsizetype(buckets) * 3)
-            buckets *= 2;
-        std::ranges::stable_sort(sorted, {}, [buckets](const QString &key) {
-            quint32 hash = 0;
-            for (const QChar c : key)
-                hash = 31 * hash + c.unicode();
-            return (hash ^ (hash >> 16)) & (buckets - 1);
-        });
-        return sorted;
+        return inJavaHashOrder(keys(), isCopy ? 2 : 16);
     }
 
     // Returns false, with the reason in the budget, if the value does not fit.
