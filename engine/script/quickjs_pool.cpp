@@ -591,8 +591,11 @@ ScriptOutcome<ScriptVerdict> QuickJsPool::runAuthenticator(ScriptId id, ScriptCo
         [](ScriptRealm &realm, const CompiledScript *,
            JSValueConst functions) -> std::optional<ScriptVerdict> {
             Host &host = realm.host();
+            const js::Owned statuses(realm.context(), host.global("AuthStatus"));
+            if (statuses.isException())
+                return std::nullopt;
             for (const char *status : {"CHALLENGED", "SUCCESS", "FAILURE"})
-                host.setGlobal(status, JS_NewString(realm.context(), status));
+                host.setGlobal(status, JS_GetPropertyStr(realm.context(), statuses, status));
             const js::Owned result(realm.context(), callFunction(realm, functions, 0));
             if (result.isException())
                 return std::nullopt;
