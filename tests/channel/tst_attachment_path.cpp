@@ -320,7 +320,7 @@ void TestAttachmentPath::scriptsPutBack()
     reattach(destination, false);
     destination.transformer.steps.push_back(
         PipelineHarness::script("var own = String(msg), far = AttachmentUtil.reAttachMessage(own, "
-                                "connectorMessage, 'UTF-8', false, false);"
+                                "connectorMessage, 'UTF-8', false, false, false);"
                                 "far = String(new java.lang.String(far, 'UTF-8'));"
                                 "channelMap.put('out', [AttachmentUtil.reAttachMessage(own + own, "
                                 "connectorMessage), far.indexOf(channelId) > 0,"
