@@ -69,5 +69,6 @@ set_source_files_properties(${strict_hl7_sources} PROPERTIES UNITY_GROUP strict_
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS hl7v2_strict/structures.txt)
 file(READ hl7v2_strict/structures.txt hl7_structures)
-configure_file(hl7v2_strict/structures_text.h.in generated/structures_text.h @ONLY)
+configure_file(hl7v2_strict/structures_text.h.in
+    generated/engine/datatype/hl7v2_strict/structures_text.h @ONLY)
 target_include_directories(millrace_datatype PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")

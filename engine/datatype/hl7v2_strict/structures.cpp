@@ -10,7 +10,7 @@
 #include "engine/datatype/hl7v2_strict/structures.h"
 
 #include "engine/datatype/delimiter.h"
-#include "structures_text.h"
+#include "engine/datatype/hl7v2_strict/structures_text.h"
 
 #include <algorithm>
 #include <memory>
