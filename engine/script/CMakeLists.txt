@@ -149,7 +149,7 @@ list(TRANSFORM java_parts REPLACE "^.*=" "" OUTPUT_VARIABLE java_files)
 add_custom_command(OUTPUT "${embedded}"
     COMMAND "${CMAKE_COMMAND}" "-Dstartup_parts=${runtime_parts}" "-Dlazy_parts=${java_parts}"
         "-Doutput=${embedded}" -P embed_scripts.cmake
-    DEPENDS embed_scripts.cmake ${runtime_files} ${java_files}
+    DEPENDS embed_scripts.cmake host/runtime_js.h.in ${runtime_files} ${java_files}
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
     COMMENT "Embedding the JavaScript runtime"
     VERBATIM)
