@@ -54,6 +54,9 @@ private:
     using Attributes = std::unique_ptr<sftp_attributes_struct, void (*)(sftp_attributes)>;
     using Handle = std::unique_ptr<sftp_file_struct, int (*)(sftp_file)>;
     static constexpr qint64 packetBytes = 32 << 10; // The most that every server must accept.
+    // With some servers, a session of libssh 0.10 fails after about 1 GiB, when new keys are due. A
+    // larger batch file would then be interrupted at the same place in every poll.
+    static constexpr qint64 maxSessionBytes = 512 << 20;
 
     Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
     {
@@ -86,6 +89,11 @@ private:
 
     Result<QByteArray> download(const QByteArray &path, FileRange range) override
     {
+        if (m_downloadedBytes >= maxSessionBytes) {
+            disconnect();
+            m_downloadedBytes = 0;
+        }
+        m_downloadedBytes += range.length;
         return run<QByteArray>([&]() -> Result<QByteArray> {
             const Handle file(sftp_open(m_sftp, path.constData(), O_RDONLY, 0), sftp_close);
             if (!file || sftp_seek64(file.get(), uint64_t(range.offset)) != 0)
@@ -272,6 +280,7 @@ private:
     sftp_session m_sftp = nullptr;
     std::atomic<Clock::time_point> m_lastRequest{Clock::time_point()};
     QString m_rejectedHostKey;
+    qint64 m_downloadedBytes = 0;
 };
 
 } // namespace
