@@ -167,6 +167,13 @@ struct PruningSettings
     bool pruneErrored = false;
 };
 
+/// Which implementation of Java a channel's scripts and connectors use. See docs/java.md.
+enum class JavaMode {
+    Automatic, ///< The JVM if the channel needs it, otherwise BuiltIn.
+    BuiltIn,
+    Jvm
+};
+
 /// A channel. Only `document` is stored, exported and edited; the other members are parsed from it,
 /// so to change a channel, edit the document and parse it again.
 struct ChannelConfig
@@ -193,6 +200,9 @@ struct ChannelConfig
     std::vector<ChannelId> dependencyIds; ///< Channels that this one depends on.
     std::vector<ChannelId> dependentIds; ///< Channels that depend on this one.
     PruningSettings pruning;
+    JavaMode javaMode = JavaMode::Automatic;
+    /// The library resources of the channel and of all its enabled connectors, without repeats.
+    std::vector<QString> resourceIds;
     PropertyTree document; ///< The complete `<channel>` element.
 
     /// Returns the connector with this ID, or null. The pointer refers into this object.

@@ -43,6 +43,8 @@ enum class ProblemKind {
     Unreachable, ///< A destination's peer accepts no connection.
     Setting, ///< An unknown, malformed or unsupported element of the channel file.
     Pruning, ///< The Data Pruner is not set up to do what the channel asks.
+    Java, ///< A Java class, a resource or the JVM is not available.
+    Portability, ///< Something that works here does not work on OIE.
 };
 
 /// The part of the channel editor that shows a problem.

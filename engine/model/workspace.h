@@ -71,11 +71,26 @@ struct ConfigurationEntry
 };
 using ConfigurationMap = std::vector<ConfigurationEntry>; ///< In the order entered by the user.
 
+/// A folder of Java libraries that channels can use, as OIE's Directory resource.
+struct LibraryResource
+{
+    QString id;
+    QString name;
+    QString description = {};
+    QString directory = {}; ///< Absolute, or relative to the workspace.
+    bool includesSubdirectories = true;
+    bool isIncludedWithGlobalScripts = false;
+    bool loadsParentFirst = false;
+
+    bool operator==(const LibraryResource &) const = default;
+};
+
 /// Settings that apply to all channels of a workspace.
 struct WorkspaceSettings
 {
     bool deployAtStart = true; ///< Restores the last run's deployments at startup.
     bool clearGlobalMapAtRedeploy = true; ///< Applies to Redeploy All.
+    bool portabilityWarnings = true; ///< Warns about what does not work on OIE.
     // Script permissions and limits take effect when a channel is next deployed.
     bool scriptsMayUseFiles = true;
     bool scriptsMayUseNetwork = true;

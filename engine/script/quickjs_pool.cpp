@@ -18,9 +18,10 @@ namespace millrace {
 
 std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName,
                                                const ScriptLimits &limits,
-                                               std::vector<CodeTemplate> templates)
+                                               std::vector<CodeTemplate> templates,
+                                               std::optional<ClassPath> jvm)
 {
-    return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates));
+    return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates), std::move(jvm));
 }
 
 QuickJsPool::~QuickJsPool()
@@ -74,7 +75,7 @@ std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
     }
     for (std::shared_ptr<ScriptRealm> &other : busy)
         addIdleRealm(std::move(other));
-    return realm ? realm : ScriptRealm::create(m_limits, m_runtimeCode);
+    return realm ? realm : ScriptRealm::create(m_limits, m_jvm, m_runtimeCode);
 }
 
 std::shared_ptr<ScriptRealm> QuickJsPool::takeIdleRealm()

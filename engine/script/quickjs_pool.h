@@ -20,8 +20,9 @@ class QuickJsPool final : public ScriptPool
 {
 public:
     QuickJsPool(const QString &channelName, const ScriptLimits &limits,
-                std::vector<CodeTemplate> templates)
-        : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates))
+                std::vector<CodeTemplate> templates, std::optional<ClassPath> jvm)
+        : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates)),
+          m_jvm(std::move(jvm))
     {}
     ~QuickJsPool() override;
 
@@ -91,6 +92,7 @@ private:
     const QString m_channelName;
     const ScriptLimits m_limits;
     const std::vector<CodeTemplate> m_templates;
+    const std::optional<ClassPath> m_jvm;
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
     std::vector<std::shared_ptr<ScriptRealm>> m_idle; // guarded by m_mutex

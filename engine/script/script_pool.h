@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/result.h"
+#include "engine/jvm/class_path.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
 #include "engine/model/source_location.h"
@@ -112,10 +113,12 @@ class ScriptPool
 public:
     virtual ~ScriptPool() = default;
 
-    /// Creates an empty pool whose scripts can call the given code templates.
+    /// Creates an empty pool whose scripts can call the given code templates. With `jvm`, their
+    /// Java classes are those of the JVM, which starts when a script first uses one.
     static std::unique_ptr<ScriptPool> create(const QString &channelName,
                                               const ScriptLimits &limits,
-                                              std::vector<CodeTemplate> templates = {});
+                                              std::vector<CodeTemplate> templates = {},
+                                              std::optional<ClassPath> jvm = {});
 
     /// Compiles the enabled rules and steps, or returns an invalid ID if there are none. Fails with
     /// Invalid on a syntax error or unusable element, for example "Source, step 2 'edit', line 3:

@@ -27,6 +27,7 @@ QString interruptionText(ScriptFailure::Kind kind)
 } // namespace
 
 std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
+                                                 const std::optional<ClassPath> &jvm,
                                                  std::shared_ptr<RuntimeCode> code)
 {
     std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, std::move(code)));
@@ -46,7 +47,7 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
         return nullptr;
     realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
                                    [] { return RunControl::current()->realm()->memoryLeft(); },
-                                   limits.memoryBytes, limits.access});
+                                   limits.memoryBytes, limits.access, jvm});
     realm->m_errorClass = realm->m_host->global("Error");
     realm->m_initialBytes = qint64(realm->m_heap.used());
     realm->tryEnter();

@@ -29,6 +29,7 @@ public:
     /// Creates a realm and enters it for the calling thread's RunControl. Returns null if the
     /// memory limit is too small.
     static std::shared_ptr<ScriptRealm> create(const ScriptLimits &limits,
+                                               const std::optional<ClassPath> &jvm,
                                                std::shared_ptr<RuntimeCode> code);
     static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
     ~ScriptRealm();

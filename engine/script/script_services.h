@@ -8,6 +8,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
+#include "engine/jvm/class_path.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/value.h"
 #include "engine/script/script_access.h"
@@ -155,6 +156,8 @@ public:
         std::vector<std::pair<QString, QByteArray>> files = {};
         /// If set, a statement that leaves a transaction open fails with Invalid.
         bool requiresCommit = false;
+        /// If set, a database without a built-in driver is opened through JDBC with these classes.
+        std::optional<ClassPath> jvm = {};
     };
     /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io. Connecting and
     /// all later calls poll `isCanceled` while they block, and fail with Stopped if it is true.

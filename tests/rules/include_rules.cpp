@@ -17,7 +17,8 @@ struct Module
     QStringList qtModules;
 };
 
-const QStringList foundation = {"engine/base/", "engine/text/", "engine/xml/", "engine/model/"};
+const QStringList foundation = {"engine/base/", "engine/jvm/", "engine/text/", "engine/xml/",
+                                "engine/model/"};
 const QStringList belowChannel = foundation + QStringList{"engine/events/",   "engine/channel_xml/",
                                                           "engine/store/",    "engine/script/",
                                                           "engine/datatype/", "engine/template/"};
@@ -42,10 +43,11 @@ Module uiModule(const QString &name, const QString &dependencies)
 // Lowest layer first. A module never includes one that follows it, so there can be no cycle.
 const std::vector<Module> modules = {
     {"engine/base/", {}, {"QtCore"}},
+    {"engine/jvm/", {"engine/base/"}, {"QtCore"}},
     {"engine/text/", {"engine/base/"}, {"QtCore"}},
     {"engine/xml/", {"engine/base/", "engine/text/"}, {"QtCore"}},
     {"engine/model/", {"engine/base/", "engine/text/", "engine/xml/"}, {"QtCore"}},
-    {"engine/db/", {"engine/base/"}, {"QtCore", "QtSql"}},
+    {"engine/db/", {"engine/base/", "engine/jvm/"}, {"QtCore", "QtSql"}},
     {"engine/net/", foundation, {"QtCore"}},
     {"engine/events/", foundation, {"QtCore"}},
     {"engine/channel_xml/", foundation, {"QtCore"}},

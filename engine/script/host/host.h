@@ -106,6 +106,7 @@ struct HostEnvironment
     std::function<size_t()> memoryLeft; ///< Bytes remaining below the memory limit.
     size_t memoryLimit = 0;
     ScriptAccess access{};
+    std::optional<ClassPath> jvm = {}; ///< Set if Java classes are those of the JVM.
 };
 
 /// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS
