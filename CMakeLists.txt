@@ -41,6 +41,7 @@ find_package(DCMTK CONFIG REQUIRED)
 find_package(Threads REQUIRED)
 
 include(BuildSpeed)
+include(EmbedJava)
 include(Modules)
 
 # Headers are included by their full path ("engine/model/message.h"), which shows their module.

@@ -4,6 +4,7 @@
 millrace_use_precompiled_header(engine DEPENDS Qt6::Core)
 
 add_subdirectory(base)
+add_subdirectory(jvm)
 add_subdirectory(text)
 add_subdirectory(xml)
 add_subdirectory(model)

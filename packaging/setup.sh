@@ -10,6 +10,7 @@ build_packages=(
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev libqpdf-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
+    default-jdk-headless librhino-java
 )
 # Optional: the UI's fonts and the translations of Qt's own texts.
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
