@@ -16,9 +16,7 @@ import java.util.jar.JarFile;
 final class ResourceLoader extends URLClassLoader {
     private static final Map<List<Object>, WeakReference<ClassLoader>> loaders = new HashMap<>();
 
-    static {
-        registerAsParallelCapable();
-    }
+    static { registerAsParallelCapable(); }
 
     private final boolean isParentFirst;
 
@@ -42,8 +40,7 @@ final class ResourceLoader extends URLClassLoader {
         ClassLoader loader = loaders.containsKey(version) ? loaders.get(version).get() : null;
         if (loader == null) {
             List<URL> urls = new ArrayList<>();
-            for (File file : files)
-                urls.add(checkedUrl(file));
+            for (File file : files) urls.add(checkedUrl(file));
             loader = new ResourceLoader(urls.toArray(new URL[0]), isParentFirst);
             loaders.put(version, new WeakReference<>(loader));
         }

@@ -8,6 +8,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         millrace_net
         QuickJs::QuickJs
     PRIVATE_DEPENDS
+        millrace_jvm
         PkgConfig::libxslt
         PkgConfig::libcrypto
         PkgConfig::zlib
@@ -68,6 +69,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         java/xml_natives.cpp
         java/zip_natives.cpp
         java/zone_natives.cpp
+        jvm/jvm_bridge.cpp
         member_path.cpp
         name_uses.cpp
         near_miss.cpp
@@ -91,6 +93,14 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         text_reader.cpp
 )
 
+millrace_embed_java(millrace_script scriptJavaClasses
+    jvm/JavaReference.java
+    jvm/PackageIndex.java
+    jvm/ScriptBridge.java
+    jvm/ScriptReference.java
+    jvm/ScriptValue.java
+    jvm/Transfer.java)
+
 # The JavaScript runtime is embedded as text. runtime.js loads the other parts by these names.
 set(runtime_parts
     runtime=host/runtime.js
@@ -111,6 +121,7 @@ set(runtime_parts
 # The Java classes, loaded by the packages that a script touches.
 set(java_parts
     sharing=sharing/sharing.js
+    jvm=jvm/jvm.js
     javaClasses=java/classes.js
     oiePackages=host/oie_packages.js
     javaLang=java/lang.js

@@ -30,7 +30,7 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
                                                  const std::optional<ClassPath> &jvm,
                                                  std::shared_ptr<RuntimeCode> code)
 {
-    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, std::move(code)));
+    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, jvm, std::move(code)));
     realm->m_runtime = realm->m_heap.newRuntime();
     if (!realm->m_runtime)
         return nullptr;
@@ -48,6 +48,8 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
     realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
                                    [] { return RunControl::current()->realm()->memoryLeft(); },
                                    limits.memoryBytes, limits.access, jvm});
+    if (!realm->m_jvm.prepare())
+        return nullptr;
     realm->m_errorClass = realm->m_host->global("Error");
     realm->m_initialBytes = qint64(realm->m_heap.used());
     realm->tryEnter();

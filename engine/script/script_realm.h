@@ -5,6 +5,7 @@
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/runtime_code.h"
+#include "engine/script/jvm/jvm_bridge.h"
 #include "engine/script/script_heap.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
@@ -40,6 +41,7 @@ public:
     Host &host() { return *m_host; }
     RealmGate &gate() { return m_gate; } ///< Thread-safe.
     ObjectExchange &exchange() { return m_exchange; }
+    JvmBridge &jvm() { return m_jvm; }
 
     /// Returns the evaluated ScriptProgram of script `number`, loading `bytecode` on first use, or
     /// JS_EXCEPTION. The realm owns the value.
@@ -75,8 +77,9 @@ public:
     bool isInvalidated() const { return m_isInvalidated; }
 
 private:
-    ScriptRealm(const ScriptLimits &limits, std::shared_ptr<RuntimeCode> code)
-        : m_code(std::move(code)), m_heap(limits.memoryBytes)
+    ScriptRealm(const ScriptLimits &limits, const std::optional<ClassPath> &jvm,
+                std::shared_ptr<RuntimeCode> code)
+        : m_code(std::move(code)), m_jvm(*this, jvm), m_heap(limits.memoryBytes)
     {}
 
     bool isInUserCode();
@@ -85,6 +88,7 @@ private:
     const std::shared_ptr<RuntimeCode> m_code;
     RealmGate m_gate;
     ObjectExchange m_exchange{*this};
+    JvmBridge m_jvm;
     ScriptHeap m_heap;
     JSRuntime *m_runtime = nullptr;
     JSContext *m_context = nullptr;

@@ -12,8 +12,9 @@ namespace millrace {
 struct ScriptFixture
 {
     explicit ScriptFixture(const ScriptLimits &limits = {},
-                           std::vector<CodeTemplate> templates = {})
-        : pool(ScriptPool::create(u"Test channel"_s, limits, std::move(templates)))
+                           std::vector<CodeTemplate> templates = {},
+                           std::optional<ClassPath> jvm = {})
+        : pool(ScriptPool::create(u"Test channel"_s, limits, std::move(templates), std::move(jvm)))
     {
         message.messageId = 7;
         message.metaDataId = 1;

@@ -61,7 +61,7 @@ const packages = {
                 getFilteredCount:1,2 getQueuedCount:1,2 getSentCount:1,2 getErrorCount:1,2
                 resetStatistics:1,2,3`,
         },
-        ContextFactory: {methods: 'getResourceIds !getClassLoader !getIsolatedClassLoader'},
+        ContextFactory: {methods: 'getResourceIds getClassLoader !getIsolatedClassLoader'},
         DICOMUtil: {
             statics: `getDICOMRawData:1 getDICOMRawBytes:1 getDICOMMessage:1
                 mergeHeaderAttachments:2 mergeHeaderPixelData:2 getSliceCount:1 !convertDICOM
@@ -145,7 +145,7 @@ const unsupported = (target, args, reason) => {
 };
 const checked = (target, counts, method, unsupportedCounts = []) => function(...args) {
     if (counts.includes(args.length))
-        return method.apply(this, args);
+        return method.apply(this, args.map(kit.builtInCopy));
     if (unsupportedCounts.includes(args.length))
         unsupported(target, args);
     throw new InternalError(`Can't find method ${callText(target, args)}.`);

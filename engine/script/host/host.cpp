@@ -24,7 +24,7 @@ constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerabl
 constexpr std::array<const char *, hostHelperCount> helperNames{
     "kindOf",        "unwrap",         "javaDate",     "javaMap",     "javaList",  "javaBytes",
     "javaException", "messageContent", "calendar",     "flatRows",    "resultMap", "passes",
-    "verdict",       "outgoing",       "legacyRegExp", "rawMessages", "sharing"};
+    "verdict",       "outgoing",       "legacyRegExp", "rawMessages", "sharing",   "jvm"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
     "sourceMap",        "connectorMap", "channelMap",      "responseMap",
@@ -252,6 +252,14 @@ void Host::endVisit()
         storeLiveValues(*this, LiveValues::Release);
     sweep();
     m_scope = {};
+}
+
+bool Host::isRunning(quint64 runNumber) const
+{
+    return m_scope.runNumber == runNumber
+        || std::ranges::any_of(m_suspended, [runNumber](const auto &entry) {
+               return entry.first.runNumber == runNumber;
+           });
 }
 
 bool Host::switchScope(const RunControl *control)

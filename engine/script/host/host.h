@@ -95,9 +95,10 @@ enum class HostHelper {
     Outgoing,
     LegacyRegExp,
     RawMessages,
-    Sharing
+    Sharing,
+    Jvm
 };
-inline constexpr int hostHelperCount = 17;
+inline constexpr int hostHelperCount = 18;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment
@@ -160,6 +161,8 @@ public:
     void abandon();
 
     const Scope &scope() const { return m_scope; }
+    /// Returns whether the run with this number has begun and not yet ended.
+    bool isRunning(quint64 runNumber) const;
     /// Sets the current scope and its globals aside, and restores those of `control`. Returns false
     /// if it had none and starts with an empty scope.
     bool switchScope(const RunControl *control);

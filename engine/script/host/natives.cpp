@@ -14,6 +14,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
+#include "engine/script/jvm/jvm_bridge.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
@@ -342,6 +343,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);
     addJavaFunctions(context, native);
+    JvmBridge::addFunctions(context, native);
 }
 
 } // namespace millrace

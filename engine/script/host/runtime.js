@@ -74,6 +74,10 @@ const kit = {
     base,
     builtIns
 };
+let jvm = null;
+kit.jvm = () => jvm ??= native.part('jvm')(kit);
+// Returns the built-in equivalent of an object of the JVM, and any other value itself.
+kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
 parts.javaCalls(kit);
 parts.javaValues(kit);
 parts.rhino(kit);
@@ -136,12 +140,13 @@ const legacyRegExp = () => {
     property(['input', '$_'], (match) => match.input);
 };
 
-// Defines a global that is created on first use. Each file runs at most once per realm.
-const lazily = (name, make) => Object.defineProperty(base, name, {
+kit.defineLazily = (object, name, make) => Object.defineProperty(object, name, {
     configurable: true,
     get: make,
     set(value) { Object.defineProperty(this, name, {value, writable: true, configurable: true}); },
 });
+// Defines a global that is created on first use. Each file runs at most once per realm.
+const lazily = (name, make) => kit.defineLazily(base, name, make);
 const onDemand = (part) => {
     let made = null;
     return () => made || (made = part(kit));
@@ -150,6 +155,7 @@ const attachments = onDemand(parts.attachments);
 const dicom = onDemand((all) => parts.dicom({...all, attachments: attachments()}));
 const java = onDemand((all) => native.part('javaClasses')(all));
 kit.java = java;
+kit.sharing = onDemand((all) => native.part('sharing')(all));
 kit.javaStream = (items, isNumeric) => java().part('javaStream').stream(items, isNumeric);
 // importPackage() and importClass() define globals that last until the end of the run.
 const {globalThis} = base;
@@ -167,7 +173,7 @@ kit.rowSet = onDemand(parts.rowSet);
 kit.channelUtil = onDemand(parts.channelUtil);
 const mail = onDemand(parts.mail);
 lazily('Packages', () => java().Packages);
-for (const name of ['java', 'javax', 'com', 'org'])
+for (const name of ['java', 'javax', 'com', 'org', 'net', 'edu'])
     lazily(name, () => java().Packages[name]);
 const lazyNames = [
     [
@@ -249,7 +255,8 @@ const outgoing = (value) => {
 return {
     destinationSet,
     legacyRegExp,
-    sharing: onDemand((all) => native.part('sharing')(all)),
+    sharing: kit.sharing,
+    jvm: kit.jvm,
     kindOf,
     unwrap: (value) => value.valueOf(),
     javaDate: (time) => new JavaDate(time),
@@ -270,13 +277,17 @@ return {
     verdict: (result) => utilities().verdictOf(result),
     outgoing,
     // A JavaScript Reader returns one message or a list. Empty strings are skipped.
-    rawMessages: (result) =>
-        (Array.isArray(result) && !(result instanceof JavaBytes) ? Array.from(result) : [result])
-            .filter((item) => item !== null && item !== undefined)
-            .map((item) => (item instanceof RawMessage || item instanceof JavaBytes ? item
-                                : isXml(item) ? item.toXMLString()
-                                              : outgoing(item)))
-            .filter((item) => item !== '')
-            .map((item) => partsOf(item instanceof RawMessage ? item : new RawMessage(item))),
+    rawMessages:
+        (result) => [kit.builtInCopy(result)]
+                        .flat()
+                        .map(kit.builtInCopy)
+                        .filter((item) => item !== null && item !== undefined)
+                        .map((item) =>
+                                 (item instanceof RawMessage || item instanceof JavaBytes ? item
+                                      : isXml(item) ? item.toXMLString()
+                                                    : outgoing(item)))
+                        .filter((item) => item !== '')
+                        .map((item) =>
+                                 partsOf(item instanceof RawMessage ? item : new RawMessage(item))),
 };
 })

@@ -299,9 +299,12 @@ const NCPDPUtil = Object.freeze({
     },
 });
 
-// No Java resources are loaded.
-const contextFactory = Object.freeze(
-    api.checkMethods('ContextFactory', {getResourceIds: () => javaClass('java.util.HashSet')()}));
+const contextFactory = Object.freeze(api.checkMethods('ContextFactory', {
+    getResourceIds: () => javaClass('java.util.HashSet')(),
+    getClassLoader: () => (native.usesJvm() ? kit.jvm().classLoader()
+                                            : api.unsupported('ContextFactory.getClassLoader', [],
+                                                              'it needs the JVM')),
+}));
 
 return {
     contextFactory,

@@ -11,6 +11,7 @@
 #include "engine/script/java/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_array.h"
+#include "engine/script/script_realm.h"
 
 #include <QScopeGuard>
 
@@ -63,6 +64,14 @@ JSValue construct(JSContext *context, const char *className, int count, JSValueC
     const js::Owned global(context, JS_GetGlobalObject(context));
     const js::Owned constructor(context, JS_GetPropertyStr(context, global, className));
     return JS_CallConstructor(context, constructor, count, arguments);
+}
+
+// Returns the built-in equivalent of an object of the JVM, and any other value itself.
+JSValue builtInCopy(JSContext *context, JSValueConst value)
+{
+    const RunControl *run = RunControl::current();
+    return run && run->realm() ? run->realm()->jvm().builtInCopy(value)
+                               : JS_DupValue(context, value);
 }
 
 JSValue nestedToScript(Host &host, const Value &value);
@@ -174,10 +183,12 @@ private:
             return Value(e4x::xmlToScriptObject(m_context, value));
         if (depth >= maxDepth || JS_IsFunction(m_context, value))
             return text(value);
-        const int isArray = JS_IsArray(m_context, value);
+        void *const object = JS_VALUE_GET_PTR(value);
+        const js::Owned builtIn(m_context, builtInCopy(m_context, value));
+        value = builtIn;
+        const int isArray = builtIn.isException() ? -1 : JS_IsArray(m_context, value);
         if (isArray < 0)
             return std::nullopt;
-        void *const object = JS_VALUE_GET_PTR(value);
         if (std::find(m_path.begin(), m_path.end(), object) != m_path.end())
             return Value(u"[object Object]"_s); // A cycle.
         m_path.push_back(object);
@@ -480,8 +491,9 @@ JSValue bytesToScript(Host &host, const QByteArray &bytes)
 std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value)
 {
     size_t offset = 0, length = 0, bufferSize = 0;
+    const js::Owned array(context, builtInCopy(context, value));
     const js::Owned buffer(context,
-                           JS_GetTypedArrayBuffer(context, value, &offset, &length, nullptr));
+                           JS_GetTypedArrayBuffer(context, array, &offset, &length, nullptr));
     const uint8_t *bytes = buffer.isException() ? nullptr
                                                 : JS_GetArrayBuffer(context, &bufferSize, buffer);
     if (!bytes && JS_HasException(context)) {

@@ -102,6 +102,25 @@ const find = (name) => {
     return classes.get(name);
 };
 
+// In JVM mode, only OIE's own classes stay built in. The API still uses find() internally.
+const jvm = native.usesJvm() ? kit.jvm() : null;
+const isFromJvm = (packageName) => jvm !== null && files.get(packageName) !== 'oiePackages';
+const visibleClass = (packageName, simpleName) => {
+    const name = packageName === '' ? simpleName : packageName + '.' + simpleName;
+    if (isFromJvm(packageName))
+        return jvm.findClass(name);
+    return /^[A-Z]/.test(simpleName) ? find(name) : undefined;
+};
+const adviceFor = (name) => {
+    if (name.startsWith('com.mirth.'))
+        return '';
+    const library = native.missingLibrary(name);
+    if (jvm === null)
+        return '; it needs the JVM' + (library ? ' and the package ' + library : '');
+    return library ? '; install the package ' + library
+                   : '; it is in none of the channel\'s resources';
+};
+
 const fail = (className, message) => { throw javaException(className, message); };
 
 // Argument conversions that follow Java's rules.
@@ -289,13 +308,15 @@ const defineInterfaces = (table) => {
                            (value) => isInstance(value) || implementsInterface(value, name)));
 };
 function JavaAdapter(type, implementation) {
+    if (jvm !== null)
+        return jvm.adapt(...arguments);
     const made =
         type(implementation !== undefined && !types.has(nameOf(type)) ? implementation : undefined);
     return types.has(nameOf(type)) && implementation !== undefined
         ? Object.assign(Object.create(made), implementation)
         : made;
 }
-const nameOf = (type) => names.get(type) || '';
+const nameOf = (type) => names.get(type) || jvm?.nameOf(type) || '';
 
 // Defines an enum whose constants have name(), ordinal() and the methods of `Members`.
 const defineEnum = (name, constants, Members = class {}) => {
@@ -342,6 +363,8 @@ const defineEnum = (name, constants, Members = class {}) => {
 const parents = new Map();
 const isThrowable = (value, name) => {
     const thrown = value instanceof JavaThrowable ? value : value && value.javaException;
+    if (thrown instanceof JavaThrowable)
+        find(thrown.className); // Its file may not be loaded yet.
     for (let at = thrown instanceof JavaThrowable ? thrown.className : undefined; at !== undefined;
          at = parents.get(at)) {
         if (at === name)
@@ -376,8 +399,8 @@ const known = (name) => {
 const packageOf = (name) => {
     const members = new Map();
     const use = () => {
-        const found = /^(.*?\.)?[A-Z][^.]*/.exec(name);
-        throw new TypeError('the Java class ' + (found ? found[0] : name) + ' is not known');
+        const className = /^(.*?\.)?[A-Z][^.]*/.exec(name)?.[0] ?? name;
+        throw new TypeError('the Java class ' + className + ' is not known' + adviceFor(className));
     };
     return new Proxy(known(name), {
         get: (target, key) => {
@@ -391,8 +414,7 @@ const packageOf = (name) => {
                 return undefined;
             if (!members.has(key)) {
                 const path = name === '' ? key : name + '.' + key;
-                const found = /^[A-Z]/.test(key) ? find(path) : undefined;
-                members.set(key, found || packageOf(path));
+                members.set(key, visibleClass(name, key) || packageOf(path));
             }
             return members.get(key);
         },
@@ -403,11 +425,14 @@ const packageOf = (name) => {
     });
 };
 const packageTag = Symbol('package');
+// Returns simple names, each with a function that loads the class.
 const classesOf = (name) => {
+    if (isFromJvm(name))
+        return jvm.classesIn(name).map((key) => [key, () => visibleClass(name, key)]);
     load(name);
     return Array.from(classes.keys())
         .filter((key) => packageOfClass(key) === name)
-        .map((key) => [key.slice(name.length + 1), classes.get(key)])
+        .map((key) => [key.slice(name.length + 1), () => classes.get(key)])
         .filter(([key]) => !key.includes('.'));
 };
 const importsOf = (imported) => {
@@ -416,22 +441,20 @@ const importsOf = (imported) => {
         return classesOf(name);
     const className = nameOf(imported);
     return className === '' ? cannotConvert(imported, 'a Java package or class')
-                            : [[className.slice(className.lastIndexOf('.') + 1), imported]];
+                            : [[className.split(/[.$]/).at(-1), () => imported]];
 };
 // Defines globals for this run without replacing existing ones, such as String.
 const importInto = (global, things) => {
-    for (const thing of things) {
-        for (const [name, type] of importsOf(thing)) {
-            if (!(name in global))
-                Object.defineProperty(global, name,
-                                      {value: type, writable: true, configurable: true});
-        }
+    for (const [name, get] of things.flatMap(importsOf)) {
+        if (!(name in global))
+            kit.defineLazily(global, name, get);
     }
 };
 // For `with (new JavaImporter(java.util)) { … }`.
 function JavaImporter(...things) {
     const made = {};
-    const add = (...more) => define(made, Object.fromEntries(more.flatMap(importsOf)));
+    const add = (...more) =>
+        more.flatMap(importsOf).forEach(([name, get]) => kit.defineLazily(made, name, get));
     add(...things);
     return define(made, {importPackage: add, importClass: add});
 }

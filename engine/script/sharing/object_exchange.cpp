@@ -93,7 +93,9 @@ std::optional<PortableValue> ObjectExchange::pack(JSValueConst value)
 std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
 {
     JSContext *context = m_realm.context();
-    const js::Owned description(context, callHelper("describe", {value}));
+    const std::shared_ptr<const JvmObject> java = m_realm.jvm().objectOf(value);
+    const js::Owned description(context,
+                                java ? JS_NewInt32(context, 0) : callHelper("describe", {value}));
     if (description.isException())
         return std::nullopt;
     if (const auto *handle = static_cast<const Handle *>(JS_GetOpaque(description, handleClass())))
@@ -104,8 +106,8 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
         std::weak_ptr<const ExportedObject> &known = m_exports[JS_VALUE_GET_PTR(value)];
         PortableValue::Reference object = known.lock();
         if (!object) {
-            object = std::make_shared<const ExportedObject>(m_realm.shared_from_this(), value,
-                                                            JS_VALUE_GET_INT(description.get()));
+            object = std::make_shared<const ExportedObject>(
+                m_realm.shared_from_this(), value, JS_VALUE_GET_INT(description.get()), java);
             JS_DupValue(context, value);
             known = object;
         }
@@ -145,6 +147,8 @@ JSValue ObjectExchange::unpackReference(const PortableValue::Reference &object)
     JSContext *context = m_realm.context();
     if (object->realm.get() == &m_realm)
         return JS_DupValue(context, object->value);
+    if (object->java)
+        return m_realm.jvm().proxyOf(object->java);
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), handleClass())) {
         const JSClassDef definition{"Handle", finalizeHandle, nullptr, nullptr, nullptr};
         if (JS_NewClass(JS_GetRuntime(context), handleClass(), &definition) < 0)

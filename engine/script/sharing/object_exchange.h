@@ -13,13 +13,15 @@
 namespace millrace {
 
 class ScriptRealm;
+struct JvmObject;
 
 /// Keeps an object, and the realm that made it, alive for maps and other realms. Any thread may
 /// destroy it, but only the one that holds the realm may use `value`.
 struct ExportedObject
 {
-    ExportedObject(std::shared_ptr<ScriptRealm> realm, JSValue value, int shape)
-        : realm(std::move(realm)), value(value), shape(shape)
+    ExportedObject(std::shared_ptr<ScriptRealm> realm, JSValue value, int shape,
+                   std::shared_ptr<const JvmObject> java)
+        : realm(std::move(realm)), value(value), shape(shape), java(std::move(java))
     {}
     ~ExportedObject();
     Q_DISABLE_COPY_MOVE(ExportedObject)
@@ -27,6 +29,7 @@ struct ExportedObject
     const std::shared_ptr<ScriptRealm> realm;
     const JSValue value;
     const int shape; ///< Tells sharing.js which kind of proxy to make.
+    const std::shared_ptr<const JvmObject> java; ///< If set, other realms use this directly.
 };
 
 /// A script value in a form that any realm can unpack. Immutable.

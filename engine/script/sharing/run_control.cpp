@@ -75,6 +75,20 @@ bool RunControl::shouldStop()
     return run->m_interruption.has_value();
 }
 
+std::function<bool()> RunControl::stopTest() const
+{
+    return [this] {
+        return (m_stop && *m_stop)
+            || (m_deadline && std::chrono::steady_clock::now() >= *m_deadline);
+    };
+}
+
+void RunControl::stopWith(const RunControl &other)
+{
+    m_stop = other.m_stop;
+    m_deadline = other.m_deadline;
+}
+
 void RunControl::setRealm(ScriptRealm *realm)
 {
     m_realm = realm;

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -57,6 +58,10 @@ public:
     static RunControl *current() { return s_current; }
     /// Checks for a stop request and the limits of the calling thread's run, including its Budget.
     static bool shouldStop();
+    /// Returns a test for a stop request and the timeout that any thread may call during the run.
+    std::function<bool()> stopTest() const;
+    /// Makes the run stop when `other` does, which must outlive it.
+    void stopWith(const RunControl &other);
     /// Returns why shouldStop() has returned true, if it has.
     std::optional<ScriptFailure::Kind> interruption() const { return m_interruption; }
 
@@ -77,7 +82,7 @@ private:
 
     const RealmLoan m_outerLoan; ///< For a run that starts within another one.
     RunControl *const m_outer;
-    const std::atomic<bool> *const m_stop;
+    const std::atomic<bool> *m_stop;
     const std::chrono::milliseconds m_timeout;
     const quintptr m_stackBase;
     std::optional<std::chrono::steady_clock::time_point> m_deadline;

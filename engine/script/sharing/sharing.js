@@ -210,6 +210,7 @@ const refusal = (value) => {
 
 return {
     describe,
+    javaRecipe,
     rebuild: (builder, ...parts) => builders[builder](...parts),
     perform,
     proxyOf,

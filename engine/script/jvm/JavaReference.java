@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+package millrace;
+
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.mozilla.javascript.Function;
+import org.mozilla.javascript.NativeJavaClass;
+import org.mozilla.javascript.NativeJavaObject;
+import org.mozilla.javascript.Scriptable;
+
+/** A Java object or class that a script holds. References to the same one are equal. Immutable. */
+final class JavaReference {
+    /** Selects the proxy that jvm.js makes, which has the same list. */
+    private enum Shape { Object, Class, Function, Array, Iterable, Iterator }
+
+    private static final AtomicInteger typeCount = new AtomicInteger();
+    private static final ClassValue<Integer> typeNumbers = new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+            return typeCount.incrementAndGet();
+        }
+    };
+
+    final Scriptable value;
+    // Read by jvm_bridge.cpp.
+    final int hash;
+    final int shape;
+    /** Objects with the same positive number have the same methods. */
+    final int type;
+    private final Object object;
+
+    /** {@code value} is Rhino's wrapper of {@code object}, or else the same. */
+    JavaReference(Scriptable value, Object object) {
+        this.value = value;
+        this.object = object;
+        hash = System.identityHashCode(object);
+        shape = shapeOf(value, object).ordinal();
+        type = value instanceof NativeJavaObject && !(value instanceof Function)
+            ? typeNumbers.get(object.getClass())
+            : 0;
+    }
+
+    private static Shape shapeOf(Scriptable value, Object object) {
+        if (value instanceof Function)
+            return value instanceof NativeJavaClass ? Shape.Class : Shape.Function;
+        if (object.getClass().isArray())
+            return Shape.Array;
+        if (object instanceof Iterable)
+            return Shape.Iterable;
+        return object instanceof Iterator ? Shape.Iterator : Shape.Object;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof JavaReference && ((JavaReference) other).object == object
+            && ((JavaReference) other).shape == shape;
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+}

@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Presents the objects of the JVM to scripts as proxies, and script values to Java. Transfer.java
+// describes the form in which values cross. Loaded on first use; see docs/java.md.
+(function(kit) {
+'use strict';
+
+const {native, base, define, javaTag, JavaArray, JavaBytes, JavaList, JavaThrowable} = kit;
+const {Array, Boolean, Date, Map, Number, Object, Proxy, Reflect, RegExp} = kit.builtIns;
+const {String, Symbol, WeakMap} = kit.builtIns;
+const {WeakRef} = base;
+const {isJava, isXml, kindOfJava} = native;
+
+const [objectShape, classShape, functionShape, arrayShape, iterableShape, iteratorShape] =
+    [0, 1, 2, 3, 4, 5];
+const handles = new WeakMap(); // By proxy.
+
+// From scripts to Java.
+
+// Returns the JVM's equivalent of a built-in Java value, if it has one.
+const jvmCopy = (value) => {
+    const name = value[javaTag];
+    if (value instanceof JavaThrowable)
+        return jdk('lang.RuntimeException')(String(value));
+    if (name === undefined)
+        return undefined;
+    if (name === 'java.util.GregorianCalendar') {
+        const zone = jdk('util.TimeZone').getTimeZone(value.getTimeZone().getID());
+        const calendar = findClass(name)(zone);
+        calendar.setTimeInMillis(value.getTimeInMillis());
+        return calendar;
+    }
+    if (name === 'java.io.ByteArrayInputStream')
+        return findClass(name)(value.readAllBytes());
+    const [kind, className, ...parts] = kit.sharing().javaRecipe(value, name) ?? [];
+    const type = kind && findClass(className);
+    if (!type || kind === 'javaClass')
+        return type ?? undefined;
+    if (kind !== 'javaDate')
+        return parts[0] === null ? type(parts[1]) : type[parts[0]](parts[1]);
+    const date = type(parts[0]);
+    if (parts[1] !== undefined)
+        date.setNanos(parts[1]);
+    return date;
+};
+const shapeOf = (value) => {
+    if (typeof value === 'function')
+        return 'function';
+    if (isXml(value) || value instanceof RegExp)
+        return 'opaque';
+    if (value instanceof JavaList)
+        return 'list';
+    if (value.isJavaSet === true)
+        return 'set';
+    if (typeof value.entrySet === 'function' && typeof value.containsKey === 'function')
+        return 'map';
+    if (Array.isArray(value) || value instanceof JavaArray || value instanceof kit.JavaChars)
+        return 'array';
+    return value[javaTag] === undefined ? 'object' : 'opaque';
+};
+// `copiedBytes` receives the byte arrays that Java gets a copy of.
+const encode = (value, copiedBytes = []) => {
+    if (value === undefined)
+        return ['undefined'];
+    if (typeof value === 'bigint')
+        return ['bigint', String(value)];
+    if (Object(value) !== value)
+        return value;
+    if (handles.has(value))
+        return handles.get(value);
+    if (isJava(value))
+        return ['box', kindOfJava(value), value.valueOf()];
+    if (value instanceof String || value instanceof Number || value instanceof Boolean)
+        return value.valueOf();
+    if (value instanceof Date)
+        return ['date', value.getTime()];
+    if (value instanceof JavaBytes) {
+        copiedBytes.push(value);
+        return value;
+    }
+    const copy = isXml(value) ? undefined : jvmCopy(value);
+    if (copy !== undefined)
+        return handles.get(copy);
+    const shape = shapeOf(value);
+    const items = shape === 'array' ? Array.from(value, (item) => encode(item, copiedBytes)) : [];
+    return [shape, {value}].concat(items);
+};
+
+// From Java to scripts.
+
+const method = Symbol('method');
+const decoders = {
+    undefined: () => undefined,
+    method: () => method,
+    box: (kind, primitive) => native['java' + kind](primitive),
+    date: (time) => new Date(time),
+    bytes: (bytes) => bytes,
+    script: (value) => value,
+    thrown(value) { throw decode(value); },
+    exception(throwable) { throw kit.javaExceptionOf(throwable); },
+    error(name, message) { throw new base[name](message); },
+};
+const decode = (value) => {
+    if (!Array.isArray(value))
+        return value;
+    return value[0] === 'items' ? value.slice(1).map(decode)
+                                : decoders[value[0]](value[1], value[2]);
+};
+
+// Performs an operation of ScriptBridge.java.
+const perform = (operation, ...operands) => {
+    const copiedBytes = [];
+    const reply =
+        native.jvmPerform([operation, ...operands.map((operand) => encode(operand, copiedBytes))]);
+    copiedBytes.forEach((bytes, i) => reply[i + 1] && bytes.set(reply[i + 1]));
+    return decode(reply[0]);
+};
+
+const classes = new Map();
+const classNames = new WeakMap();
+// Returns null if there is no such class.
+const findClass = (name) => {
+    if (!classes.has(name)) {
+        const type = perform('class', name);
+        classes.set(name, type);
+        if (type)
+            classNames.set(type, name);
+    }
+    return classes.get(name);
+};
+const jdk = (name) => findClass('java.' + name);
+
+const callerOf = (name) => function(...args) { return perform('invoke', this, name, ...args); };
+const methodsOfTypes = new Map();
+const methodsOf = (type) => {
+    if (type > 0 && !methodsOfTypes.has(type))
+        methodsOfTypes.set(type, new Map());
+    return methodsOfTypes.get(type) ?? new Map();
+};
+function* itemsOf(iterator) {
+    while (iterator.hasNext())
+        yield iterator.next();
+}
+const iterators = {
+    [arrayShape]: Array.prototype.values,
+    [iterableShape]() { return itemsOf(this.iterator()); },
+    [iteratorShape]() { return itemsOf(this); },
+};
+function toPrimitive(hint) { return perform('primitive', this, hint); }
+function hasInstance(value) {
+    // The results of OIE's API are built-in objects.
+    const builtIn = classNames.has(this) && Object(value) === value && !handles.has(value)
+        && !isJava(value) && kit.java().use(classNames.get(this));
+    return builtIn ? value instanceof builtIn : perform('hasInstance', this, value);
+}
+function toJSON() {
+    const copy = builtInCopy(this);
+    return copy === this ? String(this) : copy.toJSON?.() ?? copy;
+}
+const objectMethods = ['clone', 'equals', 'getClass', 'class', 'hashCode', 'toString', 'length'];
+
+// Handles the proxy of one Java object. Its target is an empty stand-in.
+class JavaObject {
+    constructor(handle, shape, type) {
+        Object.assign(this, {handle, shape, methods: methodsOf(type)});
+    }
+    get self() { return this.handle.proxy.deref(); }
+    #special(key) {
+        switch (key) {
+        case Symbol.toPrimitive: return toPrimitive;
+        case Symbol.hasInstance: return this.shape === classShape ? hasInstance : undefined;
+        case Symbol.iterator: return iterators[this.shape];
+        case Symbol.isConcatSpreadable: return this.shape === arrayShape;
+        case Symbol.toStringTag:
+            return {[classShape]: 'JavaClass', [arrayShape]: 'JavaArray'}[this.shape]
+                ?? 'JavaObject';
+        case javaTag: return 'java.lang.Object';
+        default: return undefined;
+        }
+    }
+    get(target, key) {
+        if (typeof key === 'symbol')
+            return this.#special(key);
+        if (this.methods.has(key))
+            return this.methods.get(key);
+        if (key === 'toJSON')
+            return toJSON;
+        if (this.shape === arrayShape && Number.isNaN(Number(key)) && !objectMethods.includes(key))
+            return Array.prototype[key];
+        const self = this.self, member = perform('get', self, key);
+        if (member !== method)
+            return member;
+        this.methods.set(key, this.shape === classShape ? callerOf(key).bind(self) : callerOf(key));
+        return this.methods.get(key);
+    }
+    set(target, key, value) { return perform('set', this.self, key, value) === null; }
+    has(target, key) { return typeof key === 'string' && perform('has', this.self, key); }
+    ownKeys() { return Array.from(new base.Set(perform('keys', this.self).map(String))); }
+    getOwnPropertyDescriptor(target, key) {
+        return this.has(target, key)
+            ? {enumerable: true, configurable: true, get: () => this.get(target, key)}
+            : undefined;
+    }
+    getPrototypeOf() { return this.shape === arrayShape ? JavaArray.prototype : null; }
+    defineProperty() { return false; }
+    preventExtensions() { return false; }
+    apply(target, self, args) {
+        return perform('call', this.self, handles.has(self) ? self : null, ...args);
+    }
+    construct(target, args) { return perform('construct', this.self, ...args); }
+}
+// The handle refers to its proxy weakly, so that both are freed without the cycle collector.
+const proxyOf = (handle, shape, type) => {
+    let proxy = handle.proxy?.deref();
+    if (proxy === undefined) {
+        const target = shape === classShape || shape === functionShape ? function() {}.bind() : {};
+        proxy = new Proxy(target, new JavaObject(handle, shape, type));
+        handles.set(proxy, handle);
+        handle.proxy = new WeakRef(proxy);
+    }
+    return proxy;
+};
+
+// The operations that ScriptReference.java requests on an object of a script.
+const listed = (items) => ['items'].concat(Array.from(items, (item) => encode(item)));
+const operations = {
+    get: (object, key) => encode(object[key]),
+    has: (object, key) => key in object,
+    set: (object, key, value) => Reflect.set(object, key, value),
+    delete: (object, key) => Reflect.deleteProperty(object, key),
+    keys: (object) => listed(Object.keys(object)),
+    items: listed,
+    entries: (map) => listed(Array.from(map.entrySet()).flatMap((e) => [e.getKey(), e.getValue()])),
+    call: (object, self, ...args) => encode(Reflect.apply(object, self, args)),
+    invoke: (object, name, ...args) => encode(object[name](...args)),
+    primitive: (object, hint) => (hint === 'number' ? Number(object) : String(object)),
+};
+const answer = (object, [operation, ...operands]) => {
+    try {
+        return operations[operation](object, ...operands.map(decode));
+    } catch (error) {
+        return ['thrown', encode(error)];
+    }
+};
+
+// Returns the built-in equivalent of a JVM object, for OIE's API and for storing. The items of a
+// collection are not converted. Any other value is returned itself.
+const builtInCopy = (value) => {
+    if (!handles.has(value) || typeof value === 'function')
+        return value;
+    const content = perform('content', value);
+    if (content instanceof JavaBytes)
+        return content;
+    if (content?.[0] === 'list')
+        return kit.listOf(content.slice(1));
+    const use = kit.java().use;
+    if (content?.[0] === 'map') {
+        const map = use('java.util.LinkedHashMap')();
+        for (let i = 1; i < content.length; i += 2)
+            map.put(content[i], content[i + 1]);
+        return map;
+    }
+    if (value instanceof JavaArray)
+        return new JavaArray(Array.from(value));
+    const isA = (name) => perform('hasInstance', findClass(name), value);
+    const dateClass =
+        ['java.sql.Timestamp', 'java.sql.Date', 'java.sql.Time', 'java.util.Date'].find(isA);
+    if (dateClass) {
+        const date = use(dateClass)(value.getTime());
+        date.setNanos?.(value.getNanos());
+        return date;
+    }
+    if (isA('java.util.Calendar')) {
+        const zone = use('java.util.TimeZone').getTimeZone(value.getTimeZone().getID());
+        const calendar = use('java.util.Calendar').getInstance(zone);
+        calendar.setTimeInMillis(value.getTimeInMillis());
+        return calendar;
+    }
+    const textClass = ['java.math.BigDecimal', 'java.math.BigInteger', 'java.io.File'].find(isA);
+    return textClass ? use(textClass)(String(value)) : value;
+};
+
+// Strings remain boxes, because copying them for every call would be slow. These methods take or
+// return other objects, or are not built in.
+const useForBoxes = () => {
+    const prototypes = native.javaPrototypes;
+    const names =
+        `chars codePointBefore codePointCount codePoints formatted getBytes getChars indent
+        lines offsetByCodePoints split stripIndent toCharArray toLowerCase toUpperCase transform
+        translateEscapes`;
+    for (const name of names.split(/\s+/)) {
+        const builtIn = prototypes.String[name], real = callerOf(name);
+        const isBuiltIn = (args) =>
+            (name.endsWith('Case') ? args.length === 0 : args[0] instanceof RegExp);
+        define(prototypes.String,
+               {[name](...args) { return (isBuiltIn(args) ? builtIn : real).apply(this, args); }});
+    }
+    for (const prototype of Object.values(prototypes))
+        define(prototype, {getClass: callerOf('getClass')});
+};
+
+const packageClasses = new Map();
+return {
+    answer,
+    builtInCopy,
+    proxyOf,
+    useForBoxes,
+    findClass,
+    handleOf: (value) => handles.get(value),
+    nameOf: (type) => handles.has(type) && /^\[JavaClass (.*)]$/.exec(String(type))?.[1],
+    classLoader: () => perform('loader'),
+    adapt: (...args) => perform('adapt', ...args),
+    classesIn(name) {
+        if (!packageClasses.has(name))
+            packageClasses.set(name, perform('classesIn', name));
+        return packageClasses.get(name);
+    },
+};
+})
