@@ -131,9 +131,8 @@ set(java_parts
     javaCalendar=java/calendar.js
     javaObjects=java/objects.js
     javaRandom=java/random.js
-    javaStrings=java/strings.js
+    javaBase64=java/base64.js
     javaConcurrent=java/concurrent.js
-    javaRegex=java/regex.js
     javaStream=java/stream.js
     javaOverloads=java/overloads.js
     javaText=java/text.js

@@ -39,6 +39,7 @@ OBJECTS = texts("a", "b", "c", "") + split("null 1 2.5 true") + ["new java.lang.
 ITEMS = ["", "'a'", "'b', 'a', 'c', 'a'", "'z', 'B', 'ab', '10', '9'", "3, 1, 2.5"]
 LISTS = each("new java.util.ArrayList(java.util.Arrays.asList(%s))", ITEMS)
 ENTRIES = ["[]", "['a']", "['c', 'a', 'b']", "['z', 'B', 'ab', '10', '9']"]
+INT_STREAMS = each("java.util.Arrays.asList(%s).stream().mapToInt(function (x) { return x; })", ["", "1, 2, 3"])
 STRING_ARRAYS = each("new java.lang.String(%s).split(',')", texts("a", "b,a,c", "ab,,b", "b,c"))
 PATTERNS = texts("", "a", "b*", ".", "\\^", "^", "|", ",", "\\s+", "(a)(b)?", "[a-c]+", "(?i)B", "\\d+", "\\w", "$", "\\p{Alpha}", "(?<n>b)", "(", "\\b") + ["null"]
 REPLACEMENTS = texts("", "x", "$0$0", "$1", "\\$", "$", "${n}", "$&", "\\")
@@ -58,10 +59,6 @@ def maps(name):
     return each(f"(function (m) {{ %s.forEach(function (k) {{ m.put(k, k + '1'); }}); return m; }})(new {name}())", ENTRIES)
 
 
-def matcher(pattern, text):
-    return f"(function (m) {{ m.find(); return m; }})(java.util.regex.Pattern.compile('{pattern}').matcher('{text}'))"
-
-
 LANG3 = "org.apache.commons.lang3."
 CLASSES = {
     "java.lang.String": each("new java.lang.String(%s)", TEXTS),
@@ -77,34 +74,25 @@ CLASSES = {
     "java.math.MathContext": ["new java.math.MathContext(3)", "java.math.MathContext.DECIMAL64"],
     "java.math.RoundingMode": each("java.math.RoundingMode.%s", split("UP HALF_EVEN")),
     **{f"java.util.{name}": collections("java.util." + name)
-       for name in split("ArrayList Vector LinkedList ArrayDeque HashSet LinkedHashSet TreeSet concurrent.CopyOnWriteArrayList "
-                         "concurrent.ConcurrentLinkedQueue concurrent.LinkedBlockingQueue")},
-    "java.util.Stack": each("(function (s) { s.addAll(%s); return s; })(new java.util.Stack())", LISTS),
+       for name in split("ArrayList LinkedList HashSet LinkedHashSet TreeSet")},
     **{f"java.util.{name}": maps("java.util." + name)
-       for name in split("HashMap LinkedHashMap TreeMap Hashtable Properties concurrent.ConcurrentHashMap")},
+       for name in split("HashMap LinkedHashMap TreeMap Properties concurrent.ConcurrentHashMap")},
     "java.util.Optional": ["java.util.Optional.empty()", "java.util.Optional.of('a')", "java.util.Optional.of(1)"],
-    "java.util.StringJoiner": ["new java.util.StringJoiner(',')", "new java.util.StringJoiner('^', '[', ']').add('a').add('b')"],
-    "java.util.StringTokenizer": each("new java.util.StringTokenizer(%s)", ["''", "' a b'", "'^a^^b', '^'", "'^a', '^', true"]),
-    "java.util.Scanner": each("new java.util.Scanner(%s)", texts("", "12 b", " a\nb", "1.5")),
-    "java.util.Formatter": ["new java.util.Formatter()"],
     "java.util.Random": each("new java.util.Random(%s)", split("0 42 -1700000000000")),
     "java.util.UUID": each("java.util.UUID.fromString('%s')", split("123e4567-e89b-12d3-a456-426614174000 ffffffff-0000-4000-8000-000000000001")),
     "java.util.Base64$Encoder": each("java.util.Base64.get%s", split("Encoder() UrlEncoder() MimeEncoder() Encoder().withoutPadding()")),
     "java.util.Base64$Decoder": each("java.util.Base64.get%sDecoder()", ["", "Url", "Mime"]),
-    "java.util.regex.Pattern": each("java.util.regex.Pattern.compile(%s)", PATTERNS[:12] + ["'b', 2", "'.', 16"]),
-    "java.util.regex.Matcher": [matcher("(a)(x)?(?<n>b)", "cabab"), matcher("b*", "abb"), matcher("x", "abc"), matcher("[a-c]+", "abc")],
     "java.util.stream.Stream": each("%s.stream()", LISTS),
-    "java.util.stream.IntStream": each("java.util.stream.IntStream.range(%s)", ["0, 0", "1, 4"]),
+    "java.util.stream.IntStream": INT_STREAMS,
     "java.util.concurrent.TimeUnit": each("java.util.concurrent.TimeUnit.%s", split("NANOSECONDS MILLISECONDS SECONDS DAYS")),
     **{f"java.util.concurrent.atomic.Atomic{name}": each(f"new java.util.concurrent.atomic.Atomic{name}(%s)", split(values))
-       for name, values in {"Integer": "0 1 2147483647", "Long": "0 1 2147483647", "Boolean": "true false", "Reference": "null 'a' 1"}.items()},
+       for name, values in {"Integer": "0 1 2147483647", "Long": "0 1 2147483647"}.items()},
     "org.apache.commons.codec.binary.Base64": ["new org.apache.commons.codec.binary.Base64()"],
-    "com.google.common.io.BaseEncoding": each("com.google.common.io.BaseEncoding.%s()", split("base16 base64 base64Url")),
-    **{name: [] for name in split("java.lang.Math java.lang.StrictMath java.util.Arrays java.util.Collections java.util.Objects java.util.Base64 "
+    **{name: [] for name in split("java.lang.Math java.util.Arrays java.util.Collections java.util.Objects java.util.Base64 "
                                   "java.util.List java.util.Set java.util.Map org.apache.commons.codec.binary.Hex "
-                                  "org.apache.commons.codec.digest.DigestUtils org.apache.commons.codec.digest.HmacUtils "
+                                  "org.apache.commons.codec.digest.DigestUtils "
                                   "org.apache.commons.io.FilenameUtils")},
-    **{LANG3 + name: [] for name in split("StringUtils math.NumberUtils ArrayUtils StringEscapeUtils BooleanUtils ObjectUtils")},
+    **{LANG3 + name: [] for name in split("StringUtils StringEscapeUtils")},
 }
 
 VALUES = {
@@ -113,12 +101,12 @@ VALUES = {
     "java.lang.String": STRINGS, "java.lang.CharSequence": STRINGS[:-1] + ["new java.lang.StringBuilder('ab')"],
     "java.lang.Object": OBJECTS, "java.lang.Comparable": texts("a", "b"),
     **{name: CLASSES[name] for name in each("java.lang.%s", split("StringBuilder StringBuffer Integer Long Short Byte Double Float Character"))
-       + each("java.%s", split("math.BigDecimal math.BigInteger math.MathContext util.UUID util.StringJoiner util.regex.Pattern "
+       + each("java.%s", split("math.BigDecimal math.BigInteger math.MathContext util.UUID "
                                "util.concurrent.TimeUnit util.stream.Stream"))},
     "java.lang.Boolean": CLASSES["java.lang.Boolean"] + ["null"],
     "java.math.RoundingMode": each("java.math.RoundingMode.%s", split("UP DOWN CEILING FLOOR HALF_UP HALF_DOWN HALF_EVEN UNNECESSARY")),
     "byte[]": BYTES, "char[]": each("new java.lang.String(%s).toCharArray()", texts("", "a", "b^", "cab", "12.5", "6162")),
-    "int[]": each("java.util.stream.IntStream.range(%s).toArray()", ["0, 0", "1, 4"]),
+    "int[]": each("%s.toArray()", INT_STREAMS),
     "java.lang.String[]": STRING_ARRAYS + ["['a', 'b']"], "java.lang.CharSequence[]": STRING_ARRAYS, "java.lang.Object[]": STRING_ARRAYS,
     **dict.fromkeys(["java.util.Collection", "java.util.List", "java.lang.Iterable"], LISTS),
     "java.util.Set": CLASSES["java.util.HashSet"], "java.util.SortedSet": CLASSES["java.util.TreeSet"],
@@ -141,10 +129,10 @@ FORMATTING = {"java.lang.String": FORMATS,
               "java.lang.Object": OBJECTS + DOUBLES[:14] + DECIMALS[3:7] + each("new java.lang.Integer(%s)", [-1234567, 65])}
 CHARSETS = {"java.lang.String": texts("UTF-8", "ISO-8859-1", "US-ASCII", "UTF-16", "windows-1252", "nope")}
 OVERRIDES = {
-    **dict.fromkeys(each("java.lang.%s", split("Integer Long Short Byte Double Float Math StrictMath")) + [LANG3 + "math.NumberUtils"], NUMERIC),
+    **dict.fromkeys(each("java.lang.%s", split("Integer Long Short Byte Double Float Math")), NUMERIC),
     **dict.fromkeys(["java.math.BigDecimal", "java.math.BigInteger"], {"java.lang.String": NUMERALS}),
-    **dict.fromkeys(each("java.lang.String.%s", split("matches split replaceAll replaceFirst")) + ["java.util.regex.Pattern"], REGEX),
-    **dict.fromkeys(["java.lang.String.format", "java.util.Formatter.format"], FORMATTING),
+    **dict.fromkeys(each("java.lang.String.%s", split("matches split replaceAll replaceFirst")), REGEX),
+    "java.lang.String.format": FORMATTING,
     **dict.fromkeys(["java.util.Base64$Decoder", "org.apache.commons.codec.binary.Base64", "org.apache.commons.codec.binary.Hex"],
                     {"java.lang.String": BASE64}),
     # Rhino looks up method names as keys, which ends the script if the keys are not strings.
@@ -152,23 +140,18 @@ OVERRIDES = {
     "java.lang.String.getBytes": CHARSETS,
     "java.lang.String.new": {"java.lang.String#1": CHARSETS["java.lang.String"], "java.lang.String#3": CHARSETS["java.lang.String"]},
     "java.lang.Character": {"int": split("0 9 10 16 32 48 65 97 160 223 304 1633 8195 128512 -1")},
-    "java.util.regex.Matcher": {"java.lang.String": REPLACEMENTS + texts("n")},
     "java.util.UUID": {"java.lang.String": texts("123E4567-e89b-12d3-a456-426614174000", "1-2-3-4-5", "", "x")},
-    "com.google.common.io.BaseEncoding": {"java.lang.CharSequence": BASE64},
     "org.apache.commons.io.FilenameUtils": {"java.lang.String": PATHS},
     LANG3 + "StringEscapeUtils": {"java.lang.String": STRINGS + texts("&lt;&#65;&#x42;&eacute;&alpha;&apos;&x;", "\\n\\u0041\\101\\\\\\", "\"a,\"\"b\"", "\"a\"",
                                                                         "\x01\x7f\x85/\u03b1\u20ac\u2264")},
-    LANG3 + "BooleanUtils": {"java.lang.String": texts("true", "TRUE", "yes", "y", "on", "1", "0", "no", "") + ["null"]},
 }
 
 EXCLUDED = [
     # The result is random, or differs from one run of the JVM to the next.
     r".*\.(random|randomUUID|shuffle|identity\w+)\(", r"java\.util\.Random\.(ints|longs|doubles)\(", r"java\.util\.(Set|Map)\.(of|ofEntries|copyOf)\(",
     r"java\.util\.stream\.\w+\.(generate|iterate|hashCode)\(",
-    r"(java\.lang\.StringBu\w+|.*\.(ArrayDeque|\w+Queue|String(Joiner|Tokenizer)|Scanner|Formatter|Random|Pattern|Matcher|TimeUnit|RoundingMode"
-    r"|MathContext|Atomic\w+|Base64\S*|BaseEncoding))\.hashCode\(",
-    r".*\.(StringTokenizer|Scanner|Random|Matcher|Base64\S*|\w*Stream)\.toString\(\)",
+    r"(java\.lang\.StringBu\w+|.*\.(Random|TimeUnit|RoundingMode|MathContext|Atomic\w+|Base64\S*))\.hashCode\(",
+    r".*\.(Random|Base64\S*|\w*Stream)\.toString\(\)",
     # These wait, or use files, system properties or the standard streams.
-    r".*\.(sleep|timedWait|timedJoin|take)\(", r".*Queue\.(poll|offer)\(.*TimeUnit", r"java\.util\.Formatter\.new\(java\.lang\.String",
-    r"java\.lang\.\w+\.get(Integer|Long|Boolean)\(",
+    r".*\.(sleep|timedWait|timedJoin)\(", r"java\.lang\.\w+\.get(Integer|Long|Boolean)\(",
 ]

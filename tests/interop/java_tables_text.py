@@ -91,7 +91,7 @@ JODA_ZONES = each(JODA + "DateTimeZone.forID('%s')", ZONES[:6] + ["+05:45"])
 JODA_TIMES = [f"new {JODA}DateTime({time}, {zone})" for i, time in enumerate(TIMES) for zone in (JODA_ZONES[1], JODA_ZONES[i % 7])]
 JODA_DATES = each(f"new {JODA}LocalDate('%s')", DAYS[:-2])
 JODA_FORMATS = [f"{JODA}format.DateTimeFormat.forPattern({pattern}){zone}" for pattern in JODA_PATTERNS[:-2]
-                for zone in ("", f".withZone({JODA_ZONES[1]})")] + each(JODA + "format.ISODateTimeFormat.%s()", split("dateTime dateTimeNoMillis dateTimeParser"))
+                for zone in ("", f".withZone({JODA_ZONES[1]})")]
 
 CLASSES = {
     "java.util.Date": DATES,
@@ -110,7 +110,7 @@ CLASSES = {
         "Month": MONTHS, "Year": each("java.time.Year.of(%s)", split("2024 1900 -4")), "temporal.ChronoUnit": UNITS,
         "format.DateTimeFormatter": FORMATTERS}.items()},
     **{"org.joda.time." + name: receivers for name, receivers in {
-        "DateTime": JODA_TIMES, "LocalDate": JODA_DATES, "DateTimeZone": JODA_ZONES, "Days": [], "Months": [], "Years": [],
+        "DateTime": JODA_TIMES, "LocalDate": JODA_DATES, "DateTimeZone": JODA_ZONES,
         "format.DateTimeFormatter": JODA_FORMATS, "format.DateTimeFormat": []}.items()},
 }
 
@@ -124,9 +124,7 @@ VALUES = {
     "java.time.chrono.ChronoLocalDate": LOCAL_DATES, "java.time.chrono.ChronoLocalDateTime": LOCALS, "java.time.chrono.ChronoZonedDateTime": ZONED,
     "java.time.temporal.Temporal": TEMPORALS, "java.time.temporal.TemporalAccessor": TEMPORALS, "java.time.temporal.TemporalUnit": UNITS,
     "java.time.temporal.TemporalField": FIELDS, "java.time.temporal.TemporalAmount": DURATIONS + PERIODS,
-    "java.time.temporal.TemporalAdjuster": LOCAL_DATES[:2] + LOCAL_TIMES[:2] + WEEKDAYS + MONTHS[:2] + each(
-        "java.time.temporal.TemporalAdjusters.%s", split("lastDayOfMonth() firstDayOfYear() firstDayOfNextMonth()")
-        + [f"{name}({day})" for name in split("next nextOrSame previous previousOrSame") for day in WEEKDAYS[::2]]),
+    "java.time.temporal.TemporalAdjuster": LOCAL_DATES[:2] + LOCAL_TIMES[:2] + WEEKDAYS + MONTHS[:2],
     "java.time.format.TextStyle": each("java.time.format.TextStyle.%s", split("FULL SHORT NARROW SHORT_STANDALONE")),
     "java.time.format.FormatStyle": each("java.time.format.FormatStyle.%s", split("FULL SHORT")),
     "org.joda.time.ReadableInstant": JODA_TIMES, "org.joda.time.ReadablePartial": JODA_DATES,

@@ -76,9 +76,10 @@ private Q_SLOTS:
              "function T(f) { try { return f(); } catch (e) { return "
              "e.javaException.getClass().getSimpleName(); } } var t = new "
              "java.util.TreeMap(java.lang.String.CASE_INSENSITIVE_ORDER), h = new "
-             "java.util.Hashtable(); ['a', 'A', 'b', 'c'].forEach(k => { t.put(k, k); h.put(k, k); "
+             "java.util.concurrent.ConcurrentHashMap(); ['a', 'A', 'b', 'c'].forEach(k => { "
+             "t.put(k, k); h.put(k, k); "
              "}); return [t.toString(), h.toString(), T(() => h.put('a', null))].join();",
-             "{a=A, b=b, c=c},{b=b, A=A, a=a, c=c},NullPointerException"},
+             "{a=A, b=b, c=c},{a=a, A=A, b=b, c=c},NullPointerException"},
             {"Base64",
              "function S(s) { return new java.lang.String(s); } function T(f) { try { return f(); "
              "} catch (e) { return e.javaException.getClass().getSimpleName(); } } return [T(() => "
@@ -88,11 +89,11 @@ private Q_SLOTS:
              "join();",
              "IllegalArgumentException,1,0"},
             {"other classes",
-             "return [new java.util.StringTokenizer('a^b', '^', true).countTokens(), new "
+             "return [new "
              "java.util.concurrent.atomic.AtomicInteger(2147483647).incrementAndGet(), new "
              "java.util.UUID(4, -2), org.apache.commons.io.FilenameUtils.normalize('../a') === "
              "null].join();",
-             "3,-2147483648,00000000-0000-0004-ffff-fffffffffffe,true"},
+             "-2147483648,00000000-0000-0004-ffff-fffffffffffe,true"},
         });
     }
     void recorded() { runRow(); }
@@ -114,12 +115,10 @@ private Q_SLOTS:
              "java.lang.Integer.intValue(number)"},
             {"list", "new java.util.ArrayList().listIterator(0)",
              "java.util.List.listIterator(number)"},
-            {"toString of a class", "org.apache.commons.lang3.ObjectUtils.toString('a')",
-             "org.apache.commons.lang3.ObjectUtils.toString(string)"},
+            {"toString of a class", "org.apache.commons.lang3.StringUtils.toString('a')",
+             "org.apache.commons.lang3.StringUtils.toString(string)"},
             {"locale", "java.lang.String.format(java.util.Locale.GERMANY, '%.1f', 1)",
              "java.lang.String.format(java.util.Locale, string, number)"},
-            {"bounded queue", "new java.util.concurrent.LinkedBlockingQueue(1)",
-             "new java.util.concurrent.LinkedBlockingQueue(number)"},
             {"inexact Long", "java.lang.Long.valueOf('9007199254740993')",
              "java.lang.Long.valueOf(string)"},
         });

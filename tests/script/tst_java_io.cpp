@@ -47,7 +47,7 @@ private Q_SLOTS:
              "/NUL/.test(e) + ',' + new java.io.File('@DIR@/a').exists(); }",
              "true,false"},
             {"a NUL does not cut a program's argument short",
-             "try { new java.lang.ProcessBuilder('true', 'a\\0b').start(); } catch (e) { return "
+             "try { java.lang.Runtime.getRuntime().exec(['true', 'a\\0b']); } catch (e) { return "
              "String(/NUL/.test(e)); }",
              "true"},
             {"a temporary file stays in its folder",
@@ -190,13 +190,12 @@ private Q_SLOTS:
             {"Cipher there and back",
              "var k = new javax.crypto.spec.SecretKeySpec(new "
              "java.lang.String('0123456789abcdef').getBytes(), 'AES'), C = javax.crypto.Cipher; "
-             "return ['AES/CBC/PKCS5Padding', 'AES/GCM/NoPadding', "
+             "return ['AES/CBC/PKCS5Padding', 'AES/CTR/NoPadding', "
              "'AES/ECB/PKCS5Padding'].map(function (t) { var c = C.getInstance(t); "
              "c.init(C.ENCRYPT_MODE, k); var x = c.doFinal(new "
              "java.lang.String('secret').getBytes()), d = C.getInstance(t), iv = c.getIV(); "
-             "d.init(C.DECRYPT_MODE, k, iv.length ? (t.indexOf('GCM') > 0 ? new "
-             "javax.crypto.spec.GCMParameterSpec(128, iv) : new "
-             "javax.crypto.spec.IvParameterSpec(iv)) : null); return new "
+             "d.init(C.DECRYPT_MODE, k, iv ? new javax.crypto.spec.IvParameterSpec(iv) : null); "
+             "return new "
              "java.lang.String(d.doFinal(x)); }).join();",
              "secret,secret,secret"},
             {"Cipher, wrong key",
@@ -246,12 +245,6 @@ private Q_SLOTS:
              "S.join(java.util.Arrays.asList('x', 'y'), ','), S.isEmpty(null), "
              "S.capitalize('abc'), S.split('a,,b', ',').length].join();",
              "005,true,b,a-b,x,y,true,Abc,2"},
-            {"NumberUtils, ArrayUtils",
-             "return org.apache.commons.lang3.math.NumberUtils.toInt('x', 7) + ',' + "
-             "org.apache.commons.lang3.math.NumberUtils.isCreatable('1e5') + ',' + "
-             "org.apache.commons.lang3.ArrayUtils.subarray(new java.lang.String('abc').getBytes(), "
-             "1, 3).length;",
-             "7,true,2"},
             {"ExceptionUtils",
              "try { java.lang.Integer.parseInt('x'); } catch (e) { return "
              "org.apache.commons.lang3.exception.ExceptionUtils.getMessage(e.javaException); }",

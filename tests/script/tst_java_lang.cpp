@@ -124,9 +124,9 @@ private Q_SLOTS:
             {"Runtime, no such program", "java.lang.Runtime.getRuntime().exec('/nope/x');",
              "<JavaException: java.io.IOException: Cannot run program \"/nope/x\": error=2, No "
              "such file or directory>"},
-            {"ProcessBuilder",
-             "var p = new java.lang.ProcessBuilder('pwd').directory(new "
-             "java.io.File('/')).redirectErrorStream(true).start(); return new "
+            {"Runtime, in a folder",
+             "var p = java.lang.Runtime.getRuntime().exec('pwd', null, new java.io.File('/')); "
+             "return new "
              "java.io.BufferedReader(new java.io.InputStreamReader(p.getInputStream())).readLine() "
              "+ p.waitFor();",
              "/0"},
@@ -248,8 +248,6 @@ private Q_SLOTS:
             "org.apache.http.impl.client.HttpClients.createDefault().execute(new "
             "org.apache.http.client.methods.HttpGet('http://127.0.0.1:9/'));");
         row("URL", AccessKind::Network, "new java.net.URL('http://127.0.0.1:9/').openStream();");
-        row("programs, built", AccessKind::Processes,
-            "new java.lang.ProcessBuilder('true').start();");
         row("programs", AccessKind::Processes, "java.lang.Runtime.getRuntime().exec('true');");
     }
     void accessCanBeDenied()

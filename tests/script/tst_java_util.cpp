@@ -119,16 +119,6 @@ private Q_SLOTS:
              "return java.util.Arrays.asList('b', 'a', 'c').stream().filter(function (x) { return "
              "x != 'c'; }).sorted().collect(java.util.stream.Collectors.joining(','));",
              "a,b"},
-            {"Matcher",
-             "var m = java.util.regex.Pattern.compile('(\\\\w)=(?<v>\\\\d+)').matcher('a=1,b=22'), "
-             "s = ''; while (m.find()) s += m.group(1) + m.group('v') + m.start(); return s + "
-             "m.replaceAll('$2') + java.util.regex.Pattern.matches('a|ab', 'ab');",
-             "a10b2241,22true"},
-            {"appendReplacement",
-             "var m = java.util.regex.Pattern.compile('\\\\d').matcher('a1b2'), b = new "
-             "java.lang.StringBuffer(); while (m.find()) m.appendReplacement(b, '<$0>'); "
-             "m.appendTail(b); return b;",
-             "a<1>b<2>"},
             {"TimeUnit",
              "return java.util.concurrent.TimeUnit.DAYS.toHours(2) + ',' + "
              "java.util.concurrent.TimeUnit.valueOf('SECONDS');",
@@ -214,9 +204,8 @@ private Q_SLOTS:
              "var D = java.time.LocalDate; return [D.parse('2024-02-29').plusYears(1), D.of(2026, "
              "1, 31).plusMonths(1), D.of(2026, 1, 2).getDayOfWeek(), D.of(2026, 1, "
              "2).isBefore(D.of(2026, 1, 3)), java.time.temporal.ChronoUnit.DAYS.between(D.of(2026, "
-             "1, 1), D.of(2026, 3, 1)), D.of(2026, 5, "
-             "5).with(java.time.temporal.TemporalAdjusters.lastDayOfMonth())].join();",
-             "2025-02-28,2026-02-28,FRIDAY,true,59,2026-05-31"},
+             "1, 1), D.of(2026, 3, 1))].join();",
+             "2025-02-28,2026-02-28,FRIDAY,true,59"},
             {"LocalDate, wrong", "java.time.LocalDate.parse('2026-02-30');",
              "<JavaException: java.time.format.DateTimeParseException: Text '2026-02-30' could not "
              "be parsed: Invalid date 'FEBRUARY 30'>"},
@@ -248,10 +237,8 @@ private Q_SLOTS:
             {"Joda-Time",
              "var f = "
              "Packages.org.joda.time.format.DateTimeFormat.forPattern('yyyyMMddHHmm').withZoneUTC()"
-             "; return f.parseDateTime('202601020304').plusDays(1).toString('yyyy-MM-dd HH:mm') + "
-             "',' + Packages.org.joda.time.Days.daysBetween(f.parseDateTime('202601010000'), "
-             "f.parseDateTime('202601110000')).getDays();",
-             "2026-01-03 03:04,10"},
+             "; return f.parseDateTime('202601020304').plusDays(1).toString('yyyy-MM-dd HH:mm');",
+             "2026-01-03 03:04"},
         });
     }
     void times() { runRow(); }

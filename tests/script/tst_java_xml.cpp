@@ -177,12 +177,10 @@ private Q_SLOTS:
              "XPathExpressionException"},
             {"SAXBuilder",
              "var d = new Packages.org.jdom2.input.SAXBuilder().build(new java.io.StringReader('<r "
-             "a=\"1\"><i>x</i><i>y</i></r>')), r = d.getRootElement(); r.addContent(new "
-             "Packages.org.jdom2.Element('n').setText('<')); return r.getName() + "
+             "a=\"1\"><i>x</i><i>y</i></r>')), r = d.getRootElement(); return r.getName() + "
              "r.getAttributeValue('a') + r.getChildren('i').size() + r.getChildText('i') + "
-             "r.getChild('no') + new "
-             "Packages.org.jdom2.output.XMLOutputter().outputString(r.getChild('n'));",
-             "r12xnull<n>&lt;</n>"},
+             "r.getChild('no');",
+             "r12xnull"},
             {"SAXBuilder, no XML",
              "try { new Packages.org.jdom2.input.SAXBuilder().build(new "
              "java.io.StringReader('x')); } catch (e) { return "

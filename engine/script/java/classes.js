@@ -36,10 +36,9 @@ const files = new Map(
             ],
             javaLang: ['java.lang', 'java.lang.reflect'],
             javaMath: ['java.math'],
-            javaUtil: ['java.util'],
+            javaUtil: ['java.util', 'java.util.regex'],
             javaConcurrent: ['java.util.concurrent', 'java.util.concurrent.atomic'],
-            javaRegex: ['java.util.regex'],
-            javaStream: ['java.util.function', 'java.util.stream'],
+            javaStream: ['java.util.stream'],
             javaText: ['java.text'],
             javaTime: ['java.time', 'java.time.format', 'java.time.temporal', 'java.time.zone'],
             javaJoda: ['org.joda.time', 'org.joda.time.format'],
@@ -54,11 +53,9 @@ const files = new Map(
             javaSecurity: ['java.security', 'javax.crypto', 'javax.crypto.spec'],
             javaNet: ['java.net'],
             javaHttp: [
-                'org.apache.http', 'org.apache.http.auth', 'org.apache.http.client',
-                'org.apache.http.client.config', 'org.apache.http.client.entity',
-                'org.apache.http.client.methods', 'org.apache.http.client.utils',
+                'org.apache.http', 'org.apache.http.client', 'org.apache.http.client.methods',
                 'org.apache.http.entity', 'org.apache.http.impl.client', 'org.apache.http.message',
-                'org.apache.http.util', 'org.apache.http.conn.ssl', 'org.apache.http.ssl'
+                'org.apache.http.util'
             ],
             javaXml: [
                 'javax.xml', 'javax.xml.transform', 'javax.xml.transform.stream',
@@ -66,17 +63,13 @@ const files = new Map(
             ],
             javaDom: [
                 'javax.xml.transform.dom', 'javax.xml.parsers', 'javax.xml.namespace',
-                'javax.xml.xpath', 'org.w3c.dom', 'org.jdom2', 'org.jdom2.input', 'org.jdom2.output'
+                'javax.xml.xpath', 'org.w3c.dom', 'org.jdom2', 'org.jdom2.input'
             ],
             javaCommons: [
                 'org.apache.commons.codec.binary', 'org.apache.commons.codec.digest',
-                'org.apache.commons.codec', 'org.apache.commons.io', 'com.google.common.hash',
-                'com.google.common.io'
+                'org.apache.commons.codec', 'org.apache.commons.io', 'com.google.common.hash'
             ],
-            javaCommonsLang: [
-                'org.apache.commons.lang3', 'org.apache.commons.lang3.math',
-                'org.apache.commons.lang3.exception', 'org.apache.commons.lang3.time'
-            ],
+            javaCommonsLang: ['org.apache.commons.lang3', 'org.apache.commons.lang3.exception'],
         })
         .flatMap(([file, packages]) => packages.map((name) => [name, file])));
 

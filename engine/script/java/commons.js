@@ -100,20 +100,6 @@ for (const [name, algorithm] of [['md5', 'MD5'], ['sha', 'SHA-1'], ['sha1', 'SHA
         [name + 'Hex']: (value) => hexOf(native.digest(algorithm, readable(value))),
     });
 }
-const hmac = (algorithm, key, value) =>
-    (key === null || bytesOf(key).length === 0
-         ? fail('java.lang.IllegalArgumentException', key === null ? 'Null key' : 'Empty key')
-         : native.hmac(algorithm, bytesOf(key), bytesOf(value ?? '')));
-class HmacUtils {
-    static construct = null;
-}
-for (const [name, algorithm] of [['Md5', 'MD5'], ['Sha1', 'SHA-1'], ['Sha256', 'SHA-256'],
-                                 ['Sha384', 'SHA-384'], ['Sha512', 'SHA-512']]) {
-    define(HmacUtils, {
-        ['hmac' + name]: (key, value) => hmac(algorithm, key, value),
-        ['hmac' + name + 'Hex']: (key, value) => hexOf(hmac(algorithm, key, value)),
-    });
-}
 
 // commons-io
 const isReader = (source) => java.isA(source, 'java.io.Reader')
@@ -510,45 +496,15 @@ class Hashing {
         return hashFunction((bytes) => native.hmac('SHA-256', java.bytes(key), bytes));
     }
 }
-const encoding = (name, pattern, encode, decode) =>
-    Object.freeze(kit.calls.checked('com.google.common.io.BaseEncoding', {
-        encode: (bytes) => java.text(encode(java.bytes(bytes))),
-        decode(text) {
-            const digits = name === 'base16' ? text : text.replace(/=+$/, '');
-            return pattern.test(digits) && digits.length % (name === 'base16' ? 2 : 4) !== 1
-                ? decode(digits)
-                : fail('java.lang.IllegalArgumentException', 'The text is not valid ' + name);
-        },
-        toString: () =>
-            java.text(`BaseEncoding.${name}()` + (name === 'base16' ? '' : ".withPadChar('=')")),
-        [kit.builtIns.Symbol.toPrimitive]() { return String(this.toString()); },
-    },
-                                    {decode: 'String'}));
-class BaseEncoding {
-    static construct = null;
-    static base64() {
-        return encoding('base64', /^[A-Za-z0-9+\/]*$/,
-                        (bytes) => native.base64(bytes, 'plain', 0, true), native.bytesOfBase64);
-    }
-    static base64Url() {
-        return encoding('base64Url', /^[\w-]*$/, (bytes) => native.base64(bytes, 'url', 0, true),
-                        native.bytesOfBase64);
-    }
-    static base16() {
-        return encoding('base16', /^[0-9A-F]*$/, (bytes) => hexOf(bytes).toUpperCase(), decodedHex);
-    }
-}
 
 java.define({
     'org.apache.commons.codec.binary.Base64': Base64,
     'org.apache.commons.codec.binary.Hex': Hex,
     'org.apache.commons.codec.digest.DigestUtils': DigestUtils,
-    'org.apache.commons.codec.digest.HmacUtils': HmacUtils,
     'org.apache.commons.io.IOUtils': IOUtils,
     'org.apache.commons.io.FileUtils': FileUtils,
     'org.apache.commons.io.FilenameUtils': FilenameUtils,
     'com.google.common.hash.Hashing': Hashing,
     'com.google.common.hash.HashCode': HashCode,
-    'com.google.common.io.BaseEncoding': BaseEncoding,
 });
 })

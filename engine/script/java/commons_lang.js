@@ -3,7 +3,7 @@
 (function(kit) {
 'use strict';
 
-const {native, java, define, javaText, JavaThrowable, same} = kit;
+const {native, java, define, javaText, JavaThrowable} = kit;
 const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail, int, unsupported} = java;
 const {
@@ -321,108 +321,6 @@ const stripped = (value, set, start, end) => {
     return end ? stripEnd(rest, inSet) : rest;
 };
 
-const parsedOr = (name, method) => (value, fallback = 0) => {
-    try {
-        return java.use('java.lang.' + name)[method](value);
-    } catch (error) {
-        if (!error.javaException)
-            throw error;
-        return fallback;
-    }
-};
-const extreme = (pick) => (...args) => {
-    const values = args.length === 1 && typeof args[0] === 'object' ? args[0] : args;
-    return values.length > 0 ? pick(...values)
-                             : fail('java.lang.IllegalArgumentException', 'Array cannot be empty.');
-};
-class NumberUtils {
-    static signatures = {
-        'toInt toShort toByte': 'String? | String? int',
-        toLong: 'String? | String? long',
-        toDouble: 'String? | String? double',
-        toFloat: 'String? | String? float',
-        'isDigits isParsable isCreatable isNumber createInteger createDouble createBigDecimal':
-            'String?',
-        'max min': 'number[] | double...',
-        compare: 'long long',
-    };
-    static construct = null;
-}
-define(NumberUtils, {
-    toInt: parsedOr('Integer', 'parseInt'),
-    toLong: parsedOr('Long', 'parseLong'),
-    toShort: parsedOr('Short', 'parseShort'),
-    toByte: parsedOr('Byte', 'parseByte'),
-    toDouble: parsedOr('Double', 'parseDouble'),
-    toFloat: parsedOr('Float', 'parseFloat'),
-    isDigits: (value) => !isEmpty(value) && /^\p{Nd}+$/u.test(String(value)),
-    isParsable: (value) => !isEmpty(value) && /^-?\p{Nd}*\.?\p{Nd}+$/u.test(String(value)),
-    isCreatable: (value) => !isEmpty(value)
-        && !/^[+-]?0(?![0-7]*$)\d[^.]*$/.test(value) // A leading zero means octal.
-        && /^[+-]?(0[xX][0-9a-fA-F]+|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?[fFdD]?|\d+[lL])$/.test(
-            String(value)),
-    isNumber: (value) => NumberUtils.isCreatable(value),
-    max: extreme(Math.max),
-    min: extreme(Math.min),
-    compare: (a, b) => Math.sign(a - b),
-    createInteger: (value) => (absent(value) ? null : java.use('java.lang.Integer').decode(value)),
-    createDouble: (value) => (absent(value) ? null : java.use('java.lang.Double').valueOf(value)),
-    createBigDecimal: (value) => (absent(value) ? null : java.use('java.math.BigDecimal')(value)),
-});
-
-// Creates an array of the same type.
-const alike = (array, items) =>
-    (kit.builtIns.ArrayBuffer.isView(array) ? new array.constructor(items) : java.array(items));
-class ArrayUtils {
-    static signatures = {
-        'contains indexOf add removeElement': 'Object[]? Object? | number[] double',
-        'isEmpty isNotEmpty getLength reverse toString': 'Object[]? | number[] | char[]',
-        addAll: 'Object[]? Object?... | number[] number[] | number[] double...',
-        subarray: 'Object[]? int int | number[] int int | char[] int int',
-        remove: 'Object[] int | number[] int | char[] int',
-        toArray: 'Object?...',
-    };
-    static construct = null;
-}
-define(ArrayUtils, {
-    contains: (array, value) => !absent(array)
-        && Array.from(array).some((item) => same(item, java.boxed(value)) || item === value),
-    indexOf: (array, value) =>
-        (absent(array) ? -1
-                       : Array.from(array).findIndex((item) => same(item, java.boxed(value))
-                                                         || item === value)),
-    isEmpty: (array) => absent(array) || array.length === 0,
-    isNotEmpty: (array) => !absent(array) && array.length > 0,
-    getLength: (array) => (absent(array) ? 0 : array.length),
-    add: (array, value) => alike(array, [...Array.from(array || []), value]),
-    addAll: (array, ...more) =>
-        alike(array,
-              [
-                  ...Array.from(array || []),
-                  ...(more.length === 1 && more[0] !== null && typeof more[0] === 'object'
-                              && !native.isJava(more[0])
-                          ? Array.from(more[0])
-                          : more)
-              ]),
-    subarray: (array, from, to) =>
-        (absent(array)
-             ? null
-             : alike(array, Array.from(array).slice(Math.max(0, int(from)), Math.max(0, int(to))))),
-    remove: (array, index) =>
-        (index < 0 || index >= array.length
-             ? fail('java.lang.IndexOutOfBoundsException',
-                    'Index: ' + index + ', Length: ' + array.length)
-             : alike(array, Array.from(array).filter((item, i) => i !== int(index)))),
-    removeElement: (array, value) => {
-        const at = ArrayUtils.indexOf(array, value);
-        return at < 0 ? array : ArrayUtils.remove(array, at);
-    },
-    reverse: (
-        array) => { Array.from(array ?? []).reverse().forEach((item, i) => { array[i] = item; }); },
-    toString: (array) => (absent(array) ? '{}' : '{' + joined(array, ',') + '}'),
-    toArray: (...items) => java.array(items),
-});
-
 const thrown = (value) => (value instanceof JavaThrowable     ? value
                                : value && value.javaException ? value.javaException
                                                               : value);
@@ -582,110 +480,10 @@ define(StringEscapeUtils, {
 StringEscapeUtils.signatures = {
     [Object.getOwnPropertyNames(StringEscapeUtils).join(' ')]: 'String?'
 };
-const random = (length, chars) =>
-    Array.from({length: int(length)}, () => chars[Math.floor(Math.random() * chars.length)])
-        .join('');
-const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz', digits = '0123456789';
-class RandomStringUtils {
-    static construct = null;
-}
-define(RandomStringUtils, {
-    randomNumeric: (length) => random(length, digits),
-    randomAlphabetic: (length) => random(length, letters),
-    randomAlphanumeric: (length) => random(length, letters + digits),
-    random: (length, chars) => random(length, absent(chars) ? letters + digits : String(chars))
-});
-class BooleanUtils {
-    static signatures = {
-        toBoolean: 'String? | int | boolean',
-        'isTrue isFalse isNotTrue toStringTrueFalse toStringYesNo': 'boolean?',
-    };
-    static construct = null;
-}
-define(BooleanUtils, {
-    toBoolean: (value) => typeof value === 'number'
-        ? value !== 0
-        : !absent(value) && /^(true|on|yes|t|y|1)$/i.test(String(value)),
-    isTrue: (value) => !absent(value) && value.valueOf() === true,
-    isFalse: (value) => !absent(value) && value.valueOf() === false,
-    isNotTrue: (value) => absent(value) || value.valueOf() !== true,
-    toStringTrueFalse: (value) => (absent(value) ? null : String(value)),
-    toStringYesNo: (value) => (absent(value)         ? null
-                                   : value.valueOf() ? 'yes'
-                                                     : 'no'),
-});
-class ObjectUtils {
-    static signatures = {
-        defaultIfNull: 'Object? Object?',
-        firstNonNull: 'Object?...',
-        isEmpty: 'Object?',
-    };
-    static construct = null;
-}
-define(ObjectUtils, {
-    defaultIfNull: (value, fallback) => (absent(value) ? fallback : value),
-    firstNonNull: (...values) => values.find((value) => !absent(value)) ?? null,
-    isEmpty: (value) => absent(value)
-        || (typeof value.isEmpty === 'function' ? value.isEmpty() : value.length === 0)
-});
-// Dates
-const date = (time) => new kit.JavaDate(time);
-const added = (field) => (value, count) => {
-    const calendar = java.use('java.util.Calendar').getInstance();
-    calendar.setTime(value);
-    calendar.add(field, count);
-    return calendar.getTime();
-};
-class DateUtils {
-    static construct = null;
-}
-define(DateUtils, {
-    addYears: added(1),
-    addMonths: added(2),
-    addWeeks: added(3),
-    addDays: added(5),
-    addHours: added(11),
-    addMinutes: added(12),
-    addSeconds: added(13),
-    addMilliseconds: added(14),
-    isSameDay: (a, b) =>
-        native.formatDate('yyyyMMdd', a.getTime()) === native.formatDate('yyyyMMdd', b.getTime()),
-    parseDate(value, ...patterns) {
-        for (const pattern of patterns.length === 1 && !java.isString(patterns[0])
-                 ? Array.from(patterns[0])
-                 : patterns) {
-            try {
-                const [time, end] = native.parseDate(String(pattern), String(value));
-                if (end === String(value).length)
-                    return date(time);
-            } catch (error) {
-                if (!error.javaException)
-                    throw error;
-            }
-        }
-        return fail('java.text.ParseException', 'Unable to parse the date: ' + value);
-    },
-});
-class DateFormatUtils {
-    static construct = null;
-}
-define(DateFormatUtils, {
-    format: (value, pattern) =>
-        native.formatDate(String(pattern), Number(java.isNumber(value) ? value : value.getTime())),
-    formatUTC: (value, pattern) => native.formatDate(
-        String(pattern), Number(java.isNumber(value) ? value : value.getTime()), 'UTC')
-});
 
 java.define({
     'org.apache.commons.lang3.StringUtils': StringUtils,
-    'org.apache.commons.lang3.math.NumberUtils': NumberUtils,
-    'org.apache.commons.lang3.ArrayUtils': ArrayUtils,
     'org.apache.commons.lang3.exception.ExceptionUtils': ExceptionUtils,
     'org.apache.commons.lang3.StringEscapeUtils': StringEscapeUtils,
-    'org.apache.commons.lang3.RandomStringUtils': RandomStringUtils,
-    'org.apache.commons.lang3.BooleanUtils': BooleanUtils,
-    'org.apache.commons.lang3.ObjectUtils': ObjectUtils,
-    'org.apache.commons.lang3.time.DateUtils': DateUtils,
-    'org.apache.commons.lang3.time.DateFormatUtils': DateFormatUtils,
 });
 })

@@ -3,8 +3,8 @@
 (function(kit) {
 'use strict';
 
-const {native, java, boxed, javaText, same} = kit;
-const {BigInt, Boolean, Math, Number, String} = kit.builtIns;
+const {native, java} = kit;
+const {BigInt, Math, Number, String} = kit.builtIns;
 const {long} = java;
 
 const nanos = {
@@ -70,49 +70,15 @@ class AtomicNumber {
 class AtomicLong extends AtomicNumber {
     wrapped_(value) { return value; }
 }
-class AtomicReference {
-    #value;
-    constructor(value) { this.#value = value === undefined ? null : boxed(value); }
-    get() { return this.#value; }
-    set(value) { this.#value = boxed(value); }
-    getAndSet(value) {
-        const old = this.#value;
-        this.set(value);
-        return old;
-    }
-    compareAndSet(expected, value) {
-        const matches = same(this.#value, boxed(expected));
-        if (matches)
-            this.set(value);
-        return matches;
-    }
-    toString() { return javaText(this.#value); }
-}
-class AtomicBoolean extends AtomicReference {
-    constructor(value) { super(value === undefined ? false : value); }
-    get() { return Boolean(super.get().valueOf()); }
-    getAndSet(value) { return Boolean(super.getAndSet(value).valueOf()); }
-}
 
 java.throwables({
     'java.util.concurrent.TimeoutException': 'java.lang.Exception',
     'java.util.concurrent.ExecutionException': 'java.lang.Exception',
 });
-java.interfaces({'java.util.concurrent.Callable': {method: 'call'}});
-const {named, Queue, ConcurrentHashMap} = java.part('javaUtil');
-const LinkedBlockingQueue = named('java.util.concurrent.LinkedBlockingQueue', Queue);
-LinkedBlockingQueue.signatures = {
-    new: ' | Iterable'
-}; // A capacity would not be enforced.
+const {ConcurrentHashMap} = java.part('javaUtil');
 java.define({
     'java.util.concurrent.ConcurrentHashMap': ConcurrentHashMap,
-    'java.util.concurrent.CopyOnWriteArrayList': named('java.util.concurrent.CopyOnWriteArrayList'),
-    'java.util.concurrent.ConcurrentLinkedQueue':
-        named('java.util.concurrent.ConcurrentLinkedQueue', Queue),
-    'java.util.concurrent.LinkedBlockingQueue': LinkedBlockingQueue,
     'java.util.concurrent.atomic.AtomicInteger': AtomicNumber,
     'java.util.concurrent.atomic.AtomicLong': AtomicLong,
-    'java.util.concurrent.atomic.AtomicReference': AtomicReference,
-    'java.util.concurrent.atomic.AtomicBoolean': AtomicBoolean,
 });
 })

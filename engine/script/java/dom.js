@@ -419,19 +419,6 @@ class DOMSource {
     text() { return written(this.node); }
     getNode() { return this.node; }
 }
-class DOMResult {
-    static implements = ['javax.xml.transform.Result'];
-    constructor(node) { define(this, {node: node === undefined ? null : node}); }
-    fill(text) {
-        const document = parsed(text, true);
-        if (this.node === null)
-            define(this, {node: document});
-        else
-            document.children.forEach(
-                (child) => this.node.appendChild(copied(child, this.node.owner, true)));
-    }
-    getNode() { return this.node; }
-}
 
 // XPath runs on the serialized document. Results identify elements by their index in document
 // order.
@@ -543,69 +530,24 @@ class XPathFactory {
     setFeature(name, on) {}
 }
 
-// JDOM, over the same nodes.
-class Namespace {
-    static construct = null;
-    #prefix;
-    #uri;
-    constructor(prefix, uri) {
-        this.#prefix = prefix;
-        this.#uri = uri;
-    }
-    static getNamespace(first, second) {
-        return second === undefined ? new Namespace('', String(first))
-                                    : new Namespace(String(first), String(second));
-    }
-    getPrefix() { return this.#prefix; }
-    getURI() { return this.#uri; }
-    equals(other) { return other instanceof Namespace && other.#uri === this.#uri; }
-    hashCode() { return kit.hashOf(this.#uri); }
-    toString() {
-        return '[Namespace: prefix "' + this.#prefix + '" is mapped to URI "' + this.#uri + '"]';
-    }
-    static NO_NAMESPACE = new Namespace('', '');
-}
+// The part of JDOM that reads a document, over the same nodes.
 const wrappers = new kit.builtIns.WeakMap();
 const wrap = (node) => {
     if (!wrappers.has(node))
         wrappers.set(node, new JdomElement(node));
     return wrappers.get(node);
 };
-const spare = () => define(new Document(), {aware: true});
 const local = (name) => name.slice(name.indexOf(':') + 1);
 class JdomElement {
-    constructor(name, namespace) {
-        const uri = namespace === undefined ? null
-            : java.isString(namespace)      ? String(namespace)
-                                            : String(namespace.getURI());
-        const prefix = namespace === undefined || java.isString(namespace)
-            ? ''
-            : String(namespace.getPrefix());
-        define(this, {
-            node: name instanceof Node
-                ? name
-                : spare().createElementNS(uri, (prefix ? prefix + ':' : '') + name)
-        });
-        if (!(name instanceof Node))
-            wrappers.set(this.node, this);
-    }
-    #elements() { return this.node.children.filter((child) => child.type === types.ELEMENT); }
-    // Without a namespace argument, matches only names in no namespace.
-    #matches(node, name, namespace) {
-        return local(node.name) === String(name)
-            && (node.namespace || '')
-            === (namespace === undefined ? '' : String(namespace.getURI()));
-    }
+    static construct = null;
+    static signatures = {
+        getChildren: ' | String',
+        'getChild getChildText getChildTextTrim': 'String',
+        getAttributeValue: 'String | String CharSequence?'
+    };
+    constructor(node) { define(this, {node}); }
     getName() { return local(this.node.name); }
     getQualifiedName() { return this.node.name; }
-    setName(name) {
-        define(this.node, {name: String(name)});
-        return this;
-    }
-    getNamespace() {
-        return new Namespace(this.node.name.includes(':') ? this.node.name.split(':')[0] : '',
-                             this.node.namespace || '');
-    }
     getNamespaceURI() { return this.node.namespace || ''; }
     getText() {
         return this.node.children
@@ -613,135 +555,35 @@ class JdomElement {
             .map((child) => child.value)
             .join('');
     }
-    getTextTrim() { return String(this.getText()).trim(); }
-    getTextNormalize() { return String(this.getText()).trim().replace(/\s+/g, ' '); }
-    getValue() { return String(this.node.getTextContent()); }
-    setText(text) {
-        this.node.setTextContent(text);
-        return this;
+    getTextTrim() { return this.getText().trim(); }
+    getValue() { return this.node.getTextContent(); }
+    // A name matches only elements in no namespace.
+    getChildren(name) {
+        const matches = (child) => child.type === types.ELEMENT
+            && (name === undefined || (child.name === name && !child.namespace));
+        return java.part('javaUtil')
+            .readOnly(java.list(this.node.children.filter(matches).map(wrap)));
     }
-    getChildren(name, namespace) {
-        return java.list(
-            this.#elements()
-                .filter((child) => name === undefined || this.#matches(child, name, namespace))
-                .map(wrap));
+    getChild(name) { return this.getChildren(name)[0] ?? null; }
+    getChildText(name) { return this.getChild(name)?.getText() ?? null; }
+    getChildTextTrim(name) { return this.getChild(name)?.getTextTrim() ?? null; }
+    getParentElement() { return this.isRootElement() ? null : wrap(this.node.parent); }
+    isRootElement() { return this.node.parent.type === types.DOCUMENT; }
+    getAttributeValue(name, fallback = null) {
+        return this.node.attributes.find((a) => a.name === name && !a.namespace)?.value ?? fallback;
     }
-    getChild(name, namespace) {
-        const child = this.#elements().find((node) => this.#matches(node, name, namespace));
-        return child ? wrap(child) : null;
-    }
-    getChildText(name, namespace) {
-        const child = this.getChild(name, namespace);
-        return child === null ? null : String(child.getText());
-    }
-    getChildTextTrim(name, namespace) {
-        const text = this.getChildText(name, namespace);
-        return text === null ? null : String(text).trim();
-    }
-    getContent() {
-        return java.list(this.node.children.map(
-            (child) => (child.type === types.ELEMENT ? wrap(child) : child)));
-    }
-    addContent(content) {
-        const node = content instanceof JdomElement ? content.node
-            : java.isString(content)                ? this.node.owner.createTextNode(content)
-                                                    : content;
-        if (content instanceof JdomElement && node.parent !== null)
-            fail('java.lang.IllegalArgumentException',
-                 'The Content already has an existing parent "' + node.parent.name + '"');
-        this.#own(node);
-        this.node.appendChild(node);
-        return this;
-    }
-    #own(node) {
-        define(node, {owner: this.node.owner});
-        node.attributes.forEach((attribute) => define(attribute, {owner: this.node.owner}));
-        node.children.forEach((child) => this.#own(child));
-    }
-    removeChild(name, namespace) {
-        const child = this.getChild(name, namespace);
-        if (child !== null)
-            this.node.removeChild(child.node);
-        return child !== null;
-    }
-    removeChildren(name, namespace) {
-        const all = this.getChildren(name, namespace);
-        all.forEach((child) => { this.node.removeChild(child.node); });
-        return all.length > 0;
-    }
-    removeContent() { this.node.setTextContent(''); }
-    detach() {
-        if (this.node.parent !== null)
-            this.node.parent.removeChild(this.node);
-        return this;
-    }
-    getParent() {
-        return this.node.parent === null               ? null
-            : this.node.parent.type === types.DOCUMENT ? new JdomDocument(this.node.parent)
-                                                       : wrap(this.node.parent);
-    }
-    getParentElement() {
-        return this.node.parent === null || this.node.parent.type === types.DOCUMENT
-            ? null
-            : wrap(this.node.parent);
-    }
-    isRootElement() {
-        return this.node.parent !== null && this.node.parent.type === types.DOCUMENT;
-    }
-    getAttributeValue(name, second) {
-        const attribute = second instanceof Namespace
-            ? this.node.attributes.find((a) => local(a.name) === String(name)
-                                            && a.namespace === String(second.getURI()))
-            : this.node.attributes.find((a) => a.name === String(name));
-        return attribute                                          ? attribute.value
-            : second instanceof Namespace || second === undefined ? null
-                                                                  : String(second);
-    }
-    getAttribute(name) { return this.node.getAttributeNode(name); }
-    getAttributes() {
-        return java.list(
-            this.node.attributes.filter((attribute) => !/^xmlns(:|$)/.test(attribute.name)));
-    }
-    setAttribute(name, value) {
-        this.node.setAttribute(name, value);
-        return this;
-    }
-    removeAttribute(name) {
-        const had = this.node.hasAttribute(name);
-        this.node.removeAttribute(name);
-        return had;
-    }
-    clone() { return wrap(copied(this.node, this.node.owner, true)); }
     toString() {
         return '[Element: <' + this.node.name
             + (this.node.namespace ? ' [Namespace: ' + this.node.namespace + ']' : '') + '/>]';
     }
 }
 class JdomDocument {
-    constructor(root) {
-        define(this, {node: root instanceof Node ? root : spare()});
-        if (root instanceof JdomElement)
-            this.setRootElement(root);
+    static construct = null;
+    constructor(node) { define(this, {node}); }
+    getRootElement() { return wrap(this.node.getDocumentElement()); }
+    toString() {
+        return '[Document:  No DOCTYPE declaration, Root is ' + this.getRootElement() + ']';
     }
-    getRootElement() {
-        return wrap(this.node.getDocumentElement()
-                    || fail('java.lang.IllegalStateException', 'Root element not set'));
-    }
-    hasRootElement() { return this.node.getDocumentElement() !== null; }
-    setRootElement(element) {
-        const old = this.node.getDocumentElement();
-        if (old !== null)
-            this.node.removeChild(old);
-        const own = (node) => {
-            define(node, {owner: this.node});
-            node.attributes.forEach(own);
-            node.children.forEach(own);
-        };
-        own(element.node);
-        this.node.appendChild(element.node);
-        return this;
-    }
-    toString() { return '[Document: Root is ' + this.getRootElement() + ']'; }
 }
 class SAXBuilder {
     constructor() {}
@@ -759,59 +601,6 @@ class SAXBuilder {
     setProperty(name, value) {}
     setIgnoringElementContentWhitespace(on) {}
 }
-class Format {
-    static construct = null;
-    constructor(kind) { define(this, {kind, declaration: true}); }
-    static getPrettyFormat() { return new Format('pretty'); }
-    static getRawFormat() { return new Format('raw'); }
-    static getCompactFormat() { return new Format('compact'); }
-    setOmitDeclaration(omit) {
-        define(this, {declaration: !omit});
-        return this;
-    }
-    setIndent(indent) { return this; }
-    setEncoding(encoding) { return this; }
-    setLineSeparator(separator) { return this; }
-    setExpandEmptyElements(on) { return this; }
-}
-class XMLOutputter {
-    #format;
-    constructor(format) { this.#format = format === undefined ? Format.getRawFormat() : format; }
-    setFormat(format) { this.#format = format; }
-    outputString(value) {
-        const {kind, declaration} = this.#format;
-        const head = value instanceof JdomDocument && declaration
-            ? '<?xml version="1.0" encoding="UTF-8"?>\r\n'
-            : '';
-        const tail = value instanceof JdomDocument ? '\r\n' : '';
-        const lines = (node, indent) => {
-            const elements = node.children.filter((child) => child.type === types.ELEMENT);
-            const empty = written(copied(node, node.owner, false));
-            const text = node.children.filter((child) => child.type !== types.ELEMENT)
-                             .map((child) => written(child))
-                             .join('')
-                             .trim();
-            if (elements.length === 0 || text !== '')
-                return indent
-                    + (text === '' && elements.length === 0 ? empty.replace(/\/>$/, ' />')
-                                                            : empty.replace(/\/>$/, '>')
-                               + (elements.length
-                                      ? node.children.map((child) => written(child)).join('').trim()
-                                      : text)
-                               + '</' + node.name + '>');
-            return indent + empty.replace(/\/>$/, '>') + '\r\n'
-                + elements.map((child) => lines(child, indent + '  ')).join('\r\n') + '\r\n'
-                + indent + '</' + node.name + '>';
-        };
-        const node = value instanceof JdomDocument ? value.node.getDocumentElement() : value.node;
-        return head + (kind === 'pretty' ? lines(node, '') : written(node).replace(/\/>/g, ' />'))
-            + tail;
-    }
-    output(value, target) {
-        const text = String(this.outputString(value));
-        target.write(java.isA(target, 'java.io.Writer') ? text : native.bytes(text, 'UTF-8'));
-    }
-}
 
 java.interfaces({
     'javax.xml.namespace.NamespaceContext': {},
@@ -827,16 +616,12 @@ java.define({
     'javax.xml.parsers.DocumentBuilder': DocumentBuilder,
     'javax.xml.parsers.DocumentBuilderFactory': DocumentBuilderFactory,
     'javax.xml.transform.dom.DOMSource': DOMSource,
-    'javax.xml.transform.dom.DOMResult': DOMResult,
     'javax.xml.xpath.XPathFactory': XPathFactory,
     'javax.xml.xpath.XPath': XPath,
     'javax.xml.xpath.XPathExpression': XPathExpression,
     'javax.xml.xpath.XPathConstants': XPathConstants,
     'org.jdom2.Document': JdomDocument,
     'org.jdom2.Element': JdomElement,
-    'org.jdom2.Namespace': Namespace,
     'org.jdom2.input.SAXBuilder': SAXBuilder,
-    'org.jdom2.output.XMLOutputter': XMLOutputter,
-    'org.jdom2.output.Format': Format,
 });
 })

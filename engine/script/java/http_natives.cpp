@@ -48,17 +48,7 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
     };
     text("method", request.method);
     text("url", request.url);
-    text("proxy", request.proxy);
-    text("user", request.credentials.userName);
-    text("password", request.credentials.password);
-    if (!request.credentials.userName.isEmpty())
-        request.authentication = HttpAuthentication::DigestOrBasic;
     request.redirects = flag("followsRedirects") ? HttpRedirects::All : HttpRedirects::None;
-    QByteArray maxRedirects;
-    text("maxRedirects", maxRedirects);
-    if (maxRedirects.toInt() > 0)
-        request.maxRedirects = maxRedirects.toInt();
-    request.verifiesCertificate = !flag("trustsAll");
     request.connectTimeout = millis("connectTimeout");
     request.idleTimeout = millis("readTimeout");
     const js::Owned body(context, JS_GetPropertyStr(context, object, "body"));

@@ -326,37 +326,6 @@ class FileInputStream extends HandleInputStream {
         };
     }
 }
-class FilterInputStream extends InputStream {
-    static construct = (...args) => new FilterInputStream(...args);
-    #source;
-    constructor(source) {
-        super();
-        this.#source = source;
-        this.take = (limit) => InputStream.next(source, limit);
-    }
-    available() { return super.available() + Number(this.#source.available()); }
-    close() { this.#source.close(); }
-}
-class DataInputStream extends FilterInputStream {
-    static construct = (source) => new DataInputStream(source);
-    readFully(buffer) {
-        const bytes = this.readNBytes(buffer.length);
-        if (bytes.length < buffer.length)
-            fail('java.io.EOFException', null);
-        buffer.set(bytes);
-    }
-    #number(size) {
-        const bytes = this.readNBytes(size);
-        return bytes.length < size ? fail('java.io.EOFException', null)
-                                   : bytes.reduce((sum, byte) => sum * 256 + (byte & 0xff), 0);
-    }
-    readUnsignedByte() { return this.#number(1); }
-    readByte() { return this.#number(1) << 24 >> 24; }
-    readUnsignedShort() { return this.#number(2); }
-    readShort() { return this.#number(2) << 16 >> 16; }
-    readInt() { return this.#number(4) | 0; }
-    readBoolean() { return this.#number(1) !== 0; }
-}
 
 class OutputStream {
     static implements = ['java.lang.AutoCloseable'];
@@ -408,41 +377,6 @@ class HandleOutputStream extends OutputStream {
 class FileOutputStream extends HandleOutputStream {
     static construct = (file, append) =>
         new FileOutputStream(openFile(pathOf(file), append? 'append': 'write'));
-}
-class FilterOutputStream extends OutputStream {
-    static construct = (target) => new FilterOutputStream(target);
-    #target;
-    constructor(target) {
-        super();
-        this.#target = target;
-        this.put = (bytes) => target.write(bytes);
-    }
-    flush() { this.#target.flush(); }
-    close() {
-        this.flush();
-        this.#target.close();
-    }
-}
-class DataOutputStream extends FilterOutputStream {
-    static construct = (target) => new DataOutputStream(target);
-    #number(value, size) {
-        this.put(
-            new JavaBytes(Array.from({length: size}, (unused, i) => value >> 8 * (size - 1 - i))));
-    }
-    writeByte(value) { this.#number(int(value), 1); }
-    writeShort(value) { this.#number(int(value), 2); }
-    writeInt(value) { this.#number(int(value), 4); }
-    writeBytes(text) { this.put(native.bytes(String(text), 'ISO-8859-1')); }
-}
-class PrintStream extends FilterOutputStream {
-    static construct = (target) => new PrintStream(
-        target instanceof OutputStream ? target : FileOutputStream.construct(target));
-    print(value) { this.put(native.bytes(javaText(value))); }
-    println(value) { this.print((value === undefined ? '' : javaText(value)) + '\n'); }
-    printf(pattern, ...args) {
-        this.print(java.use('java.lang.String').format(pattern, ...args));
-        return this;
-    }
 }
 
 // Character streams. Subclasses implement takeText(n), which returns about n characters, or
@@ -687,30 +621,19 @@ java.define({
     'java.io.InputStream': InputStream,
     'java.io.ByteArrayInputStream': ByteArrayInputStream,
     'java.io.FileInputStream': FileInputStream,
-    'java.io.BufferedInputStream': class extends
-        FilterInputStream { static construct = (source) => new FilterInputStream(source); },
-        'java.io.FilterInputStream': FilterInputStream,
-        'java.io.DataInputStream': DataInputStream,
-        'java.io.OutputStream': OutputStream,
-        'java.io.ByteArrayOutputStream': ByteArrayOutputStream,
-        'java.io.FileOutputStream': FileOutputStream,
-        'java.io.BufferedOutputStream': class extends
-            FilterOutputStream { static construct = (target) => new FilterOutputStream(target); },
-            'java.io.FilterOutputStream': FilterOutputStream,
-            'java.io.DataOutputStream': DataOutputStream,
-            'java.io.PrintStream': PrintStream,
-            'java.io.Reader': Reader,
-            'java.io.StringReader': StringReader,
-            'java.io.InputStreamReader': InputStreamReader,
-            'java.io.FileReader': FileReader,
-            'java.io.BufferedReader': BufferedReader,
-            'java.io.LineNumberReader': class extends BufferedReader{},
-                                                      'java.io.Writer': Writer,
-                                                      'java.io.StringWriter': StringWriter,
-                                                      'java.io.OutputStreamWriter':
-                                                          OutputStreamWriter,
-                                                      'java.io.FileWriter': FileWriter,
-                                                      'java.io.BufferedWriter': BufferedWriter,
-                                                      'java.io.PrintWriter': PrintWriter,
+    'java.io.OutputStream': OutputStream,
+    'java.io.ByteArrayOutputStream': ByteArrayOutputStream,
+    'java.io.FileOutputStream': FileOutputStream,
+    'java.io.Reader': Reader,
+    'java.io.StringReader': StringReader,
+    'java.io.InputStreamReader': InputStreamReader,
+    'java.io.FileReader': FileReader,
+    'java.io.BufferedReader': BufferedReader,
+    'java.io.Writer': Writer,
+    'java.io.StringWriter': StringWriter,
+    'java.io.OutputStreamWriter': OutputStreamWriter,
+    'java.io.FileWriter': FileWriter,
+    'java.io.BufferedWriter': BufferedWriter,
+    'java.io.PrintWriter': PrintWriter,
 });
 })

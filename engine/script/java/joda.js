@@ -133,7 +133,7 @@ class DateTime {
     equals(other) { return other instanceof DateTime && other.time_.equals(this.time_); }
     toDate() { return new JavaDate(this.getMillis()); }
     toLocalDate() { return new LocalDate(this.time_.toLocalDate()); }
-    toString(format = ISODateTimeFormat.dateTime()) { return printed(this, format); }
+    toString(format = isoFormat("yyyy-MM-dd'T'HH:mm:ss.SSSZZ")) { return printed(this, format); }
 }
 class LocalDate {
     static construct = (first = Date.now(), ...rest) => {
@@ -150,7 +150,7 @@ class LocalDate {
     isBefore(other) { return this.time_.isBefore(other.time_); }
     isAfter(other) { return this.time_.isAfter(other.time_); }
     equals(other) { return other instanceof LocalDate && other.time_.equals(this.time_); }
-    toString(format = ISODateTimeFormat.date()) { return printed(this, format); }
+    toString(format = isoFormat('yyyy-MM-dd')) { return printed(this, format); }
 }
 const printed = (value, format) =>
     String((typeof format === 'string' ? DateTimeFormat.forPattern(format) : format).print(value));
@@ -300,11 +300,11 @@ const readPattern = (tokens, text, locale) => {
 class JodaFormatter {
     static construct = null;
     #options;
-    // The options are `tokens` (absent for the ISO parser), `zone`, `locale` and `zeroOffset`.
+    // The options are `tokens`, `zone`, `locale` and `zeroOffset`.
     constructor(options) { this.#options = {locale: java.use('java.util.Locale').US, ...options}; }
     #read(text) {
         const {tokens, locale} = this.#options;
-        return tokens ? readPattern(tokens, text, locale) : readIso(text);
+        return readPattern(tokens, text, locale);
     }
     parseDateTime(text) {
         return new DateTime(inZone(this.#read(text), zoneOf(this.#options.zone)));
@@ -312,8 +312,7 @@ class JodaFormatter {
     parseLocalDate(text) { return new LocalDate(this.#read(text).local.toLocalDate()); }
     parseMillis(text) { return this.parseDateTime(text).getMillis(); }
     print(value) {
-        const {tokens = unsupported('the format only parses'), zone, locale, zeroOffset} =
-            this.#options;
+        const {tokens, zone, locale, zeroOffset} = this.#options;
         const time = value instanceof LocalDate ? value.time_ : timeOf(value, zone);
         return tokens
             .map(([kind, text]) =>
@@ -338,40 +337,6 @@ class DateTimeFormat {
 }
 const isoFormat = (pattern) =>
     new JodaFormatter({tokens: native.datePatternTokens(pattern), zeroOffset: 'Z'});
-class ISODateTimeFormat {
-    static construct = null;
-    static dateTime() { return isoFormat("yyyy-MM-dd'T'HH:mm:ss.SSSZZ"); }
-    static dateTimeNoMillis() { return isoFormat("yyyy-MM-dd'T'HH:mm:ssZZ"); }
-    static date() { return isoFormat('yyyy-MM-dd'); }
-    static basicDate() { return isoFormat('yyyyMMdd'); }
-    static dateTimeParser() { return new JodaFormatter({}); }
-}
-// Returns the class for Days, Months or Years, and its overloads.
-const counted = (word) => {
-    const unit = ChronoUnit[word.toUpperCase()], between = word.toLowerCase() + 'Between';
-    // A month from January 31 is complete on the last day of February.
-    const distance = (from, to) => {
-        if (to.isBefore(from))
-            return 0 - distance(to, from);
-        const count = from.until(to, unit);
-        return from.plus(count + 1, unit).isAfter(to) ? count : count + 1;
-    };
-    const type = class {
-        static construct = null;
-        #count;
-        constructor(count) { this.#count = count; }
-        static[between](from, to) {
-            const local = ({time_: time}) =>
-                (time.zone_ ? time.withZoneSameInstant(from.time_.zone_).toLocalDateTime() : time);
-            return new type(distance(local(from), local(to)));
-        }
-        ['get' + word]() { return this.#count; }
-        equals(other) { return other instanceof type && other.#count === this.#count; }
-        toString() { return 'P' + this.#count + word[0]; }
-    };
-    define(type.prototype, noHash);
-    return [type, {[between]: 'JodaDateTime, JodaDateTime | JodaLocalDate, JodaLocalDate'}];
-};
 
 const instants = ['long', 'String', 'Date', 'JodaDateTime'];
 const dateTimeParts = [...instants, ...[5, 6, 7].map((count) => 'int '.repeat(count)), ''];
@@ -396,9 +361,6 @@ overloads.define({
             ...each('isBefore isAfter', 'JodaLocalDate'),
         }
     ],
-    'org.joda.time.Days': counted('Days'),
-    'org.joda.time.Months': counted('Months'),
-    'org.joda.time.Years': counted('Years'),
     'org.joda.time.format.DateTimeFormatter': [
         JodaFormatter, {
             ...each('parseDateTime parseLocalDate parseMillis', 'String'),
@@ -408,6 +370,5 @@ overloads.define({
         }
     ],
     'org.joda.time.format.DateTimeFormat': [DateTimeFormat, {forPattern: 'String'}],
-    'org.joda.time.format.ISODateTimeFormat': [ISODateTimeFormat],
 });
 })

@@ -626,8 +626,8 @@ class ReflectArray {
 // Processes (process_natives.cpp). They are killed if the run is halted.
 const words = (command) =>
     (java.isString(command) ? String(command).trim().split(/\s+/) : Array.from(command, String));
-const started = (command, environment, directory, merge) => {
-    const id = native.startProcess(command, environment, directory, merge);
+const started = (command, environment, directory) => {
+    const id = native.startProcess(command, environment, directory);
     const {fileStreams} = java.type('java.io.FileInputStream');
     return new Process(id, fileStreams(id));
 };
@@ -665,35 +665,13 @@ class Runtime {
     static getRuntime() { return new Runtime(); }
     exec(command, environment, directory) {
         return started(words(command), environment ? Array.from(environment, String) : null,
-                       directory ? String(directory) : null, false);
+                       directory ? String(directory) : null);
     }
     availableProcessors() { return native.processorCount(); }
     totalMemory() { return native.memoryLimit(); }
     maxMemory() { return native.memoryLimit(); }
     freeMemory() { return native.memoryLeft(); }
     gc() {}
-}
-class ProcessBuilder {
-    #command;
-    #directory = null;
-    #merge = false;
-    constructor(...command) { this.command(...command); }
-    command(...command) {
-        if (command.length > 0)
-            this.#command = command.length === 1 && !java.isString(command[0])
-                ? Array.from(command[0], String)
-                : command.map(String);
-        return command.length > 0 ? this : java.list(this.#command);
-    }
-    directory(file) {
-        this.#directory = file === null ? null : String(file);
-        return this;
-    }
-    redirectErrorStream(merge) {
-        this.#merge = merge;
-        return this;
-    }
-    start() { return started(this.#command, null, this.#directory, this.#merge); }
 }
 
 java.throwables({
@@ -746,12 +724,10 @@ java.define({
     'java.lang.Boolean': JavaBooleanType,
     'java.lang.Character': Character,
     'java.lang.Math': JavaMath,
-    'java.lang.StrictMath': class extends JavaMath { static construct = null; },
-                                          'java.lang.System': System,
-                                          'java.lang.Thread': Thread,
-                                          'java.lang.Runtime': Runtime,
-                                          'java.lang.Process': Process,
-                                          'java.lang.ProcessBuilder': ProcessBuilder,
-                                          'java.lang.reflect.Array': ReflectArray,
+    'java.lang.System': System,
+    'java.lang.Thread': Thread,
+    'java.lang.Runtime': Runtime,
+    'java.lang.Process': Process,
+    'java.lang.reflect.Array': ReflectArray,
 });
 })

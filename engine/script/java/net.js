@@ -226,7 +226,6 @@ class HttpURLConnection {
             method: 'GET',
             url,
             followsRedirects: true,
-            trustsAll: false,
             connectTimeout: 0,
             readTimeout: 0,
             doesOutput: false
@@ -326,13 +325,6 @@ class HttpURLConnection {
     static HTTP_NOT_FOUND = 404;
     static HTTP_INTERNAL_ERROR = 500;
 }
-class InetAddress {
-    static construct = null;
-    static getLocalHost() { return new InetAddress(); }
-    getHostName() { return native.hostName(); }
-    getCanonicalHostName() { return native.hostName(); }
-    toString() { return native.hostName(); }
-}
 
 java.define({
     'java.net.URLEncoder': URLEncoder,
@@ -340,7 +332,5 @@ java.define({
     'java.net.URI': URI,
     'java.net.URL': URL,
     'java.net.HttpURLConnection': HttpURLConnection,
-    'java.net.InetAddress': InetAddress,
 });
-return {encoded, decoded};
 })

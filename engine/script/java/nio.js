@@ -325,7 +325,6 @@ java.enumeration('java.nio.file.StandardOpenOption', [
 ]);
 java.enumeration('java.nio.file.StandardCopyOption',
                  ['REPLACE_EXISTING', 'COPY_ATTRIBUTES', 'ATOMIC_MOVE']);
-java.enumeration('java.nio.file.LinkOption', ['NOFOLLOW_LINKS']);
 java.define({
     'java.nio.file.Path': Path,
     'java.nio.file.Files': Files,

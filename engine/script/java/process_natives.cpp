@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Runtime.exec() and ProcessBuilder. An intermediate process starts each program and reports its
+// Runtime.exec(). An intermediate process starts each program and reports its
 // exit status, so the engine has no children to reap and a program can outlive the run.
 #include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
@@ -62,7 +62,6 @@ struct Launch
 {
     std::vector<char *> command, environment;
     const char *directory = nullptr;
-    bool mergesErrors = false;
     int input = -1, output = -1, error = -1; // The child's pipe ends.
     int status = -1; // Receives the process ID, then the exit status.
     int failure = -1; // Receives errno if the program cannot start. Closed on exec.
@@ -77,7 +76,7 @@ struct Launch
     ::signal(SIGPIPE, SIG_DFL);
     ::dup2(launch.input, 0);
     ::dup2(launch.output, 1);
-    ::dup2(launch.mergesErrors ? launch.output : launch.error, 2);
+    ::dup2(launch.error, 2);
     if (!launch.directory || ::chdir(launch.directory) == 0) {
         if (launch.environment.size() > 1)
             ::execvpe(launch.command[0], launch.command.data(), launch.environment.data());
@@ -125,7 +124,7 @@ JSValue cannotRun(JSContext *context, const QByteArray &program, int error)
                          .arg(QString::fromLocal8Bit(std::strerror(error))));
 }
 
-// startProcess(command, environment or null, folder or null, errors with the output): its id.
+// startProcess(command, environment or null, folder or null): its id.
 JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -148,7 +147,6 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
     launch.command = pointers(*command);
     launch.environment = pointers(*environment);
     launch.directory = directory->isEmpty() ? nullptr : directory->constData();
-    launch.mergesErrors = JS_ToBool(context, arguments.value(3)) == 1;
     launch.input = input->read.get();
     launch.output = output->write.get();
     launch.error = error->write.get();
@@ -249,7 +247,7 @@ JSValue killProcess(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 void addProcessNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"startProcess", startProcess, 4},
+               {{"startProcess", startProcess, 3},
                 {"processHandles", processHandles, 1},
                 {"waitForProcess", waitForProcess, 2},
                 {"killProcess", killProcess, 1}});

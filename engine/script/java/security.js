@@ -14,7 +14,6 @@ java.throwables({
     'javax.crypto.BadPaddingException': 'java.security.GeneralSecurityException',
     'javax.crypto.NoSuchPaddingException': 'java.security.GeneralSecurityException',
     'javax.crypto.IllegalBlockSizeException': 'java.security.GeneralSecurityException',
-    'javax.crypto.AEADBadTagException': 'javax.crypto.BadPaddingException',
 });
 
 // Accumulates the data passed to update().
@@ -104,16 +103,6 @@ class IvParameterSpec {
     constructor(iv) { this.#iv = java.bytes(iv).slice(); }
     getIV() { return new JavaBytes(this.#iv); }
 }
-class GCMParameterSpec {
-    #iv;
-    #bits;
-    constructor(bits, iv) {
-        this.#bits = int(bits);
-        this.#iv = java.bytes(iv).slice();
-    }
-    getTLen() { return this.#bits; }
-    getIV() { return new JavaBytes(this.#iv); }
-}
 class Cipher extends Collected {
     static construct = null;
     #transformation;
@@ -127,7 +116,7 @@ class Cipher extends Collected {
     static getInstance(transformation) {
         const [algorithm, mode = 'ECB', padding = 'PKCS5Padding'] =
             String(transformation).split('/');
-        if (!/^(AES|DES|DESede)$/i.test(algorithm) || !/^(ECB|CBC|CTR|GCM|CFB|OFB)$/i.test(mode)
+        if (!/^(AES|DES|DESede)$/i.test(algorithm) || !/^(ECB|CBC|CTR|CFB|OFB)$/i.test(mode)
             || !/^(PKCS5Padding|NoPadding)$/i.test(padding))
             fail('java.security.NoSuchAlgorithmException',
                  'Cannot find any provider supporting ' + transformation);
@@ -137,7 +126,7 @@ class Cipher extends Collected {
         this.#encrypts = int(mode) === Cipher.ENCRYPT_MODE;
         this.#key = key.getEncoded();
         const [algorithm, kind] = this.#transformation.toUpperCase().split('/');
-        const size = kind === 'GCM' ? 12 : algorithm === 'AES' ? 16 : 8;
+        const size = algorithm === 'AES' ? 16 : 8;
         if (parameters !== undefined && parameters !== null)
             this.#iv = parameters.getIV();
         else if (kind === 'ECB')
@@ -148,7 +137,7 @@ class Cipher extends Collected {
             fail('java.security.InvalidKeyException', 'Parameters missing');
         this.reset();
     }
-    getIV() { return this.#iv; }
+    getIV() { return this.#iv.length > 0 ? new JavaBytes(this.#iv) : null; }
     getBlockSize() { return /^AES/i.test(this.#transformation) ? 16 : 8; }
     getAlgorithm() { return this.#transformation; }
     doFinal(last) {
@@ -159,15 +148,6 @@ class Cipher extends Collected {
     }
     static ENCRYPT_MODE = 1;
     static DECRYPT_MODE = 2;
-}
-class KeyGenerator {
-    static construct = null;
-    #algorithm;
-    #bits = 256;
-    constructor(algorithm) { this.#algorithm = algorithm; }
-    static getInstance(algorithm) { return new KeyGenerator(String(algorithm)); }
-    init(bits) { this.#bits = int(bits); }
-    generateKey() { return new SecretKeySpec(native.randomBytes(this.#bits / 8), this.#algorithm); }
 }
 
 const Random = java.type('java.util.Random');
@@ -189,9 +169,7 @@ java.define({
     'java.security.SecureRandom': SecureRandom,
     'javax.crypto.Mac': Mac,
     'javax.crypto.Cipher': Cipher,
-    'javax.crypto.KeyGenerator': KeyGenerator,
     'javax.crypto.spec.SecretKeySpec': SecretKeySpec,
     'javax.crypto.spec.IvParameterSpec': IvParameterSpec,
-    'javax.crypto.spec.GCMParameterSpec': GCMParameterSpec,
 });
 })

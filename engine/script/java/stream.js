@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.util.stream and java.util.function. See classes.js.
+// java.util.stream. See classes.js.
 (function(kit) {
 'use strict';
 
 const {java, JavaArray, boxed, javaText, same, compare, call, iteratorOf} = kit;
 const {javaDouble, javaInteger, javaLong} = kit.native;
-const {Array, Int32Array, Math, Number, Object, String, Symbol} = kit.builtIns;
-const {fail, int} = java;
+const {Array, Int32Array, Math, Number, String, Symbol} = kit.builtIns;
+const {fail} = java;
 
 const countOf = (count) =>
     (count < 0 ? fail('java.lang.IllegalArgumentException', String(count)) : count);
@@ -18,7 +18,6 @@ class Stream {
         'limit skip': 'long',
         'sorted min max': ' | Object',
     };
-    static implements = ['java.util.stream.IntStream', 'java.util.stream.BaseStream'];
     static construct = null;
     #items;
     #isNumeric; // true for an IntStream, or the function that boxes the numbers of another kind.
@@ -36,12 +35,6 @@ class Stream {
     static of(...items) { return new Stream(items.map(boxed)); }
     static empty() { return new Stream([]); }
     static concat(a, b) { return new Stream([...a, ...b]); }
-    static range(from, to) {
-        return new Stream(
-            Array.from({length: Math.max(0, int(to) - int(from))}, (unused, i) => int(from) + i),
-            true);
-    }
-    static rangeClosed(from, to) { return Stream.range(from, int(to) + 1); }
     [Symbol.iterator]() { return this.#items[Symbol.iterator](); }
     map(f) { return this.#with(this.#items.map((item) => call(f, 'apply', 'applyAsInt')(item))); }
     mapToObj(f) { return this.#with(this.#items.map((item) => call(f, 'apply')(item)), false); }
@@ -148,30 +141,8 @@ class Collectors {
     }
 }
 
-const functions = {
-    Function: 'apply',
-    BiFunction: 'apply',
-    Supplier: 'get',
-    Consumer: 'accept',
-    BiConsumer: 'accept',
-    Predicate: 'test',
-    BiPredicate: 'test',
-    UnaryOperator: 'apply',
-    BinaryOperator: 'apply'
-};
-java.interfaces(Object.fromEntries(
-    Object.entries(functions).map(([name, method]) => ['java.util.function.' + name, {method}])));
 java.define({
     'java.util.stream.Stream': Stream,
-    'java.util.stream.IntStream': class {
-        static construct = null;
-        static range(a, b) { return Stream.range(a, b); }
-        static rangeClosed(a, b) { return Stream.rangeClosed(a, b); }
-        static of(...items) {
-            return new Stream(typeof items[0] === 'object' ? items[0] : items, true);
-        }
-        static signatures = {of: 'int... | number[]'};
-    },
     'java.util.stream.Collectors': Collectors,
 });
 return {stream: (items, numeric) => new Stream(items, numeric)};

@@ -6,7 +6,6 @@
 
 #include <QDir>
 #include <QProcessEnvironment>
-#include <QSysInfo>
 
 #include <algorithm>
 #include <chrono>
@@ -61,11 +60,6 @@ JSValue memoryLeft(JSContext *context, JSValueConst, int, JSValueConst *)
     return JS_NewInt64(context, qint64(Host::of(context).environment().memoryLeft()));
 }
 
-JSValue hostName(JSContext *context, JSValueConst, int, JSValueConst *)
-{
-    return js::newString(context, QSysInfo::machineHostName());
-}
-
 } // namespace
 
 void addSystemNatives(JSContext *context, JSValueConst native)
@@ -77,8 +71,7 @@ void addSystemNatives(JSContext *context, JSValueConst native)
                 {"threadName", threadName, 0},
                 {"processorCount", processorCount, 0},
                 {"memoryLimit", memoryLimit, 0},
-                {"memoryLeft", memoryLeft, 0},
-                {"hostName", hostName, 0}});
+                {"memoryLeft", memoryLeft, 0}});
 }
 
 void addJavaFunctions(JSContext *context, JSValueConst native)

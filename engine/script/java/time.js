@@ -290,9 +290,6 @@ class Temporal extends Accessor {
             return this.withField_('NANO_OF_DAY', first.nano_);
         if (first instanceof LocalDate)
             return this.withField_('EPOCH_DAY', first.day_);
-        if (first instanceof Adjuster)
-            return this.withField_(
-                'EPOCH_DAY', first.change_(this.field_('EPOCH_DAY'), ...dateParts(this.day_)));
         return this.withField_(first.length ? 'MONTH_OF_YEAR' : 'DAY_OF_WEEK', first.value_);
     }
     // Returns `other` as this class, in this zone.
@@ -349,13 +346,13 @@ class Temporal extends Accessor {
 const shared = {
     ...each('get getLong isSupported', 'ChronoField'),
     ...each('plus minus', 'TemporalAmount | long, ChronoUnit'),
-    with: 'ChronoField, long | LocalDate | LocalTime | TemporalAdjuster | DayOfWeek | Month',
+    with: 'ChronoField, long | LocalDate | LocalTime | DayOfWeek | Month',
     until: 'Temporal, ChronoUnit',
     truncatedTo: 'ChronoUnit',
     format: 'DateTimeFormatter',
     from: 'TemporalAccessor',
     parse: 'String | String, DateTimeFormatter',
-    now: '| ZoneId | Clock',
+    now: '| ZoneId',
     ofInstant: 'Instant, ZoneId',
 };
 const arithmetic = (...words) => Object.fromEntries(words.flatMap((word) => {
@@ -425,12 +422,10 @@ const factories = (name, format, needs, convert) => {
         construct: null,
         from,
         parse: (text, formatter = formats.iso[format]) => formatter.read_(text, from),
-        now: (zone) => from(zonedFrom(Instant.now(), zoneOfClock(zone))),
+        now: (zone = ZoneId.systemDefault()) => from(zonedFrom(Instant.now(), zone)),
         ofInstant: (instant, zone) => from(zonedFrom(instant, zone)),
     };
 };
-const zoneOfClock = (zone = ZoneId.systemDefault()) =>
-    (zone instanceof Clock ? zone.getZone() : zone);
 
 const dateText = (day) => {
     const [year, month, date] = dateParts(day);
@@ -717,40 +712,6 @@ class Year {
     hashCode() { return this.#year; }
     toString() { return String(this.#year); }
 }
-class Clock {
-    static construct = null;
-    #zone;
-    constructor(zone) { this.#zone = zone; }
-    static systemUTC() { return new Clock(ZoneOffset.UTC); }
-    static systemDefaultZone() { return new Clock(ZoneId.systemDefault()); }
-    getZone() { return this.#zone; }
-    millis() { return Date.now(); }
-    instant() { return Instant.now(); }
-    equals(other) { return other instanceof Clock && other.#zone.equals(this.#zone); }
-    hashCode() { return (this.#zone.hashCode() + 1) | 0; }
-    toString() { return 'SystemClock[' + this.#zone + ']'; }
-}
-// `change` returns the new day for a day and its year and month.
-class Adjuster {
-    static construct = null;
-    constructor(change) { define(this, {change_: change}); }
-}
-const toWeekday = (weekday, skipped, direction) => new Adjuster((day) => {
-    const from = day + direction * skipped;
-    return from + direction * floorMod(direction * (weekday.value_ - weekdayOf(from)), 7);
-});
-class TemporalAdjusters {
-    static construct = null;
-    static firstDayOfMonth() { return new Adjuster((day, y, m) => epochDay(y, m, 1)); }
-    static lastDayOfMonth() { return new Adjuster((day, y, m) => epochDay(y, m + 1, 0)); }
-    static firstDayOfYear() { return new Adjuster((day, y) => epochDay(y, 1, 1)); }
-    static lastDayOfYear() { return new Adjuster((day, y) => epochDay(y, 12, 31)); }
-    static firstDayOfNextMonth() { return new Adjuster((day, y, m) => epochDay(y, m + 1, 1)); }
-    static next(weekday) { return toWeekday(weekday, 1, 1); }
-    static nextOrSame(weekday) { return toWeekday(weekday, 0, 1); }
-    static previous(weekday) { return toWeekday(weekday, 1, -1); }
-    static previousOrSame(weekday) { return toWeekday(weekday, 0, -1); }
-}
 
 java.interfaces({
     'java.time.temporal.Temporal': {},
@@ -797,7 +758,7 @@ overloads.define({
     ],
     'java.time.Instant': [
         Instant, temporal('Instant', {
-            now: '| Clock',
+            now: '',
             parse: 'String',
             ofEpochMilli: 'long',
             ofEpochSecond: 'long | long, long',
@@ -829,11 +790,7 @@ overloads.define({
     'java.time.ZoneId': [ZoneId, {of: 'String'}],
     'java.time.zone.ZoneRules': [ZoneRules, {getOffset: 'Instant | LocalDateTime'}],
     'java.time.Year': [Year, {...each('of atDay', 'int'), now: shared.now, isLeap: '| long'}],
-    'java.time.Clock': [Clock],
     'java.time.format.Parsed': [Parsed, shared],
-    'java.time.temporal.TemporalAdjuster': [Adjuster],
-    'java.time.temporal.TemporalAdjusters':
-        [TemporalAdjusters, each('next nextOrSame previous previousOrSame', 'DayOfWeek')],
 });
 
 const formats = native.part('javaTimeFormat')({

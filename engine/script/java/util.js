@@ -259,24 +259,6 @@ class ConcurrentHashMap extends HashMap {
     replace(key, value) { return super.replace(key, nonNull(value)); }
     containsValue(value) { return super.containsValue(nonNull(value)); }
 }
-class Hashtable extends ConcurrentHashMap {
-    // Replays the insertions: buckets and their chains are both read from the last to the first.
-    entries() {
-        let capacity = 11, order = [];
-        const inOrder = () =>
-            order.map((pair, i) => [(hashOf(pair[0]) & 0x7fffffff) % capacity, i, pair])
-                .sort((a, b) => b[0] - a[0] || b[1] - a[1])
-                .map(([, , pair]) => pair);
-        for (const pair of this.table.values()) {
-            if (order.length >= Math.floor(capacity * 0.75)) {
-                order = inOrder();
-                capacity = 2 * capacity + 1;
-            }
-            order.push(pair);
-        }
-        return inOrder();
-    }
-}
 class Properties extends ConcurrentHashMap {
     static signatures = {
         new: '',
@@ -428,10 +410,10 @@ const listMaker = (name) => (other) => {
         made.addAll(nonNull(other));
     return made;
 };
-const named = (name, Base = JavaList) => class extends Base {
+class ArrayList extends JavaList {
     static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
-    static construct = listMaker(name);
-};
+    static construct = listMaker('java.util.ArrayList');
+}
 class Deque extends JavaList {
     static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
     static construct = listMaker('java.util.LinkedList');
@@ -460,31 +442,6 @@ class Deque extends JavaList {
     }
     remove(value) { return arguments.length === 0 ? this.removeFirst() : super.remove(value); }
     descendingIterator() { return listOf(Array.from(this).reverse()).iterator(); }
-}
-// The base of the queues, which accept no null and have no indexes.
-class Queue extends Deque {
-    add(value) { return super.add(nonNull(value)); }
-    addFirst(value) { super.addFirst(nonNull(value)); }
-    remove(value) { return value === undefined ? this.removeFirst() : super.remove(boxed(value)); }
-    equals(other) { return this === other; }
-}
-kit.calls.checked('java.util.Queue', Queue.prototype);
-class Stack extends named
-('java.util.Stack') {
-    static construct = () => new Stack();
-    push(value) {
-        this.add(value);
-        return boxed(value);
-    }
-    pop() { return this.length ? super.pop() : fail('java.util.EmptyStackException', null); }
-    peek() {
-        return this.length ? this[this.length - 1] : fail('java.util.EmptyStackException', null);
-    }
-    empty() { return this.length === 0; }
-    search(value) {
-        const at = this.lastIndexOf(value);
-        return at < 0 ? -1 : this.length - at;
-    }
 }
 
 // A list that refuses changes.
@@ -642,16 +599,14 @@ const isList = (value) => value instanceof JavaList, isSet = (value) => value in
     && (value.isJavaMap === true || typeof value.entrySet === 'function');
 java.throwables({
     'java.util.NoSuchElementException': 'java.lang.RuntimeException',
-    'java.util.InputMismatchException': 'java.util.NoSuchElementException',
-    'java.util.EmptyStackException': 'java.lang.RuntimeException',
     'java.util.ConcurrentModificationException': 'java.lang.RuntimeException',
-    'java.util.MissingResourceException': 'java.lang.RuntimeException',
     'java.util.IllegalFormatException': 'java.lang.IllegalArgumentException',
     'java.util.IllegalFormatConversionException': 'java.util.IllegalFormatException',
     'java.util.MissingFormatArgumentException': 'java.util.IllegalFormatException',
     'java.util.MissingFormatWidthException': 'java.util.IllegalFormatException',
     'java.util.UnknownFormatConversionException': 'java.util.IllegalFormatException',
     'java.util.IllegalFormatWidthException': 'java.util.IllegalFormatException',
+    'java.util.regex.PatternSyntaxException': 'java.lang.IllegalArgumentException',
 });
 const listStatics = {
     of: (...items) => readOnly(java.list(itemsOf(items).map(nonNull))),
@@ -693,27 +648,22 @@ java.interfaces({
     },
 });
 java.define({
-    'java.util.ArrayList': named('java.util.ArrayList'),
-    'java.util.Vector': named('java.util.Vector'),
+    'java.util.ArrayList': ArrayList,
     'java.util.LinkedList': Deque,
-    'java.util.ArrayDeque': named('java.util.ArrayDeque', Queue),
-    'java.util.Stack': Stack,
     'java.util.HashSet': HashSet,
     'java.util.LinkedHashSet': LinkedHashSet,
     'java.util.TreeSet': TreeSet,
     'java.util.HashMap': HashMap,
     'java.util.LinkedHashMap': LinkedHashMap,
     'java.util.TreeMap': TreeMap,
-    'java.util.Hashtable': Hashtable,
     'java.util.Properties': Properties,
     'java.util.Arrays': Arrays,
     'java.util.Collections': Collections,
 });
 
 // The rest of the package.
-for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaStrings'])
+for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaBase64'])
     java.part(name);
 
-// The bases of the collections in concurrent.js.
-return {named, Queue, ConcurrentHashMap};
+return {ConcurrentHashMap, readOnly};
 })

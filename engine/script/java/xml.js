@@ -90,9 +90,6 @@ class StreamResult {
     getOutputStream() { return this.target; }
 }
 const write = (result, text) => {
-    if (java.known('javax.xml.transform.dom.DOMResult')
-        && java.isA(result, 'javax.xml.transform.dom.DOMResult'))
-        return result.fill(text);
     if (!(result instanceof StreamResult) || result.target === null)
         return fail('java.lang.IllegalArgumentException',
                     'This kind of result is not supported: ' + result);

@@ -13,7 +13,6 @@ const OutputStream = java.type('java.io.OutputStream');
 
 java.throwables({
     'java.util.zip.ZipException': 'java.io.IOException',
-    'java.util.zip.DataFormatException': 'java.lang.Exception'
 });
 
 const allOf = (stream) => {
@@ -34,31 +33,23 @@ const checksum = (start, update) => class {
     getValue() { return this.#value; }
     reset() { this.#value = start; }
 };
-// Creates a stream class that decompresses its source on the first read.
-const inflating = (format) => class extends InputStream {
-    static construct = (source) => new this(source);
+class GZIPInputStream extends InputStream {
+    static construct = (source) => new GZIPInputStream(source);
     #source;
     constructor(source) {
         super();
         this.#source = source;
-        let inflated = null;
-        this.take = (limit) => {
-            if (inflated === null)
-                inflated = new ByteArrayInputStream(native.inflate(allOf(source), 0, format)[0]);
-            return inflated.take(limit);
-        };
-        if (format === 'gzip') { // Java checks the gzip header in the constructor.
-            const all = allOf(source);
-            if (all.length < 2 || (all[0] & 0xff) !== 0x1f || (all[1] & 0xff) !== 0x8b)
-                fail(all.length === 0 ? 'java.io.EOFException' : 'java.util.zip.ZipException',
-                     all.length === 0 ? null : 'Not in GZIP format');
-            inflated = new ByteArrayInputStream(native.inflate(all, 0, format)[0]);
-        }
+        const all = allOf(source);
+        if (all.length < 2 || (all[0] & 0xff) !== 0x1f || (all[1] & 0xff) !== 0x8b)
+            fail(all.length === 0 ? 'java.io.EOFException' : 'java.util.zip.ZipException',
+                 all.length === 0 ? null : 'Not in GZIP format');
+        const inflated = new ByteArrayInputStream(native.inflate(all, 0, 'gzip')[0]);
+        this.take = (limit) => inflated.take(limit);
     }
     close() { this.#source.close(); }
-};
-const deflating = (format) => class extends OutputStream {
-    static construct = (target) => new this(target);
+}
+class GZIPOutputStream extends OutputStream {
+    static construct = (target) => new GZIPOutputStream(target);
     #target;
     #pieces = java.use('java.io.ByteArrayOutputStream')();
     #finished = false;
@@ -69,14 +60,14 @@ const deflating = (format) => class extends OutputStream {
     }
     finish() {
         if (!this.#finished)
-            this.#target.write(native.deflate(this.#pieces.toByteArray(), format));
+            this.#target.write(native.deflate(this.#pieces.toByteArray(), 'gzip'));
         this.#finished = true;
     }
     close() {
         this.finish();
         this.#target.close();
     }
-};
+}
 
 class ZipEntry {
     #time = Date.now();
@@ -220,10 +211,8 @@ class ZipOutputStream extends OutputStream {
 java.define({
     'java.util.zip.CRC32': checksum(0, native.crc32),
     'java.util.zip.Adler32': checksum(1, native.adler32),
-    'java.util.zip.GZIPInputStream': inflating('gzip'),
-    'java.util.zip.GZIPOutputStream': deflating('gzip'),
-    'java.util.zip.InflaterInputStream': inflating('zlib'),
-    'java.util.zip.DeflaterOutputStream': deflating('zlib'),
+    'java.util.zip.GZIPInputStream': GZIPInputStream,
+    'java.util.zip.GZIPOutputStream': GZIPOutputStream,
     'java.util.zip.ZipEntry': ZipEntry,
     'java.util.zip.ZipInputStream': ZipInputStream,
     'java.util.zip.ZipOutputStream': ZipOutputStream,

@@ -13,9 +13,7 @@ namespace {
 
 DeflateFormat deflateFormatNamed(QByteArrayView name)
 {
-    if (name == "raw")
-        return DeflateFormat::Raw;
-    return name == "gzip" ? DeflateFormat::Gzip : DeflateFormat::Zlib;
+    return name == "raw" ? DeflateFormat::Raw : DeflateFormat::Gzip;
 }
 
 // inflate(bytes, start, format): [decompressed bytes, number of bytes consumed]
