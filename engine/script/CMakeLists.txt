@@ -134,7 +134,6 @@ set(java_parts
     javaBase64=java/base64.js
     javaConcurrent=java/concurrent.js
     javaStream=java/stream.js
-    javaOverloads=java/overloads.js
     javaText=java/text.js
     javaNumberFormat=java/number_format.js
     javaTime=java/time.js

@@ -3,9 +3,13 @@
 #include "tests/script/java_rows.h"
 #include "tests/support/test_main.h"
 
+#include <QFile>
+
 namespace tst_java_calls {
 
 using namespace millrace;
+
+constexpr auto advice = ". Set the channel's Java setting to JVM."_L1;
 
 // Tests overloads and edge values of the built-in Java classes. The results were recorded with
 // Java 17 and Rhino 1.7.13; tests/interop/java_classes.py compares many more calls.
@@ -121,6 +125,9 @@ private Q_SLOTS:
              "java.lang.String.format(java.util.Locale, string, number)"},
             {"inexact Long", "java.lang.Long.valueOf('9007199254740993')",
              "java.lang.Long.valueOf(string)"},
+            {"date overload", "java.util.TimeZone.getDefault().getOffset(1, 2, 3, 4, 5, 6)",
+             "java.util.TimeZone.getOffset(number, number, number, number, number, number)"},
+            {"constructor", "new java.lang.Math()", "new java.lang.Math()"},
         });
     }
     void unsupported()
@@ -129,7 +136,49 @@ private Q_SLOTS:
         QFETCH(QString, expected);
         ScriptFixture f;
         QCOMPARE(f.returned("try { " + script + "; } catch (e) { return e.message; }"),
-                 expected + u" is not supported by the built-in Java classes"_s);
+                 expected + u" is not supported by the built-in Java classes"_s + advice);
+    }
+
+    void namesTheReason()
+    {
+        ScriptFixture f;
+        QCOMPARE(
+            f.returned("new java.text.SimpleDateFormat('MMM', java.util.Locale.CANADA);"),
+            u"<TypeError: new java.text.SimpleDateFormat(string, java.util.Locale) is not supported by the built-in Java classes: there is no data for en_CA"_s
+                + advice + u'>');
+    }
+
+    // Each line has an expression, a tab and the result or exception. The tests run in UTC.
+    void matchesFile_data()
+    {
+        QTest::addColumn<QString>("path");
+        for (const char *name : {"java_calls.txt", "java_dates.txt", "java_refusals.txt"})
+            QTest::newRow(name) << QFINDTESTDATA(u"data/"_s + QLatin1String(name));
+    }
+    void matchesFile()
+    {
+        QFETCH(QString, path);
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        ScriptFixture f;
+        int count = 0;
+        QByteArrayList failures;
+        for (const QByteArray &line : file.readAll().split('\n')) {
+            if (line.isEmpty() || line.startsWith('#'))
+                continue;
+            const QTemporaryDir folder;
+            const QByteArrayList parts = line.split('\t');
+            const QString result = f.returned(
+                "var folder = '" + folder.path().toUtf8() + "'; try { return String("
+                + parts.first()
+                + "); } catch (e) { return /not supported|ambiguous/.exec(e)?.[0] ?? "
+                  "String(e.javaException || e).split(':')[0]; }");
+            if (result.toUtf8() != parts.last())
+                failures << line + ", not " + result.toUtf8();
+            ++count;
+        }
+        QVERIFY2(failures.isEmpty(), failures.join('\n'));
+        QVERIFY(count > 0);
     }
 };
 

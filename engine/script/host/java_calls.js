@@ -5,7 +5,7 @@
 'use strict';
 
 const {isJava, isXml, kindOfJava} = kit.native;
-const {Array, ArrayBuffer, Math, Number, Object, RegExp, String, TypeError} = kit.builtIns;
+const {Array, ArrayBuffer, Date, Math, Number, Object, RegExp, String, TypeError} = kit.builtIns;
 const sourceOf = Object.getPrototypeOf(Object).toString;
 
 // Classifies an argument. Values are kept out of error messages because they may be patient data.
@@ -26,17 +26,35 @@ const sortOf = (value) => {
         return 'Object[]';
     if (value instanceof String)
         return 'string';
+    if (value instanceof Number)
+        return 'number';
     if (value instanceof RegExp)
         return 'RegExp';
     if (typeof value.iterator === 'function')
         return 'Iterable';
     return Array.isArray(value) ? 'array' : 'object';
 };
-const unsupported = (method, args) => {
-    const types = Array.from(
-        args, (value) => (sortOf(value) === 'object' && value[kit.javaTag]) || sortOf(value));
-    throw new TypeError(method + '(' + types.join(', ')
-                        + ') is not supported by the built-in Java classes');
+const classOf = (value) => {
+    const name = typeof value === 'object' && value !== null && !isXml(value) && value[kit.javaTag];
+    return typeof name === 'string' ? name : '';
+};
+// Returns a class name as signatures have it.
+const simpleName = (value) => {
+    const name = classOf(value);
+    return (name.startsWith('org.joda') ? 'Joda' : '') + name.slice(name.lastIndexOf('.') + 1);
+};
+const callText = (method, args) =>
+    method + '(' + Array.from(args, (value) => classOf(value) || sortOf(value)).join(', ') + ')';
+const unsupportedText = (what, reason) => what + ' is not supported by the built-in Java classes'
+    + (reason ? ': ' + reason : '') + ". Set the channel's Java setting to JVM.";
+const unsupported =
+    (method, args) => { throw new TypeError(unsupportedText(callText(method, args))); };
+// Refuses the current call. guarded() adds its class, method and arguments to the error.
+const refuse = (reason = '') => {
+    throw kit.define(new TypeError(unsupportedText('The call', reason)), {refusal_: reason});
+};
+const ambiguous = (method, args) => {
+    throw new TypeError('The choice of Java method ' + callText(method, args) + ' is ambiguous');
 };
 const cannotConvert =
     (value, name) => { throw new TypeError('Cannot convert ' + String(value) + ' to ' + name); };
@@ -46,8 +64,8 @@ const whole = (name, low, high) => (value) => {
 };
 const int = whole('int', -2147483648, 2147483647);
 const long = whole('long', -9223372036854775808, 9223372036854775807);
-const isNumber = (value) =>
-    typeof value === 'number' || ['Double', 'Integer', 'Long'].includes(kindOfJava(value));
+const isNumber = (value) => typeof value === 'number' || value instanceof Number ||
+    ['Double', 'Integer', 'Long'].includes(kindOfJava(value));
 const char = (value) => {
     if (isNumber(value))
         return Math.trunc(Number(value)) & 0xffff;
@@ -80,6 +98,11 @@ const types = {
     },
     int: numeric(5, int),
     long: numeric(4, long),
+    // A long that the method computes with, which needs all of its digits.
+    long53: numeric(4,
+                    (value) => (Number.isSafeInteger(long(value))
+                                    ? long(value)
+                                    : refuse('the number has more than 53 bits'))),
     float: numeric(3, Math.fround),
     double: numeric(2, Number),
     boolean: {costs: {boolean: 1, Boolean: 2}, convert: (value) => value.valueOf()},
@@ -95,26 +118,59 @@ const types = {
     object: only('object'),
     any: {costs: {}, other: 11},
 };
+// Any other type is the simple name of a class, or stands for these.
+const temporals =
+    ['LocalDate', 'LocalTime', 'LocalDateTime', 'Instant', 'OffsetDateTime', 'ZonedDateTime'];
+const subtypes = {
+    Temporal: temporals,
+    TemporalAccessor: [...temporals, 'Parsed'],
+    TemporalAmount: ['Duration', 'Period'],
+    ZoneId: ['ZoneId', 'ZoneOffset'],
+    Calendar: ['GregorianCalendar'],
+};
+const classType = (name) => (
+    name === 'Date' ? {
+        accepts: (value) => kit.JavaDate.is(value) || value instanceof Date,
+        convert: (value) => (value instanceof Date ? new kit.JavaDate(value.getTime()) : value),
+    }
+                    : {accepts: (value) => (subtypes[name] ?? [name]).includes(simpleName(value))});
 const parameterOf = (word) => {
-    const [, name, nullable] = /^(.*?)(\??)(?:\.\.\.)?$/.exec(word);
-    const {costs, other = Infinity, convert = unchanged} = types[name];
+    const [, name, mark] = /^(.*?)([?!]?)(?:\.\.\.)?$/.exec(word);
+    const {costs = {null: 1}, other = Infinity, accepts, convert = unchanged} =
+        types[name] ?? classType(name);
     return {
-        cost: (sort) => (sort === 'null' && nullable ? 1 : costs[sort] ?? other),
+        refusesNull: mark === '!',
+        isExact: other === Infinity || name === 'String',
+        cost: (value) => (value === null && mark ? 1
+                              : accepts?.(value) ? 1
+                                                 : costs[sortOf(value)] ?? other),
         convert: (value) => {
-            if (value === null && !nullable && name !== 'any')
+            if (value === null && !mark && name !== 'any')
                 throw kit.javaException('java.lang.NullPointerException', null);
             return value === null ? null : convert(value);
         },
     };
 };
-// Parses overloads such as 'String int | String? Object?...'. A parameter without ? throws
-// NullPointerException for null. The elements of an array can stand for variable arguments.
+// Parses overloads such as 'String int | String? Object?...'. A parameter throws
+// NullPointerException for null, unless it has ?, or has ! because null fits several of Java's
+// overloads. The elements of an array can stand for variable arguments.
 const overloadsOf = (signatures) => signatures.split('|').map((signature) => {
     const parameters = signature.split(' ').filter((word) => word !== '').map(parameterOf);
     return {rest: signature.includes('...') ? parameters.pop() : null, parameters};
 });
+// Rhino finds a call ambiguous if another overload fits one of the arguments better.
+const isRival = ({parameters, rest}, best, args) => {
+    if (rest || best.rest || parameters.length !== args.length)
+        return false;
+    const gains =
+        args.map((value, i) => (typeof value !== 'object' && parameters[i].isExact
+                                        && best.parameters[i].isExact
+                                    ? best.parameters[i].cost(value) - parameters[i].cost(value)
+                                    : -Infinity));
+    return !gains.includes(-Infinity) && gains.some((gain) => gain > 0);
+};
 const converted = (name, overloads, args) => {
-    let best = null, bestArgs = args, lowest = Infinity;
+    let best = null, bestArgs = args, lowest = Infinity, fitting = 0;
     for (let k = 0; k < overloads.length; ++k) {
         const {parameters, rest} = overloads[k], count = parameters.length;
         if (rest ? args.length < count : args.length !== count)
@@ -125,7 +181,9 @@ const converted = (name, overloads, args) => {
             : args;
         let cost = rest ? 100 : 0;
         for (let i = 0; i < given.length; ++i)
-            cost += (parameters[i] || rest).cost(sortOf(given[i]));
+            cost += (parameters[i] || rest).cost(given[i]);
+        if (cost < Infinity)
+            ++fitting;
         if (cost < lowest) {
             best = overloads[k];
             bestArgs = given;
@@ -134,8 +192,14 @@ const converted = (name, overloads, args) => {
     }
     if (best === null)
         unsupported(name, args);
-    for (let i = 0; i < bestArgs.length; ++i)
-        bestArgs[i] = (best.parameters[i] || best.rest).convert(bestArgs[i]);
+    if (fitting > 1 && args.length > 1 && overloads.some((other) => isRival(other, best, args)))
+        ambiguous(name, args);
+    for (let i = 0; i < bestArgs.length; ++i) {
+        const parameter = best.parameters[i] || best.rest;
+        if (bestArgs[i] === null && parameter.refusesNull)
+            ambiguous(name, args);
+        bestArgs[i] = parameter.convert(bestArgs[i]);
+    }
     return bestArgs;
 };
 
@@ -167,16 +231,27 @@ const mostArguments = (method) => {
 // An empty array stands for no variable arguments, as in Files.exists(path, []).
 const isGiven = (value) =>
     value !== undefined && !(sortOf(value) === 'array' && value.length === 0);
-// Returns a function that checks the arguments of `method` and returns those to call it with.
-// Without `signatures`, it only refuses arguments for which the method has no parameter.
-const argumentCheck = (name, method, signatures) => {
+// Returns a function that checks its arguments, calls `method` and passes the result through
+// `finish`. Without `signatures`, it only refuses arguments for which `parameters`, a function or
+// class, has no parameter.
+const guarded = (name, method, signatures, finish = unchanged, parameters = method) => {
     let overloads = null, most = null;
-    if (signatures !== undefined)
-        return (args) => converted(name, overloads ??= overloadsOf(signatures), args);
-    return (args) => {
-        if (args.length > method.length && args.slice(most ??= mostArguments(method)).some(isGiven))
-            unsupported(name, args);
-        return args;
+    return function(...args) {
+        try {
+            if (signatures !== undefined)
+                return finish(method.apply(
+                    this, converted(name, overloads ??= overloadsOf(signatures), args)));
+            if (args.length > parameters.length
+                && args.slice(most ??= mostArguments(parameters)).some(isGiven))
+                unsupported(name, args);
+            return finish(method.apply(this, args));
+        } catch (error) {
+            if (error instanceof TypeError && error.refusal_ !== undefined) {
+                error.message = unsupportedText(callText(name, args), error.refusal_);
+                delete error.refusal_;
+            }
+            throw error;
+        }
     };
 };
 // Expands a table whose keys are lists of method names, such as {'min max': 'int int'}.
@@ -193,14 +268,50 @@ const checked = (className, holder, table) => {
     const signatures = signaturesOf(table);
     for (const name of Object.getOwnPropertyNames(holder)) {
         const method = Object.getOwnPropertyDescriptor(holder, name).value;
-        if (typeof method !== 'function' || name === 'constructor')
-            continue;
-        const check = argumentCheck(className + '.' + name, method, signatures[name]);
-        holder[name] = function(...args) { return method.apply(this, check(args)); };
+        if (typeof method === 'function' && name !== 'constructor' && !name.endsWith('_'))
+            holder[name] = guarded(className + '.' + name, method, signatures[name]);
     }
     return holder;
 };
 
-kit.calls = Object.freeze(
-    {unsupported, cannotConvert, int, long, char, isNumber, argumentCheck, signaturesOf, checked});
+// Makes `table` the signatures of all methods of `type`, including inherited ones. A method that is
+// not listed takes no arguments. The class must return only whole numbers, which have no -0.
+const declared = (type, table = {}) => {
+    const signatures = {new: '', equals: 'any'}, methods = {};
+    for (let at = type.prototype; at !== Object.prototype; at = Object.getPrototypeOf(at)) {
+        for (const name of Object.getOwnPropertyNames(at)) {
+            const method = Object.getOwnPropertyDescriptor(at, name).value;
+            if (typeof method !== 'function' || ['constructor', 'toJSON'].includes(name)
+                || name.endsWith('_') || Object.hasOwn(methods, name))
+                continue;
+            methods[name] = function(...args) {
+                const result = method.apply(this, args);
+                return result === 0 ? 0 : result;
+            };
+        }
+    }
+    kit.define(type.prototype, methods);
+    for (const name of [...Object.keys(methods), ...Object.getOwnPropertyNames(type)]) {
+        if (!Object.hasOwn(signatures, name))
+            signatures[name] = '';
+    }
+    return kit.define(type, {signatures: {...signatures, ...signaturesOf(table)}});
+};
+
+kit.calls = Object.freeze({
+    unsupported,
+    unsupportedText,
+    refuse,
+    ambiguous,
+    cannotConvert,
+    int,
+    long,
+    char,
+    isNumber,
+    simpleName,
+    guarded,
+    signaturesOf,
+    checked,
+    declared
+});
 })

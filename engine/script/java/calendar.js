@@ -7,8 +7,7 @@
 const {native, java, JavaDate, hashOf, define} = kit;
 const {Array, Date, Map, Math, Object, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each} = overloads;
+const {refuse, declared} = kit.calls;
 
 const dayMillis = 86400000;
 const [ERA, YEAR, MONTH, WEEK_OF_YEAR, WEEK_OF_MONTH, DAY_OF_MONTH, DAY_OF_YEAR, DAY_OF_WEEK,
@@ -39,7 +38,7 @@ class TimeZone {
         if (style !== 0 && style !== 1)
             fail('java.lang.IllegalArgumentException', 'Illegal style: ' + style);
         if (isDaylight && !this.useDaylightTime())
-            unsupported('the zone has no daylight saving time');
+            refuse('the zone has no daylight saving time');
         return native.zoneName(this.id_, isDaylight, style === 1 ? 4 : 1);
     }
     getOffset(time) { return offsetsAt(this.id_, time).reduce((a, b) => a + b); }
@@ -56,11 +55,11 @@ class TimeZone {
             CST: 'America/Chicago'
         }[this.id_]
             || this.id_;
-        return /^(?!UTC|GMT|[CEMW]ET)[A-Z]{3}$/.test(id) ? unsupported('the ID is an abbreviation')
+        return /^(?!UTC|GMT|[CEMW]ET)[A-Z]{3}$/.test(id) ? refuse('the ID is an abbreviation')
                                                          : java.use('java.time.ZoneId').of(id);
     }
     equals(other) { return other instanceof TimeZone && other.id_ === this.id_; }
-    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
     // Java goes on to list the internals of its implementation.
     toString() { return 'sun.util.calendar.ZoneInfo[id="' + this.id_ + '"]'; }
     static SHORT = 0;
@@ -81,24 +80,24 @@ class Locale {
     static forLanguageTag(tag) {
         const found = /^(?!und)([a-z]{2,3})(?:-([a-z]{2}|\d{3}))?$/i.exec(tag);
         return found ? new Locale(found[1], found[2])
-                     : unsupported('the tag is not a language with an optional country');
+                     : refuse('the tag is not a language with an optional country');
     }
     id_() { return this.#language + (this.#country ? '_' + this.#country : ''); }
     // The names, symbols and patterns; see engine/text/java_locale.h.
     data_() {
         if (!localeData.has(this.id_()))
             localeData.set(this.id_(), native.localeData(this.id_()));
-        return localeData.get(this.id_()) || unsupported('there is no data for ' + this.id_());
+        return localeData.get(this.id_()) || refuse('there is no data for ' + this.id_());
     }
     checkZoneNames_() {
         if (!/^en(_US)?$/.test(this.id_()))
-            unsupported('time zones have names only in US English');
+            refuse('time zones have names only in US English');
     }
     // Returns the pattern for styles from 0 (full) to 3 (short). One of them may be null.
     pattern_(dateStyle, timeStyle) {
         const {datePatterns, timePatterns, dateTimeSeparators} = this.data_();
         if (datePatterns.length === 0)
-            unsupported('the root locale has no date styles');
+            refuse('the root locale has no date styles');
         if (dateStyle === null || timeStyle === null)
             return dateStyle === null ? timePatterns[timeStyle] : datePatterns[dateStyle];
         return datePatterns[dateStyle] + dateTimeSeparators[Math.max(dateStyle, timeStyle)]
@@ -261,13 +260,13 @@ class GregorianCalendar {
     isLenient() { return this.#isLenient; }
     getFirstDayOfWeek() { return this.#firstDay; }
     setFirstDayOfWeek(day) {
-        this.#changeWeek(day >= 1 && day <= 7 ? day : unsupported('there is no such day'),
+        this.#changeWeek(day >= 1 && day <= 7 ? day : refuse('there is no such day'),
                          this.#minimalDays);
     }
     getMinimalDaysInFirstWeek() { return this.#minimalDays; }
     setMinimalDaysInFirstWeek(days) {
         this.#changeWeek(this.#firstDay,
-                         days >= 1 && days <= 7 ? days : unsupported('a week has 1 to 7 days'));
+                         days >= 1 && days <= 7 ? days : refuse('a week has 1 to 7 days'));
     }
     toInstant() { return this.getTime().toInstant(); }
     get(field) { return this.#fields()[checkedField(field)]; }
@@ -302,7 +301,7 @@ class GregorianCalendar {
         this.#areFieldsCurrent = false;
     }
     getActualMinimum(field) {
-        return minima[checkedField(field)] ?? unsupported('the field has no fixed minimum');
+        return minima[checkedField(field)] ?? refuse('the field has no fixed minimum');
     }
     getActualMaximum(field) {
         if (maxima[checkedField(field)] !== undefined)
@@ -311,7 +310,7 @@ class GregorianCalendar {
         copy.#isLenient = true;
         const month = copy.#fields()[MONTH], year = copy.#year();
         if (year === 1582 || (field !== DAY_OF_MONTH && field !== DAY_OF_YEAR))
-            unsupported('the length of this field is not known');
+            refuse('the length of this field is not known');
         return field === DAY_OF_MONTH ? monthLength(year, month) : isLeapYear(year) ? 366 : 365;
     }
     isLeapYear(year) { return isLeapYear(year); }
@@ -322,7 +321,7 @@ class GregorianCalendar {
         return other instanceof GregorianCalendar && this.compareTo(other) === 0
             && String(this.settings_()) === String(other.settings_());
     }
-    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
     clone() {
         const made = new GregorianCalendar();
         [made.#zone, made.#firstDay, made.#minimalDays, made.#isLenient] = this.settings_();
@@ -398,42 +397,37 @@ class DateType {
         const [time] = form
             ? native.scanLocalDate(native.localZone(), 1, 1, false, 'en_US', form[1], first)
             : [null];
-        return new JavaDate(time ?? unsupported('use SimpleDateFormat to read this form'));
+        return new JavaDate(time ?? refuse('use SimpleDateFormat to read this form'));
     };
     static from(instant) { return new JavaDate(instant.toEpochMilli()); }
 }
 
-const dateTimes = 'int, int, int | int, int, int, int, int | int, int, int, int, int, int';
-const zonesAndLocales = '| TimeZone | Locale | TimeZone, Locale';
-overloads.define({
-    'java.util.Date': [DateType, {new: '| long | String |' + dateTimes, from: 'Instant'}],
-    'java.util.TimeZone': [
-        TimeZone, {
-            getTimeZone: 'String | ZoneId',
-            getDisplayName: '| Locale | boolean, int | boolean, int, Locale',
-            getOffset: 'long',
-            inDaylightTime: 'Date',
-        }
-    ],
-    'java.util.Locale': [Locale, {new: 'String | String, String', forLanguageTag: 'String'}],
-    'java.util.Calendar': [Calendar, {getInstance: zonesAndLocales}],
-    'java.util.GregorianCalendar': [
-        GregorianCalendar, {
-            new: zonesAndLocales + '|' + dateTimes,
-            getInstance: zonesAndLocales,
-            ...each('get getActualMinimum getActualMaximum isLeapYear setFirstDayOfWeek ' +
-                        'setMinimalDaysInFirstWeek',
-                    'int'),
-            ...each('before after', 'Object'),
-            set: 'int, int |' + dateTimes,
-            add: 'int, int',
-            clear: '| int',
-            setTime: 'Date',
-            setTimeInMillis: 'long',
-            setTimeZone: 'TimeZone',
-            setLenient: 'boolean',
-            compareTo: 'Calendar',
-        }
-    ],
+const dateTimes = 'int int int | int int int int int | int int int int int int';
+const zonesAndLocales = '| TimeZone | Locale | TimeZone Locale';
+java.define({
+    'java.util.Date': declared(DateType, {new: '| long53 | String |' + dateTimes, from: 'Instant'}),
+    'java.util.TimeZone': declared(TimeZone, {
+        getTimeZone: 'String | ZoneId',
+        getDisplayName: '| Locale | boolean int | boolean int Locale',
+        getOffset: 'long53',
+        inDaylightTime: 'Date',
+    }),
+    'java.util.Locale': declared(Locale, {new: 'String | String String', forLanguageTag: 'String'}),
+    'java.util.Calendar': declared(Calendar, {getInstance: zonesAndLocales}),
+    'java.util.GregorianCalendar': declared(GregorianCalendar, {
+        new: zonesAndLocales + '|' + dateTimes,
+        getInstance: zonesAndLocales,
+        ['get getActualMinimum getActualMaximum isLeapYear setFirstDayOfWeek ' +
+         'setMinimalDaysInFirstWeek']: 'int',
+        'before after': 'any',
+        set: 'int int |' + dateTimes,
+        add: 'int int',
+        clear: '| int',
+        setTime: 'Date',
+        setTimeInMillis: 'long53',
+        setTimeZone: 'TimeZone',
+        setLenient: 'boolean',
+        compareTo: 'Calendar',
+    }),
 });
 })

@@ -20,8 +20,7 @@ const {
     javaClassOf
 } = kit;
 const {javaString, isJava, kindOfJava} = native;
-const {unsupported, cannotConvert, int, long, char, isNumber, argumentCheck, signaturesOf} =
-    kit.calls;
+const {unsupported, cannotConvert, int, long, char, isNumber, guarded, signaturesOf} = kit.calls;
 const {Array, Map, Math, Number, Object, Proxy, Set, String, Symbol, TypeError} = kit.builtIns;
 
 // Maps each package to the file that defines its classes.
@@ -140,10 +139,7 @@ const callback = (value, ...methods) => {
 
 // Returned strings are boxed. Methods whose names end in _ are internal and are not wrapped.
 const returned = (value) => (typeof value === 'string' ? javaString(value) : value);
-const wrapped = (name, method, signatures) => {
-    const check = argumentCheck(name, method, signatures);
-    return function(...args) { return returned(method.apply(this, check(args))); };
-};
+const wrapped = (name, method, signatures) => guarded(name, method, signatures, returned);
 const wrapMethods = (className, holder, signatures, skip) => {
     for (const name of Object.getOwnPropertyNames(holder)) {
         const method = Object.getOwnPropertyDescriptor(holder, name).value;
@@ -181,7 +177,7 @@ const originalLength = new Map();
 const facade = (name, construct, statics, isInstance) => {
     const type = function(...args) {
         if (!construct)
-            throw new TypeError(name + ' cannot be constructed');
+            unsupported('new ' + name, args);
         return construct(...args);
     };
     define(type, statics);
@@ -249,10 +245,11 @@ const defineClasses = (table) => {
         const construct =
             Object.hasOwn(type, 'construct') ? type.construct : (...args) => new type(...args);
         const isInstance = type.isInstance || ((value) => value instanceof type);
-        const check = argumentCheck(
-            'new ' + name, Object.hasOwn(type, 'construct') ? construct : type, signatures.new);
-        const made = facade(name, construct && ((...args) => construct(...check(args))),
-                            staticsOf(name, type, signatures), isInstance);
+        const parameters = Object.hasOwn(type, 'construct') ? construct : type;
+        const made = facade(
+            name,
+            construct && guarded('new ' + name, construct, signatures.new, undefined, parameters),
+            staticsOf(name, type, signatures), isInstance);
         classes.set(name, made);
         classesOfTypes.set(type, made);
         types.set(name, type);
@@ -313,6 +310,7 @@ const nameOf = (type) => names.get(type) || jvm?.nameOf(type) || '';
 
 // Defines an enum whose constants have name(), ordinal() and the methods of `Members`.
 const defineEnum = (name, constants, Members = class {}) => {
+    kit.calls.checked(name, Members.prototype, Members.signatures);
     const type = class extends Members {
         static construct = null;
         #name;
@@ -345,6 +343,7 @@ const defineEnum = (name, constants, Members = class {}) => {
     define(type, {
         values: () => new JavaArray(values),
         valueOf: (key) => values.find((value) => String(value.name()) === String(key))
+            || (key === null && fail('java.lang.NullPointerException', 'Name is null'))
             || (isNumber(key) && unsupported(name + '.valueOf', [key]))
             || fail('java.lang.IllegalArgumentException', 'No enum constant ' + name + '.' + key),
     });

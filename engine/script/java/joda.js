@@ -6,15 +6,14 @@
 const {native, java, define, JavaDate} = kit;
 const {Date, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each} = overloads;
+const {refuse, declared} = kit.calls;
 const [Instant, JavaLocalDate, LocalDateTime, ZoneId, ZoneOffset, ChronoUnit, JavaFormatter] = [
     'Instant', 'LocalDate', 'LocalDateTime', 'ZoneId', 'ZoneOffset', 'temporal.ChronoUnit',
     'format.DateTimeFormatter'
 ].map((name) => java.type('java.time.' + name));
 const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
 const noHash = {
-    hashCode() { return unsupported('it depends on the internals of Joda-Time'); }
+    hashCode() { return refuse('it depends on the internals of Joda-Time'); }
 };
 
 java.throwables({
@@ -41,13 +40,13 @@ class DateTimeZone {
         if (/^[+-]/.test(id))
             return /^[+-](0\d|1[0-7])(:?[0-5]\d)?$/.test(id)
                 ? new DateTimeZone(ZoneOffset.of(id))
-                : unsupported('the offset has an unusual form');
+                : refuse('the offset has an unusual form');
         if (!native.zoneExists(id))
             invalid("The datetime zone id '" + id + "' is not recognised");
         // Joda replaces an alias with the ID that it stands for.
         return /^(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|Etc)\//.test(id)
             ? new DateTimeZone(ZoneId.of(id))
-            : unsupported('the ID is an alias');
+            : refuse('the ID is an alias');
     }
     static getDefault() { return new DateTimeZone(ZoneId.systemDefault()); }
     getID() { return this.zone_.id_; }
@@ -73,7 +72,7 @@ const isoText =
     /^(\d{4})(?:-(\d\d?)(?:-(\d\d?))?)?(?:T(\d\d?)(?::(\d\d?)(?::(\d\d?)(?:[.,](\d+))?)?)?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
 const readIso = (text) => {
     const [, year, month = 1, day = 1, hour = 0, minute = 0, second = 0, fraction = '', offset] =
-        isoText.exec(text) || unsupported('the text is not an ISO 8601 calendar date');
+        isoText.exec(text) || refuse('the text is not an ISO 8601 calendar date');
     return {
         local: localOf(
             ...[year, month, day, hour, minute, second, fraction.padEnd(3, '0').slice(0, 3)].map(
@@ -138,7 +137,7 @@ class DateTime {
 class LocalDate {
     static construct = (first = Date.now(), ...rest) => {
         if (typeof first === 'string' && first.includes('T'))
-            unsupported('the text has a time');
+            refuse('the text has a time');
         const time = rest.length > 0    ? localOf(first, ...rest)
             : typeof first === 'string' ? readIso(first).local
                                         : timeOf(first);
@@ -174,7 +173,7 @@ for (const [type, words] of [[LocalDate, dateWords],
             ['plus' + word](count) { return this.moved_(count, unit); },
             ['minus' + word](count) { return this.moved_(-count, unit); },
         });
-        Object.assign(sharedSignatures, each(`plus${word} minus${word}`, 'int'));
+        Object.assign(sharedSignatures, {[`plus${word} minus${word}`]: 'int'});
     }
 }
 define(DateTimeZone.prototype, noHash);
@@ -201,7 +200,7 @@ const printField = (time, run, locale, zeroOffset) => {
     const as = (pattern, used = locale) =>
         String(JavaFormatter.ofPattern(pattern, used).format(time));
     if (time.nano_ === null && /[HkKhmsSazZ]/.test(letter))
-        unsupported('the value has no time');
+        refuse('the value has no time');
     if (numericFields[letter] && isNumeric(['field', run])) {
         const isShortYear = /^(yy|YY)$/.test(run),
               value = time.field_(isShortYear ? 'YEAR' : numericFields[letter]);
@@ -230,7 +229,7 @@ const printField = (time, run, locale, zeroOffset) => {
                                      : 'Y',
                    java.use('java.util.Locale').GERMANY)
                       .replace(/\d+/, (digits) => digits.padStart(count, '0'));
-    default: return unsupported('the pattern letter ' + letter + ' is not built in');
+    default: return refuse('the pattern letter ' + letter + ' is not built in');
     }
 };
 const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|\/]/g, '\\$&');
@@ -264,9 +263,8 @@ const fieldReader = (run, isAdjacent, locale) => {
             return [expression, (text) => index(text) + 1];
         }
     }
-    return /[MdHhms]/.test(letter)
-        ? [`\\d{1,${Math.max(2, count)}}`, Number]
-        : unsupported('the pattern letter ' + letter + ' cannot be parsed');
+    return /[MdHhms]/.test(letter) ? [`\\d{1,${Math.max(2, count)}}`, Number]
+                                   : refuse('the pattern letter ' + letter + ' cannot be parsed');
 };
 const readPattern = (tokens, text, locale) => {
     const found = {};
@@ -293,7 +291,7 @@ const readPattern = (tokens, text, locale) => {
                           found.H ?? h % 12 + 12 * a, m, s, S);
     if ((E !== undefined && E !== local.getDayOfWeek().getValue() % 7)
         || ('H' in found && ('a' in found || 'h' in found)))
-        unsupported('the text has fields that compete');
+        refuse('the text has fields that compete');
     return {local, offset: found.Z};
 };
 
@@ -338,37 +336,31 @@ class DateTimeFormat {
 const isoFormat = (pattern) =>
     new JodaFormatter({tokens: native.datePatternTokens(pattern), zeroOffset: 'Z'});
 
-const instants = ['long', 'String', 'Date', 'JodaDateTime'];
+const instants = ['long53', 'String', 'Date', 'JodaDateTime'];
 const dateTimeParts = [...instants, ...[5, 6, 7].map((count) => 'int '.repeat(count)), ''];
 java.interfaces({'org.joda.time.ReadableInstant': {}});
-overloads.define({
-    'org.joda.time.DateTime': [
-        DateTime, {
-            ...sharedSignatures,
-            new: dateTimeParts.flatMap((list) => [list, list + ' JodaDateTimeZone']).join('|'),
-            now: '| JodaDateTimeZone',
-            parse: 'String | String, JodaDateTimeFormatter',
-            withZone: 'JodaDateTimeZone',
-            ...each('isBefore isAfter', 'JodaDateTime | long'),
-            compareTo: 'JodaDateTime',
-        }
-    ],
-    'org.joda.time.DateTimeZone': [DateTimeZone, {forID: 'String'}],
-    'org.joda.time.LocalDate': [
-        LocalDate, {
-            ...sharedSignatures,
-            new: ['', 'int, int, int', ...instants].join('|'),
-            ...each('isBefore isAfter', 'JodaLocalDate'),
-        }
-    ],
-    'org.joda.time.format.DateTimeFormatter': [
-        JodaFormatter, {
-            ...each('parseDateTime parseLocalDate parseMillis', 'String'),
-            print: 'JodaDateTime | JodaLocalDate | long',
-            withZone: 'JodaDateTimeZone',
-            withLocale: 'Locale',
-        }
-    ],
-    'org.joda.time.format.DateTimeFormat': [DateTimeFormat, {forPattern: 'String'}],
+java.define({
+    'org.joda.time.DateTime': declared(DateTime, {
+        ...sharedSignatures,
+        new: dateTimeParts.flatMap((list) => [list, list + ' JodaDateTimeZone']).join('|'),
+        now: '| JodaDateTimeZone',
+        parse: 'String | String JodaDateTimeFormatter',
+        withZone: 'JodaDateTimeZone',
+        'isBefore isAfter': 'JodaDateTime | long53',
+        compareTo: 'JodaDateTime',
+    }),
+    'org.joda.time.DateTimeZone': declared(DateTimeZone, {forID: 'String'}),
+    'org.joda.time.LocalDate': declared(LocalDate, {
+        ...sharedSignatures,
+        new: ['', 'int int int', ...instants].join('|'),
+        'isBefore isAfter': 'JodaLocalDate',
+    }),
+    'org.joda.time.format.DateTimeFormatter': declared(JodaFormatter, {
+        'parseDateTime parseLocalDate parseMillis': 'String',
+        print: 'JodaDateTime | JodaLocalDate | long53',
+        withZone: 'JodaDateTimeZone',
+        withLocale: 'Locale',
+    }),
+    'org.joda.time.format.DateTimeFormat': declared(DateTimeFormat, {forPattern: 'String'}),
 });
 })

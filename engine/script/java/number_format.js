@@ -6,8 +6,7 @@
 const {native, java, define} = kit;
 const {BigInt, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each, simpleName, isNumeric} = overloads;
+const {refuse, declared, simpleName, isNumber} = kit.calls;
 const defaultLocale = () => java.use('java.util.Locale').US;
 const unlimited = 2147483647;
 
@@ -25,9 +24,9 @@ class DecimalFormatSymbols {
     getCurrencySymbol() { return this.values_.currency; }
     equals(other) {
         return other instanceof DecimalFormatSymbols && other.values_ === this.values_
-            || (other instanceof DecimalFormatSymbols && unsupported('symbols cannot be compared'));
+            || (other instanceof DecimalFormatSymbols && refuse('symbols cannot be compared'));
     }
-    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
 }
 
 // Parses a pattern into the settings of a format. The affixes keep their quotes.
@@ -37,14 +36,14 @@ const wholePattern = new RegExp('^' + subpattern + '(?:;' + subpattern + ')?$');
 const settingsOf = (pattern) => {
     const malformed = () =>
         fail('java.lang.IllegalArgumentException', 'Malformed pattern "' + pattern + '"');
-    const found = wholePattern.exec(pattern) || unsupported('the pattern has an unusual form');
+    const found = wholePattern.exec(pattern) || refuse('the pattern has an unusual form');
     const [, prefix, number, exponent, suffix, negativePrefix, negative, , negativeSuffix] = found;
     const [whole, fraction = '', excess] = number.split('.');
     const digits = (whole + fraction).replaceAll(',', '');
     if (excess !== undefined || !/^#*0*#*$/.test(digits) || /,$/.test(whole) || exponent === 'E')
         malformed();
     if (fraction.includes(',') || (digits === '' && pattern !== '') || negative === '')
-        unsupported('the pattern has an unusual form');
+        refuse('the pattern has an unusual form');
     let integer = whole.replaceAll(',', ''), decimals = fraction;
     if (!digits.includes('0') && number.includes('.')) { // #.## means 0.##, and .## means .0#.
         if (integer === '')
@@ -174,7 +173,7 @@ class DecimalFormat {
     format(value) {
         const isExact = /^Big(Decimal|Integer)$/.test(simpleName(value)) ||
             ['Integer', 'Long'].includes(native.kindOfJava(value));
-        if (!isExact && !isNumeric(value))
+        if (!isExact && !isNumber(value))
             fail('java.lang.IllegalArgumentException', 'Cannot format given Object as a Number');
         const settings = {...this.#settings};
         const number = Number(value) * settings.multiplier;
@@ -188,7 +187,7 @@ class DecimalFormat {
         if (isExact && magnitude.digits !== '')
             magnitude.point += String(settings.multiplier).length - 1;
         if (settings.minInteger > 309 || settings.minFraction > 340)
-            unsupported('the format has too many digits');
+            refuse('the format has too many digits');
         const kept = settings.maxFraction
             + (settings.exponentDigits > 0 ? settings.maxInteger : magnitude.point);
         const result = rounded(magnitude, kept, this.#rounding, isNegative,
@@ -220,7 +219,7 @@ class DecimalFormat {
             new RegExp('^(?:\u221e|((?:' + group + '\\d)*)' + fraction + '(?:E(-?\\d+))?)')
                 .exec(text.slice(from));
         if (/^\p{Nd}/u.test(text.slice(from + all.length)))
-            unsupported('the text has digits other than 0 to 9');
+            refuse('the text has digits other than 0 to 9');
         const [sign, end] = longest(signs, 1, from + all.length);
         if (sign.length !== 1 || whole + decimals === '')
             return null;
@@ -229,7 +228,7 @@ class DecimalFormat {
             whole === undefined ? Infinity : Number(digits + '.' + decimals + 'e' + exponent);
         const value = (sign[0] ? -size : size) / this.#settings.multiplier;
         if (Math.abs(value) > Number.MAX_SAFE_INTEGER && Math.abs(value) <= 2 ** 63)
-            unsupported('the number has more than 53 bits');
+            refuse('the number has more than 53 bits');
         const isLong =
             Number.isSafeInteger(value) && (this.#isIntegerOnly || !Object.is(value, -0));
         return [isLong ? native.javaLong(value + 0) : native.javaDouble(value), end];
@@ -254,7 +253,7 @@ class DecimalFormat {
         } = this.#settings;
         if (maxFraction > 340 || (exponentDigits > 0 && maxInteger > 309)
             || /'/.test(positive.join('') + negative.join('')))
-            unsupported('the pattern cannot be restored');
+            refuse('the pattern cannot be restored');
         let number = '';
         const count = exponentDigits > 0 ? maxInteger : Math.max(groupSize, minInteger) + 1;
         for (let i = count; i > 0; --i)
@@ -295,9 +294,9 @@ class DecimalFormat {
     getDecimalFormatSymbols() { return new DecimalFormatSymbols(...Object.values(this.#symbols)); }
     equals(other) {
         return other instanceof DecimalFormat
-            && (other === this || unsupported('formats cannot be compared'));
+            && (other === this || refuse('formats cannot be compared'));
     }
-    hashCode() { return unsupported('it depends on the internals of the JDK'); }
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
 }
 
 const localFormat = (index, locale = defaultLocale()) =>
@@ -321,29 +320,25 @@ class NumberFormat {
 define(NumberFormat, factories);
 define(DecimalFormat, factories);
 
-const factorySignatures = each(Object.keys(factories).join(), '| Locale');
-overloads.define({
-    'java.text.DecimalFormatSymbols': [
-        DecimalFormatSymbols, {
-            ...each('new getInstance', '| Locale'),
-            ...each('setDecimalSeparator setGroupingSeparator', 'char'),
-        }
-    ],
-    'java.text.NumberFormat': [NumberFormat, factorySignatures],
-    'java.text.DecimalFormat': [
-        DecimalFormat, {
-            ...factorySignatures,
-            new: '| String | String, DecimalFormatSymbols',
-            format: 'Object',
-            ...each('parse applyPattern', 'String'),
-            ...each('setMinimumFractionDigits setMaximumFractionDigits setMinimumIntegerDigits ' +
-                        'setMaximumIntegerDigits setGroupingSize',
-                    'int'),
-            ...each('setGroupingUsed setDecimalSeparatorAlwaysShown setParseIntegerOnly',
-                    'boolean'),
-            setRoundingMode: 'RoundingMode',
-            setDecimalFormatSymbols: 'DecimalFormatSymbols',
-        }
-    ],
+const factorySignatures = {
+    [Object.keys(factories).join(' ')]: '| Locale'
+};
+java.define({
+    'java.text.DecimalFormatSymbols': declared(DecimalFormatSymbols, {
+        'new getInstance': '| Locale',
+        'setDecimalSeparator setGroupingSeparator': 'char',
+    }),
+    'java.text.NumberFormat': declared(NumberFormat, factorySignatures),
+    'java.text.DecimalFormat': declared(DecimalFormat, {
+        ...factorySignatures,
+        new: '| String | String DecimalFormatSymbols',
+        format: 'any',
+        'parse applyPattern': 'String',
+        ['setMinimumFractionDigits setMaximumFractionDigits setMinimumIntegerDigits ' +
+         'setMaximumIntegerDigits setGroupingSize']: 'int',
+        'setGroupingUsed setDecimalSeparatorAlwaysShown setParseIntegerOnly': 'boolean',
+        setRoundingMode: 'RoundingMode',
+        setDecimalFormatSymbols: 'DecimalFormatSymbols',
+    }),
 });
 })

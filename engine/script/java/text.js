@@ -7,8 +7,7 @@
 const {native, java, define, JavaDate, javaText, hashOf} = kit;
 const {Array, Date, Math, Number, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each, simpleName, isNumeric} = overloads;
+const {refuse, declared, simpleName, isNumber} = kit.calls;
 const defaultLocale = () => java.use('java.util.Locale').US;
 const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
 
@@ -58,7 +57,7 @@ class SimpleDateFormat {
     format(date) {
         if (date === null)
             fail('java.lang.NullPointerException', 'date must not be null');
-        if (!isDate(date) && !isNumeric(date))
+        if (!isDate(date) && !isNumber(date))
             invalid('Cannot format given Object as a Date');
         const text = native.formatLocalDate(
             ...this.#arguments(), isDate(date) ? date.getTime() : Math.trunc(Number(date)));
@@ -70,7 +69,7 @@ class SimpleDateFormat {
     parse(text, position) {
         const start = position ? position.getIndex() : 0;
         if (start < 0 || start > text.length)
-            unsupported('the position is outside the text');
+            refuse('the position is outside the text');
         const [time, end, zone] = native.scanLocalDate(...this.#arguments(), text.slice(start));
         this.#zone = zone || this.#zone; // Java keeps the zone that it has read.
         if (time === null || (!position && end === 0)) {
@@ -145,7 +144,7 @@ const elementFormat = (type, style, locale) => {
         return /date/i.test(type) ? styledFormat(index, null, locale)
                                   : styledFormat(null, index, locale);
     }
-    case 'choice': return unsupported('choice formats are not built in');
+    case 'choice': return refuse('choice formats are not built in');
     default: return invalid('unknown format type: ' + type);
     }
 };
@@ -160,7 +159,7 @@ class MessageFormat {
             /''|'((?:[^']|'')*)'?|\{([^,{}']*)(?:,([^,{}']*)(?:,((?:[^{}']|'[^']*')*))?)?\}|[^]/g;
         for (const [all, quoted, index, type = '', style = ''] of pattern.matchAll(token)) {
             if (all === '{' && pattern.includes('}'))
-                unsupported('the pattern has nested or unmatched braces');
+                refuse('the pattern has nested or unmatched braces');
             if (all === '{')
                 invalid('Unmatched braces in the pattern.');
             if (index !== undefined && !/^\+?\d{1,9}$/.test(index))
@@ -175,7 +174,7 @@ class MessageFormat {
             return 'null';
         if (format)
             return String(format.format(value));
-        if (isNumeric(value) || /^Big(Decimal|Integer)$/.test(simpleName(value)))
+        if (isNumber(value) || /^Big(Decimal|Integer)$/.test(simpleName(value)))
             return String(elementFormat('number', '', this.#locale).format(value));
         return JavaDate.is(value) ? String(styledFormat(3, 3, this.#locale).format(value))
                                   : javaText(value);
@@ -190,16 +189,15 @@ class MessageFormat {
             })
             .join('');
     }
-    format(args) {
-        return this.#text(isList(args) ? args : unsupported('the argument is not an array'));
+    format(args, ...rest) {
+        return this.#text(
+            isList(args) && rest.length === 0 ? args : refuse('the argument is not an array'));
     }
-    hashCode() { return unsupported('it depends on the internals of the JDK'); }
-    static format_(pattern, ...args) {
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
+    static format(pattern, ...args) {
         if (pattern === null)
             fail('java.lang.NullPointerException', null);
-        const values = args.length === 1 && args[0] === null ? []
-            : args.length === 1 && isList(args[0])           ? args[0]
-                                                             : args;
+        const values = args.length === 1 && args[0] === null ? [] : args;
         return MessageFormat.construct(String(pattern)).#text(values);
     }
 }
@@ -212,30 +210,26 @@ class Normalizer {
 java.enumeration('java.text.Normalizer.Form', ['NFD', 'NFC', 'NFKD', 'NFKC']);
 
 const dateFormatSignatures = {
-    ...each('getDateInstance getTimeInstance', '| int | int, Locale'),
-    getDateTimeInstance: '| int, int | int, int, Locale',
+    'getDateInstance getTimeInstance': '| int | int Locale',
+    getDateTimeInstance: '| int int | int int Locale',
 };
-overloads.define({
-    'java.text.SimpleDateFormat': [
-        SimpleDateFormat, {
-            ...dateFormatSignatures,
-            new: '| String | String, Locale',
-            format: 'Object',
-            parse: 'String | String, ParsePosition',
-            setLenient: 'boolean',
-            setTimeZone: 'TimeZone',
-            applyPattern: 'String',
-        }
-    ],
-    'java.text.DateFormat': [DateFormat, dateFormatSignatures],
-    'java.text.ParsePosition': [ParsePosition, each('new setIndex setErrorIndex', 'int')],
-});
-// These two have static members that lists of overloads cannot describe.
-overloads.check('java.text.MessageFormat', MessageFormat,
-                {new: 'String | String, Locale', format: 'Object'});
-overloads.check('java.text.Normalizer', Normalizer, each('normalize isNormalized', 'String, Form'));
 java.define({
-    'java.text.MessageFormat': define(MessageFormat, {format: MessageFormat.format_}),
-    'java.text.Normalizer': define(Normalizer, {Form: java.type('java.text.Normalizer.Form')}),
+    'java.text.SimpleDateFormat': declared(SimpleDateFormat, {
+        ...dateFormatSignatures,
+        new: '| String | String Locale',
+        format: 'any',
+        parse: 'String | String ParsePosition',
+        setLenient: 'boolean',
+        setTimeZone: 'TimeZone',
+        applyPattern: 'String',
+    }),
+    'java.text.DateFormat': declared(DateFormat, dateFormatSignatures),
+    'java.text.ParsePosition': declared(ParsePosition, {'new setIndex setErrorIndex': 'int'}),
+
+    'java.text.MessageFormat':
+        declared(MessageFormat, {new: 'String | String Locale', format: 'any any...'}),
+    'java.text.Normalizer':
+        declared(define(Normalizer, {Form: java.type('java.text.Normalizer.Form')}),
+                 {'normalize isNormalized': 'String Form'}),
 });
 })

@@ -8,8 +8,7 @@
 const {native, java, define, hashOf} = kit;
 const {Array, BigInt, Date, Math, Number, Object, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each} = overloads;
+const {refuse, declared} = kit.calls;
 
 java.throwables({
     'java.time.DateTimeException': 'java.lang.RuntimeException',
@@ -150,7 +149,7 @@ const timeOf = (hour, minute = 0, second = 0, nano = 0) => valid('HOUR_OF_DAY', 
     + valid('MINUTE_OF_HOUR', minute) * 60e9 + valid('SECOND_OF_MINUTE', second) * 1e9
     + valid('NANO_OF_SECOND', nano);
 const exactSeconds = (seconds) =>
-    (Number.isSafeInteger(seconds) ? seconds : unsupported('the time has more than 53 bits'));
+    (Number.isSafeInteger(seconds) ? seconds : refuse('the time has more than 53 bits'));
 const wallSeconds = (t) => exactSeconds(t.day_ * 86400 + Math.floor(t.nano_ / 1e9));
 const secondsOf = (t) => wallSeconds(t) - t.offset_;
 
@@ -181,11 +180,12 @@ const cyclicEnum = (name, constants, field, letter, extra = {}, signatures = {})
                                              locale)[this.value_ - 1]);
         }
     }
-    overloads.check('java.time.' + name, (define(Members.prototype, extra), Members), {
+    define(Members.prototype, extra);
+    declared(Members, {
         of: 'int',
         from: 'TemporalAccessor',
-        getDisplayName: 'TextStyle, Locale',
-        ...each('plus minus', 'long'),
+        getDisplayName: 'TextStyle Locale',
+        'plus minus': 'long53',
         ...signatures
     });
     const type = java.enumeration(
@@ -242,7 +242,7 @@ class Parsed extends Accessor {
         return this.rest_[name] ?? super.field_(name);
     }
     hashCode() { return java.identityHash(this); }
-    toString() { return unsupported('convert the result with a method such as LocalDate.from'); }
+    toString() { return refuse('convert the result with a method such as LocalDate.from'); }
 }
 
 // Subclasses have with_(day, nano), which returns a modified copy, and from().
@@ -258,7 +258,7 @@ class Temporal extends Accessor {
     moved_(count, unit) {
         this.checkUnit_(unit);
         if (unit === ChronoUnit.HALF_DAYS && Math.abs(count) >= 256 && this.has_('EPOCH_DAY'))
-            unsupported('Java miscounts 256 or more half days');
+            refuse('Java miscounts 256 or more half days');
         if (unit.size_ < 0)
             return this.with_(plusMonths(this.day_, Number(count) * -unit.size_), this.nano_);
         if (unit.size_ >= dayNanos)
@@ -281,7 +281,7 @@ class Temporal extends Accessor {
         valid(name, value);
         this.field_(name);
         return fields[name].set ? this.with_(...fields[name].set(this, value))
-                                : unsupported('the field cannot be set');
+                                : refuse('the field cannot be set');
     }
     with(first, second) {
         if (second !== undefined)
@@ -344,20 +344,20 @@ class Temporal extends Accessor {
 
 // Members and their overloads, which several classes share.
 const shared = {
-    ...each('get getLong isSupported', 'ChronoField'),
-    ...each('plus minus', 'TemporalAmount | long, ChronoUnit'),
-    with: 'ChronoField, long | LocalDate | LocalTime | DayOfWeek | Month',
-    until: 'Temporal, ChronoUnit',
+    'get getLong isSupported': 'ChronoField',
+    'plus minus': 'TemporalAmount | long53 ChronoUnit',
+    with: 'ChronoField long53 | LocalDate | LocalTime | DayOfWeek | Month',
+    until: 'Temporal ChronoUnit',
     truncatedTo: 'ChronoUnit',
     format: 'DateTimeFormatter',
     from: 'TemporalAccessor',
-    parse: 'String | String, DateTimeFormatter',
+    parse: 'String | String DateTimeFormatter',
     now: '| ZoneId',
-    ofInstant: 'Instant, ZoneId',
+    ofInstant: 'Instant ZoneId',
 };
 const arithmetic = (...words) => Object.fromEntries(words.flatMap((word) => {
     const unit = ChronoUnit[word.toUpperCase()];
-    Object.assign(shared, each(`plus${word} minus${word}`, 'long'));
+    Object.assign(shared, {[`plus${word} minus${word}`]: 'long53'});
     return [
         ['plus' + word, function(count) { return this.moved_(count, unit); }],
         ['minus' + word, function(count) { return this.moved_(-count, unit); }]
@@ -570,8 +570,7 @@ class ZoneId {
     toString() { return this.id_; }
 }
 const zoneMillis = (second) =>
-    (Math.abs(second) < 8.64e12 ? second * 1000
-                                : unsupported('the zone has no rules for that year'));
+    (Math.abs(second) < 8.64e12 ? second * 1000 : refuse('the zone has no rules for that year'));
 class ZoneOffset extends ZoneId {
     static construct = null;
     constructor(seconds) {
@@ -720,77 +719,65 @@ java.interfaces({
         {isInstance: (value) => value instanceof Duration || value instanceof Period}
 });
 const temporal = (name, signatures) =>
-    ({...shared, ...each('isBefore isAfter isEqual compareTo', name), ...signatures});
-const times = ['int, int', 'int, int, int', 'int, int, int, int'];
-const dates = ['int, int, int', 'int, Month, int'];
-const zonedParts = (zone) => ['LocalDateTime', 'LocalDate, LocalTime', dates[0] + ',' + times[2]]
-                                 .map((list) => list + ',' + zone)
+    ({...shared, 'isBefore isAfter isEqual compareTo': name, ...signatures});
+const times = ['int int', 'int int int', 'int int int int'];
+const dates = ['int int int', 'int Month int'];
+const zonedParts = (zone) => ['LocalDateTime', 'LocalDate LocalTime', dates[0] + ' ' + times[2]]
+                                 .map((list) => list + ' ' + zone)
                                  .join('|');
-overloads.define({
-    'java.time.LocalDate': [
-        LocalDate, temporal('LocalDate', {
-            of: dates.join('|'),
-            ofEpochDay: 'long',
-            ofYearDay: 'int, int',
-            until: 'LocalDate |' + shared.until,
-            atTime: 'LocalTime |' + times.join('|'),
-            atStartOfDay: '| ZoneId',
-            datesUntil: 'LocalDate',
-        })
-    ],
-    'java.time.LocalTime': [
-        LocalTime, temporal('LocalTime', {
-            of: times.join('|'),
-            ...each('ofSecondOfDay ofNanoOfDay', 'long'),
-            atDate: 'LocalDate',
-        })
-    ],
-    'java.time.LocalDateTime': [
-        LocalDateTime, temporal('LocalDateTime', {
-            of: [
-                'LocalDate, LocalTime', 'LocalDateTime',
-                ...dates.flatMap((date) => times.map((time) => date + ',' + time))
-            ].join('|'),
-            ofEpochSecond: 'long, int, ZoneOffset',
-            atZone: 'ZoneId',
-            ...each('atOffset toInstant toEpochSecond', 'ZoneOffset'),
-        })
-    ],
-    'java.time.Instant': [
-        Instant, temporal('Instant', {
-            now: '',
-            parse: 'String',
-            ofEpochMilli: 'long',
-            ofEpochSecond: 'long | long, long',
-            atZone: 'ZoneId',
-            atOffset: 'ZoneOffset',
-        })
-    ],
-    'java.time.OffsetDateTime': [
-        OffsetDateTime, temporal('OffsetDateTime', {
-            of: zonedParts('ZoneOffset'),
-            atZoneSameInstant: 'ZoneId',
-            ...each('withOffsetSameInstant withOffsetSameLocal', 'ZoneOffset'),
-        })
-    ],
-    'java.time.ZonedDateTime': [
-        ZonedDateTime, temporal('ZonedDateTime', {
-            of: zonedParts('ZoneId'),
-            ...each('withZoneSameInstant withZoneSameLocal', 'ZoneId'),
-        })
-    ],
-    'java.time.ZoneOffset': [
-        ZoneOffset, {
-            of: 'String',
-            ...each('ofHours ofTotalSeconds', 'int'),
-            ofHoursMinutes: 'int, int',
-            compareTo: 'ZoneOffset',
-        }
-    ],
-    'java.time.ZoneId': [ZoneId, {of: 'String'}],
-    'java.time.zone.ZoneRules': [ZoneRules, {getOffset: 'Instant | LocalDateTime'}],
-    'java.time.Year': [Year, {...each('of atDay', 'int'), now: shared.now, isLeap: '| long'}],
-    'java.time.format.Parsed': [Parsed, shared],
+java.define({
+    'java.time.LocalDate': declared(LocalDate, temporal('LocalDate', {
+                                        of: dates.join('|'),
+                                        ofEpochDay: 'long53',
+                                        ofYearDay: 'int int',
+                                        until: 'LocalDate |' + shared.until,
+                                        atTime: 'LocalTime |' + times.join('|'),
+                                        atStartOfDay: '| ZoneId',
+                                        datesUntil: 'LocalDate',
+                                    })),
+    'java.time.LocalTime': declared(LocalTime, temporal('LocalTime', {
+                                        of: times.join('|'),
+                                        'ofSecondOfDay ofNanoOfDay': 'long53',
+                                        atDate: 'LocalDate',
+                                    })),
+    'java.time.LocalDateTime':
+        declared(LocalDateTime, temporal('LocalDateTime', {
+                     of: [
+                         'LocalDate LocalTime', 'LocalDateTime',
+                         ...dates.flatMap((date) => times.map((time) => date + ' ' + time))
+                     ].join('|'),
+                     ofEpochSecond: 'long53 int ZoneOffset',
+                     atZone: 'ZoneId',
+                     'atOffset toInstant toEpochSecond': 'ZoneOffset',
+                 })),
+    'java.time.Instant': declared(Instant, temporal('Instant', {
+                                      now: '',
+                                      parse: 'String',
+                                      ofEpochMilli: 'long53',
+                                      ofEpochSecond: 'long53 | long53 long53',
+                                      atZone: 'ZoneId',
+                                      atOffset: 'ZoneOffset',
+                                  })),
+    'java.time.OffsetDateTime':
+        declared(OffsetDateTime, temporal('OffsetDateTime', {
+                     of: zonedParts('ZoneOffset'),
+                     atZoneSameInstant: 'ZoneId',
+                     'withOffsetSameInstant withOffsetSameLocal': 'ZoneOffset',
+                 })),
+    'java.time.ZonedDateTime': declared(ZonedDateTime, temporal('ZonedDateTime', {
+                                            of: zonedParts('ZoneId'),
+                                            'withZoneSameInstant withZoneSameLocal': 'ZoneId',
+                                        })),
+    'java.time.ZoneOffset': declared(ZoneOffset, {
+        of: 'String',
+        'ofHours ofTotalSeconds': 'int',
+        ofHoursMinutes: 'int int',
+        compareTo: 'ZoneOffset',
+    }),
+    'java.time.ZoneId': declared(ZoneId, {of: 'String'}),
+    'java.time.zone.ZoneRules': declared(ZoneRules, {getOffset: 'Instant | LocalDateTime'}),
+    'java.time.Year': declared(Year, {'of atDay': 'int', now: shared.now, isLeap: '| long53'}),
+    'java.time.format.Parsed': declared(Parsed, shared),
 });
 
 const formats = native.part('javaTimeFormat')({

@@ -6,8 +6,7 @@
 const {java, define} = kit;
 const {BigInt, Math, Number, Object, String, Symbol} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {each} = overloads;
+const {refuse, declared} = kit.calls;
 
 const billion = 1000000000n;
 const floorDiv = (a, b) => (a - ((a % b) + b) % b) / b; // For numbers and BigInts.
@@ -60,7 +59,7 @@ const sizes = {
 class UnitMembers {
     #size;
     constructor(size) { this.#size = size; }
-    get size_() { return this.#size ?? overloads.unsupported('the unit is not built in'); }
+    get size_() { return this.#size ?? refuse('the unit is not built in'); }
     between(from, to) { return from.until(to, this); }
     isDateBased() { return this.size_ < 0 || this.size_ >= dayNanos; }
     isTimeBased() { return !this.isDateBased(); }
@@ -70,7 +69,7 @@ class UnitMembers {
                                            : BigInt(this.size_));
     }
 }
-overloads.check('java.time.temporal.ChronoUnit', UnitMembers, {between: 'Temporal, Temporal'});
+declared(UnitMembers, {between: 'Temporal Temporal'});
 const ChronoUnit = camelCaseEnum('java.time.temporal.ChronoUnit', sizes, UnitMembers);
 
 class Duration {
@@ -144,12 +143,12 @@ class Duration {
     static ZERO = new Duration(0n);
 }
 const durationSignatures = {
-    of: 'long, ChronoUnit',
-    between: 'Temporal, Temporal',
+    of: 'long53 ChronoUnit',
+    between: 'Temporal Temporal',
     parse: 'String',
     compareTo: 'Duration',
-    ...each('plus minus', 'Duration | long, ChronoUnit'),
-    ...each('multipliedBy dividedBy', 'long'),
+    'plus minus': 'Duration | long53 ChronoUnit',
+    'multipliedBy dividedBy': 'long53',
 };
 for (const word of ['Days', 'Hours', 'Minutes', 'Seconds', 'Millis', 'Nanos']) {
     const unit = ChronoUnit[word.toUpperCase()];
@@ -159,9 +158,9 @@ for (const word of ['Days', 'Hours', 'Minutes', 'Seconds', 'Millis', 'Nanos']) {
         ['plus' + word](count) { return this.plus(count, unit); },
         ['minus' + word](count) { return this.plus(-count, unit); },
     });
-    Object.assign(durationSignatures, each(`of${word} plus${word} minus${word}`, 'long'));
+    Object.assign(durationSignatures, {[`of${word} plus${word} minus${word}`]: 'long53'});
 }
-durationSignatures.ofSeconds = 'long | long, long';
+durationSignatures.ofSeconds = 'long53 | long53 long53';
 
 class Period {
     static construct = null;
@@ -214,17 +213,15 @@ class Period {
     static ZERO = new Period(0, 0, 0);
 }
 
-overloads.define({
-    'java.time.Duration': [Duration, durationSignatures],
-    'java.time.Period': [
-        Period, {
-            of: 'int, int, int',
-            between: 'LocalDate, LocalDate',
-            parse: 'String',
-            ...each('ofDays ofWeeks ofMonths ofYears', 'int'),
-            ...each('plusDays plusMonths plusYears', 'long'),
-        }
-    ],
+java.define({
+    'java.time.Duration': declared(Duration, durationSignatures),
+    'java.time.Period': declared(Period, {
+        of: 'int int int',
+        between: 'LocalDate LocalDate',
+        parse: 'String',
+        'ofDays ofWeeks ofMonths ofYears': 'int',
+        'plusDays plusMonths plusYears': 'long53',
+    }),
 });
 return {
     Duration,

@@ -9,10 +9,9 @@
 'use strict';
 
 const {native, java} = kit;
-const {Math, Number, Object, RegExp, String} = kit.builtIns;
+const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail} = java;
-const overloads = java.part('javaOverloads');
-const {unsupported, each} = overloads;
+const {refuse, declared} = kit.calls;
 const {
     fields,
     ChronoField,
@@ -64,7 +63,7 @@ const derived = {
 };
 const valueOf = (t, name, locale) =>
     (derived[name] ? derived[name](t.field_('EPOCH_DAY'), locale.data_()) : t.field_(name));
-const checkParsable = (name) => derived[name] && unsupported('weeks and quarters cannot be parsed');
+const checkParsable = (name) => derived[name] && refuse('weeks and quarters cannot be parsed');
 
 const literal = (value) => ({
     print: () => value,
@@ -127,7 +126,7 @@ const namesOf = (letter, count, locale) => {
     if (id === ''
         || (!id.startsWith('en')
             && (count === 5 || /[cQq]/.test(letter) || (letter === 'G' && isLong))))
-        unsupported('the locale has no such names');
+        refuse('the locale has no such names');
     const sized = (long, short) => (count === 5  ? long.map((name) => name[0])
                                         : isLong ? long
                                                  : short);
@@ -152,7 +151,7 @@ const named = (name, letter, count, fixedLocale) => {
         parse(text, at, found, locale) {
             checkParsable(name);
             if (count === 5)
-                unsupported('narrow names cannot be parsed');
+                refuse('narrow names cannot be parsed');
             const ends = namesOf(letter, count, fixedLocale || locale)
                              .map((each) => literal(each).parse(text, at, found));
             const end = Math.max(...ends);
@@ -228,7 +227,7 @@ const zone = (letters) => ({
         if (letters === 4 || !/^(Etc\/)?UTC$/.test(id.id_))
             locale.checkZoneNames_();
         if (!t.has_('INSTANT_SECONDS'))
-            unsupported('the name of a zone needs an instant');
+            refuse('the name of a zone needs an instant');
         const daylight =
             native.calendarFields(id.id_, 1, 1, true, t.field_('INSTANT_SECONDS') * 1000).at(-1);
         return native.zoneName(id.id_, daylight !== 0, letters);
@@ -242,8 +241,7 @@ const zone = (letters) => ({
         try {
             found.zone = ZoneId.of(name || id);
         } catch (error) {
-            return letters > 0 && id !== '' ? unsupported('the name of the zone is not known')
-                                            : ~at;
+            return letters > 0 && id !== '' ? refuse('the name of the zone is not known') : ~at;
         }
         return at + id.length;
     },
@@ -289,18 +287,12 @@ const numericFields = {
     Q: 'Q',
     q: 'Q'
 };
-const mostLetters = {
-    ...each('a F W', 1),
-    ...each('d H k K h m s w V', 2),
-    D: 3,
-    ...each('z O', 4),
-    ...each('G M L Q q E e c X x Z', 5),
-    S: 9,
-    ...each('u y Y A n N', 19)
-};
+const mostLetters = Object.fromEntries([
+    ['aFW', 1], ['dHkKhmswV', 2], ['D', 3], ['zO', 4], ['GMLQqEecXxZ', 5], ['S', 9], ['uyYAnN', 19]
+].flatMap(([letters, most]) => Array.from(letters, (letter) => [letter, most])));
 const element = (letter, count) => {
     if ('Bgpv'.includes(letter))
-        unsupported('the pattern letter ' + letter + ' is not built in');
+        refuse('the pattern letter ' + letter + ' is not built in');
     if (!mostLetters[letter])
         invalid('Unknown pattern letter: ' + letter);
     if (count > mostLetters[letter])
@@ -540,7 +532,7 @@ const isoInstant = {
         if (end < 0)
             return end;
         if (parts.SECOND_OF_MINUTE === 60 || parts.HOUR_OF_DAY === 24)
-            unsupported('the text has a leap second or the hour 24');
+            refuse('the text has a leap second or the hour 24');
         found.instant = Instant.from(resolved(parts, 'STRICT', null));
         return end;
     },
@@ -577,18 +569,16 @@ const iso = Object.fromEntries(
                                     })]));
 
 java.enumeration('java.time.format.ResolverStyle', ['STRICT', 'SMART', 'LENIENT']);
-overloads.define({
-    'java.time.format.DateTimeFormatter': [
-        kit.define(DateTimeFormatter, iso), {
-            ofPattern: 'String | String, Locale',
-            ofLocalizedDate: 'FormatStyle',
-            format: 'TemporalAccessor',
-            parse: 'String',
-            withZone: 'ZoneId',
-            withLocale: 'Locale',
-            withResolverStyle: 'ResolverStyle',
-        }
-    ],
+java.define({
+    'java.time.format.DateTimeFormatter': declared(kit.define(DateTimeFormatter, iso), {
+        ofPattern: 'String | String Locale',
+        ofLocalizedDate: 'FormatStyle',
+        format: 'TemporalAccessor',
+        parse: 'String',
+        withZone: 'ZoneId',
+        withLocale: 'Locale',
+        withResolverStyle: 'ResolverStyle',
+    }),
 });
 return {iso, namesOf};
 })
