@@ -13,6 +13,8 @@ namespace millrace {
 namespace {
 
 constexpr auto javaLineEnds = "(*ANYCRLF)"_L1;
+// Java 17 finds word boundaries in all scripts, although its \w matches only ASCII.
+constexpr auto javaWordCharacter = R"([\p{L}\p{Nd}\p{Mn}_])"_L1;
 constexpr qsizetype maxReplacedLength = 1 << 28;
 constexpr qsizetype maxSplitParts = 1 << 22;
 constexpr qsizetype bytesPerPart = 64; // A QString and the header of its data.
@@ -35,6 +37,10 @@ public:
                 result += takeThrough(u"\n");
             else if (m_rest.startsWith(u'^') || m_rest.startsWith(u'$'))
                 result += uR"((?:%1(?!(?<=\r)\n)))"_s.arg(take(1)); // Never between CR and LF.
+            else if (skip(u"\\b"))
+                result += u"(?(?<=%1)(?!%1)|(?=%1))"_s.arg(javaWordCharacter);
+            else if (skip(u"\\B"))
+                result += u"(?(?<=%1)(?=%1)|(?!%1))"_s.arg(javaWordCharacter);
             else if (const QString posix = posixProperty(); !posix.isEmpty())
                 result += u'[' + posix + u']';
             else
