@@ -65,7 +65,7 @@ private Q_SLOTS:
             {"String.format",
              "return java.lang.String.format('%5s|%-5s|%05d|%x|%.3f|%,d|%b|%c|%e|%%%n', 'a', 'b', "
              "new java.lang.Integer(42), new java.lang.Integer(255), 2.0005, new "
-             "java.lang.Long(1234567), true, 'x', 12345.678);",
+             "java.lang.Long(1234567), true, new java.lang.Character('x'), 12345.678);",
              "    a|b    |00042|ff|2.001|1,234,567|true|x|1.234568e+04|%\n"},
             {"String.format rounds half up on the digits",
              "return java.lang.String.format('%.2f %.1f %.0f', 1.005, 0.25, 2.5);", "1.01 0.3 3"},
@@ -111,8 +111,8 @@ private Q_SLOTS:
              "java.lang.Thread.currentThread().getName().length() > 0;",
              "true"},
             {"Thread, a new one", "new java.lang.Thread(function () {});",
-             "<JavaException: java.lang.UnsupportedOperationException: A script runs in one thread "
-             "and cannot start others>"},
+             "<TypeError: new java.lang.Thread(function) is not supported by the built-in Java "
+             "classes: a script cannot start threads. Set the channel's Java setting to JVM.>"},
             {"Runtime",
              "var p = java.lang.Runtime.getRuntime().exec(['/bin/sh', '-c', 'cat; echo err >&2; "
              "exit 3']); p.getOutputStream().write(new java.lang.String('in').getBytes()); "

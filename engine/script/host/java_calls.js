@@ -72,6 +72,8 @@ const char = (value) => {
     return String(value).length === 1 ? String(value).charCodeAt(0) : cannotConvert(value, 'char');
 };
 
+const numberClasses = ['BigDecimal', 'BigInteger', 'AtomicInteger', 'AtomicLong', 'Character'];
+
 // The parameter types. `costs` ranks the sorts of arguments that a type accepts, in Rhino's order
 // of preference, and `other` applies to the rest.
 const numeric = (cost, convert) => ({
@@ -85,6 +87,7 @@ const numeric = (cost, convert) => ({
         xml: 12,
         object: 12
     },
+    rejects: (value) => classOf(value) !== '' && !numberClasses.includes(simpleName(value)),
     convert
 });
 const unchanged = (value) => value;
@@ -136,14 +139,20 @@ const classType = (name) => (
                     : {accepts: (value) => (subtypes[name] ?? [name]).includes(simpleName(value))});
 const parameterOf = (word) => {
     const [, name, mark] = /^(.*?)([?!]?)(?:\.\.\.)?$/.exec(word);
-    const {costs = {null: 1}, other = Infinity, accepts, convert = unchanged} =
+    const {costs = {null: 1}, other = Infinity, accepts, rejects, convert = unchanged} =
         types[name] ?? classType(name);
     return {
         refusesNull: mark === '!',
+        // Rhino passes a lone null as the array of variable arguments, which is then empty to
+        // Commons Lang.
+        isText: name === 'CharSequence',
         isExact: other === Infinity || name === 'String',
-        cost: (value) => (value === null && mark ? 1
-                              : accepts?.(value) ? 1
-                                                 : costs[sortOf(value)] ?? other),
+        cost(value) {
+            if ((value === null && mark) || accepts?.(value))
+                return 1;
+            const sort = sortOf(value);
+            return sort === 'object' && rejects?.(value) ? Infinity : costs[sort] ?? other;
+        },
         convert: (value) => {
             if (value === null && !mark && name !== 'any')
                 throw kit.javaException('java.lang.NullPointerException', null);
@@ -175,9 +184,9 @@ const converted = (name, overloads, args) => {
         const {parameters, rest} = overloads[k], count = parameters.length;
         if (rest ? args.length < count : args.length !== count)
             continue;
-        const given =
-            rest && args.length === count + 1 && ['array', 'Object[]'].includes(sortOf(args[count]))
-            ? [...args.slice(0, count), ...args[count]]
+        const last = rest && args.length === count + 1 ? sortOf(args[count]) : '';
+        const given = last === 'array' || last === 'Object[]' || (last === 'null' && rest.isText)
+            ? [...args.slice(0, count), ...args[count] ?? []]
             : args;
         let cost = rest ? 100 : 0;
         for (let i = 0; i < given.length; ++i)

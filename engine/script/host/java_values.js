@@ -35,7 +35,7 @@ const define = (target, members) => {
     return target;
 };
 const {javaString, isJava, kindOfJava} = native;
-const {checked, unsupported} = kit.calls;
+const {checked, unsupported, refuse} = kit.calls;
 const isXml = (value) => native.isXml(value);
 const text = (value) => (value === null || value === undefined ? null : javaString(String(value)));
 
@@ -202,27 +202,59 @@ const hashOf = (value) => {
     }
 };
 const iteratorOf = (items, removeAt) => {
-    let index = 0;
+    let index = 0, canRemove = false;
     return {
-        hasNext: () => index < items.length,
+        hasNext: () => index !== items.length,
         next() {
             if (index >= items.length)
                 throw javaException('java.util.NoSuchElementException', null);
+            canRemove = true;
             return items[index++];
         },
         remove() {
             if (removeAt === undefined)
                 throw javaException('java.lang.UnsupportedOperationException', 'remove');
+            if (!canRemove)
+                throw javaException('java.lang.IllegalStateException', null);
             removeAt(--index);
+            canRemove = false;
         },
         [Symbol.iterator]: () => items.slice(index)[Symbol.iterator](),
     };
+};
+
+// Makes `iterator` fail if the result of `edits` changes other than through it.
+const failFast = (iterator, edits) => {
+    let expected = edits();
+    const check = () => {
+        if (edits() !== expected)
+            throw javaException('java.util.ConcurrentModificationException', null);
+    };
+    return {
+        ...iterator,
+        next: () => (check(), iterator.next()),
+        remove() {
+            check();
+            iterator.remove();
+            expected = edits();
+        },
+    };
+};
+// Calls `action` for each of `items`, and then fails if the result of `edits` has changed.
+const forEachOf = (items, action, edits) => {
+    const before = edits(), each = call(action, 'accept');
+    Array.from(items).forEach((item, i) => { each(item, i); });
+    if (edits() !== before)
+        throw javaException('java.util.ConcurrentModificationException', null);
 };
 
 // Some subclasses give push() Java's meaning.
 const {push} = Array.prototype;
 class JavaList extends Array {
     static get[Symbol.species]() { return Array; }
+    #additions = 0;
+    // Any other change of the structure changes the length.
+    #edits() { return this.#additions * 2 ** 32 + this.length; }
     #at(index, limit) {
         const at = Math.trunc(Number(index));
         if (!(at >= 0 && at < limit))
@@ -240,6 +272,7 @@ class JavaList extends Array {
         return old;
     }
     add(first, second) {
+        ++this.#additions;
         if (arguments.length > 1)
             return void this.splice(this.#at(first, this.length + 1), 0, boxed(second));
         push.call(this, boxed(first));
@@ -250,6 +283,7 @@ class JavaList extends Array {
         return this;
     }
     addAll(first, second) {
+        ++this.#additions;
         const items = Array.from(second === undefined ? first : second, boxed);
         this.splice(second === undefined ? this.length : this.#at(first, this.length + 1), 0,
                     ...items);
@@ -287,7 +321,7 @@ class JavaList extends Array {
         this.forEach((item, i) => { this[i] = boxed(call(operator, 'apply')(item)); });
     }
     clear() { this.length = 0; }
-    forEach(action) { super.forEach(call(action, 'accept')); }
+    forEach(action) { forEachOf(this, action, () => this.#edits()); }
     sort(comparator) {
         super.sort(comparator === null || comparator === undefined ? compare
                                                                    : call(comparator, 'compare'));
@@ -300,10 +334,12 @@ class JavaList extends Array {
             throw javaException('java.lang.IndexOutOfBoundsException',
                                 'fromIndex: ' + from + ', toIndex: ' + to
                                     + ', size: ' + this.length);
-        return listOf(Array.from(this).slice(from, to));
+        return kit.java().part('javaUtil').snapshot(listOf(Array.from(this).slice(from, to)));
     }
     toArray(target) { return filledArray(Array.from(this), target); }
-    iterator() { return iteratorOf(this, (index) => this.splice(index, 1)); }
+    iterator() {
+        return failFast(iteratorOf(this, (index) => this.splice(index, 1)), () => this.#edits());
+    }
     listIterator() { return this.iterator(); }
     stream() { return kit.javaStream(Array.from(this)); }
     getFirst() { return this.#end(this[0]); }
@@ -326,8 +362,11 @@ class JavaList extends Array {
 checked('java.util.List', JavaList.prototype, {subList: 'int int', toArray: ' | Object[]'});
 // Collection.toArray(), which uses the given array if the items fit.
 const filledArray = (items, target) => {
-    if (!(target instanceof JavaArray) || target.length < items.length)
+    if (!(target instanceof JavaArray))
         return new JavaArray(items);
+    items.forEach((item) => target.checkElement_(item));
+    if (target.length < items.length)
+        return target.alike_(items);
     [...items, null].slice(0, target.length).forEach((item, i) => { target[i] = item; });
     return target;
 };
@@ -340,7 +379,20 @@ class JavaArray {
             this[i] = items[i];
     }
     toJSON() { return Array.from(this); }
-    getClass() { return javaClassOf('[Ljava.lang.Object;'); }
+    get elementClass_() { return 'java.lang.Object'; }
+    alike_(items) { return define(new JavaArray(items), {elementClass_: this.elementClass_}); }
+    checkElement_(item) {
+        const name = this.elementClass_;
+        if (item !== null && name !== 'java.lang.Object'
+            && boxed(item)?.getClass?.() !== javaClassOf(name)
+            && !(boxed(item) instanceof kit.java().use(name)))
+            throw javaException('java.lang.ArrayStoreException', null);
+        return item;
+    }
+    getClass() { return javaClassOf('[L' + this.elementClass_ + ';'); }
+}
+class JavaStrings extends JavaArray {
+    get elementClass_() { return 'java.lang.String'; }
 }
 define(JavaArray.prototype, {toString() { return Array.from(this).join(','); }});
 Object.setPrototypeOf(JavaArray.prototype, Array.prototype);
@@ -405,6 +457,50 @@ define(native.mapPrototype, {
     putAllSync(other) { this.putAll.call({put: (key, value) => this.putSync(key, value)}, other); },
 });
 
+// The default methods of java.util.Map. A map may replace current_() and store_().
+const mapDefaults =
+    checked('java.util.Map', {
+        current_(key) { return this.get(key); },
+        store_(key, value) { this.put(key, value); },
+        forEach(action) {
+            const each = call(action, 'accept');
+            this.entrySet().forEach((e) => each(e.key, e.value));
+        },
+        replaceAll(
+            make) { this.forEach((key, value) => this.put(key, call(make, 'apply')(key, value))); },
+        replace(key, value, ...newValue) {
+            if (newValue.length === 0)
+                return this.containsKey(key) ? this.put(key, value) : null;
+            const matches = this.containsKey(key) && same(this.get(key), value);
+            if (matches)
+                this.put(key, newValue[0]);
+            return matches;
+        },
+        computeIfAbsent(key, make) {
+            const old = this.current_(key);
+            const made = old ?? boxed(call(make, 'apply')(boxed(key)));
+            if (old === null && made !== null)
+                this.store_(key, made);
+            return made;
+        },
+        computeIfPresent(key,
+                         make) { return this.get(key) === null ? null : this.compute(key, make); },
+        compute(key, make) {
+            const made = boxed(call(make, 'apply')(boxed(key), this.current_(key)));
+            if (made === null)
+                this.remove(key);
+            else
+                this.store_(key, made);
+            return made;
+        },
+        merge(key, value, combine) {
+            return this.compute(
+                key, (unused, old) => (old === null ? value : call(combine, 'apply')(old, value)));
+        },
+    },
+            {replace: 'any Object? | any Object? Object?', merge: 'any Object any'});
+define(native.mapPrototype, mapDefaults);
+
 // A read-only map with engine-defined keys, as returned by message.getConnectorMessages().
 class JavaMap {
     #entries;
@@ -419,10 +515,36 @@ class JavaMap {
     static entriesOf(map) { return map.#entries; }
 }
 define(JavaMap.prototype, mapMembers(JavaMap.entriesOf));
+define(JavaMap.prototype, {forEach: mapDefaults.forEach});
 
 // A java.util.Date. Local time fields are delegated to a JavaScript Date.
 class JavaDate {
-    #time;
+    #millis;
+    #pending = null; // As in Java, fields are normalized only when the date is next read.
+    get #time() {
+        if (this.#pending !== null)
+            this.#time = this.#pending.getTimeInMillis();
+        return this.#millis;
+    }
+    set #time(time) {
+        this.#millis = time;
+        this.#pending = null;
+    }
+    #set(field, value) {
+        if (this.#millis < -1e13 || (field === 1 && value < 1654))
+            refuse('the date is near the Julian calendar');
+        if (this.#pending === null) {
+            this.#pending = kit.java().use('java.util.Calendar').getInstance();
+            this.#pending.setTimeInMillis(this.#millis);
+        }
+        this.#pending.set(field, value);
+    }
+    setYear(year) { this.#set(1, year + 1900); }
+    setMonth(month) { this.#set(2, month); }
+    setDate(day) { this.#set(5, day); }
+    setHours(hours) { this.#set(11, hours); }
+    setMinutes(minutes) { this.#set(12, minutes); }
+    setSeconds(seconds) { this.#set(13, seconds); }
     constructor(time) { this.#time = time === undefined ? Date.now() : Math.trunc(Number(time)); }
     getTime() { return this.#time; }
     setTime(time) { this.#time = Math.trunc(Number(time)); }
@@ -456,8 +578,12 @@ class JavaDate {
     clone() { return new JavaDate(this.#time); }
     getClass() { return javaClassOf('java.util.Date'); }
     [Symbol.toPrimitive](hint) { return hint === 'number' ? this.#time : this.#text(); }
-    static is(value) { return typeof value === 'object' && value !== null && #time in value; }
+    static is(value) { return typeof value === 'object' && value !== null && #millis in value; }
 }
+checked('java.util.Date', JavaDate.prototype, {
+    'setYear setMonth setDate setHours setMinutes setSeconds': 'int',
+    'before after compareTo': 'Date'
+});
 define(JavaDate.prototype, {[javaTag]: 'java.util.Date'});
 
 // The java.lang.String methods of wrapped strings. Other methods come from String.prototype.
@@ -504,6 +630,13 @@ const searched = (part) => (typeof part === 'string'            ? part
 const outOfText = (index) => {
     throw javaException('java.lang.StringIndexOutOfBoundsException',
                         'String index out of range: ' + index);
+};
+// Java would match such a pattern between the halves of a surrogate pair, and so damage the text.
+const checkPairs = (value, pattern) => {
+    if (/[\ud800-\udbff]/.test(value)
+        && native.regexReplace('\ue000\ue000', pattern, 'x', true).includes('\ue000x\ue000'))
+        refuse('the pattern matches inside a surrogate pair');
+    return value;
 };
 const stringSignatures = {
     'charAt codePointAt repeat': 'int',
@@ -584,8 +717,9 @@ const stringMethods = {
             return javaString(String(this).replace(
                 pattern.global ? pattern : new RegExp(pattern.source, pattern.flags + 'g'),
                 replacement));
-        return javaString(
-            native.regexReplace(String(this), String(pattern), String(replacement), true));
+        return javaString(native.regexReplace(
+            replacement === '' ? String(this) : checkPairs(String(this), pattern), pattern,
+            replacement, true));
     },
     replaceFirst(pattern, replacement) {
         if (regExp(pattern))
@@ -602,9 +736,10 @@ const stringMethods = {
         return native.regexMatches(String(this), String(pattern));
     },
     split(pattern, limit) {
-        const parts = regExp(pattern) ? String(this).split(pattern, limit)
-                                      : native.regexSplit(String(this), String(pattern), limit);
-        return new JavaArray(parts.map((part) => javaString(part)));
+        const parts = regExp(pattern)
+            ? String(this).split(pattern, limit)
+            : native.regexSplit(checkPairs(String(this), pattern), pattern, limit);
+        return new JavaStrings(parts.map((part) => javaString(part)));
     },
     hashCode() { return textHash(String(this)); },
     isBlank() { return stripStart(String(this)) === ''; },
@@ -655,6 +790,7 @@ for (const kind of ['Double', 'Integer', 'Long']) {
                isInfinite() { return Math.abs(this.valueOf()) === Infinity; },
                equals(other) {
                    return kindOfJava(boxed(other)) === kind
+                       && boxed(other).getClass() === this.getClass()
                        && Object.is(other.valueOf(), this.valueOf());
                },
                compareTo(other) { return compareNumbers(this.valueOf(), other); },
@@ -718,6 +854,9 @@ Object.assign(kit, {
     unsignedOf,
     hashOf,
     iteratorOf,
+    failFast,
+    forEachOf,
+    mapDefaults,
     JavaList,
     JavaArray,
     JavaBytes,

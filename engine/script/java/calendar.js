@@ -294,6 +294,34 @@ class GregorianCalendar {
             this.#addLocal(amount * dayMillis * (isWeek ? 7 : field === AM_PM ? 0.5 : 1));
         }
     }
+    roll(field, by) {
+        const amount = by === false ? -1 : Number(by);
+        if (amount === 0)
+            return;
+        if (field < 0 || field >= ZONE_OFFSET)
+            fail('java.lang.IllegalArgumentException', null);
+        const values = this.#fields(), year = this.#year();
+        const rolled = (value, count) => ((value + amount) % count + count) % count;
+        if (year <= 1582 || (field === YEAR && year + amount <= 1582))
+            refuse('the date is in the Julian calendar');
+        if (field === YEAR) {
+            this.#assign(YEAR, year + amount);
+        } else if (field === MONTH) {
+            this.#moveTo(year, rolled(values[MONTH], 12));
+        } else if (field === DAY_OF_MONTH || field === DAY_OF_YEAR) {
+            this.#assign(field, rolled(values[field] - 1, this.getActualMaximum(field)) + 1);
+        } else if (field >= MINUTE || field === AM_PM) {
+            this.#assign(field, rolled(values[field], maxima[field] + 1));
+        } else if (field === HOUR || field === HOUR_OF_DAY) {
+            const time =
+                this.#time + (rolled(values[field], maxima[field] + 1) - values[field]) * 3600000;
+            if (String(offsetsAt(this.#zone, time)) !== String(offsetsAt(this.#zone, this.#time)))
+                refuse('the offset of the zone changes on that day');
+            this.#setTime(time);
+        } else {
+            refuse('this field cannot be rolled');
+        }
+    }
     clear(field) {
         for (const each of field === undefined ? this.#values.keys() : [checkedField(field)])
             this.#values[each] = this.#stamps[each] = 0;
@@ -391,6 +419,10 @@ class DateType {
             const calendar = GregorianCalendar.construct(first + 1900, ...rest);
             return calendar.getTime();
         }
+        if (first === null)
+            fail('java.lang.IllegalArgumentException', null);
+        if (JavaDate.is(first)) // Rhino passes it as text, which has no milliseconds.
+            return new JavaDate(Math.floor(first.getTime() / 1000) * 1000);
         if (typeof first !== 'string')
             return new JavaDate(first);
         const form = dateForms.find(([shape]) => shape.test(first));
@@ -405,7 +437,8 @@ class DateType {
 const dateTimes = 'int int int | int int int int int | int int int int int int';
 const zonesAndLocales = '| TimeZone | Locale | TimeZone Locale';
 java.define({
-    'java.util.Date': declared(DateType, {new: '| long53 | String |' + dateTimes, from: 'Instant'}),
+    'java.util.Date':
+        declared(DateType, {new: '| long53 | String? | Date |' + dateTimes, from: 'Instant'}),
     'java.util.TimeZone': declared(TimeZone, {
         getTimeZone: 'String | ZoneId',
         getDisplayName: '| Locale | boolean int | boolean int Locale',
@@ -422,6 +455,7 @@ java.define({
         'before after': 'any',
         set: 'int int |' + dateTimes,
         add: 'int int',
+        roll: 'int int | int boolean',
         clear: '| int',
         setTime: 'Date',
         setTimeInMillis: 'long53',

@@ -205,9 +205,10 @@ const staticsOf = (className, type, signatures) => {
     const statics = {};
     for (const name of Object.getOwnPropertyNames(type)) {
         if ([
-                'length', 'name', 'prototype', 'arguments', 'caller', 'isInstance', 'implements',
-                'construct', 'signatures'
-            ].includes(name))
+                'name', 'prototype', 'arguments', 'caller', 'isInstance', 'implements', 'construct',
+                'signatures'
+            ].includes(name)
+            || (name === 'length' && typeof type.length === 'number'))
             continue;
         const {value} = Object.getOwnPropertyDescriptor(type, name);
         statics[name] = typeof value === 'function' && !classesOfTypes.has(value)

@@ -28,7 +28,11 @@ const decodedBase64 = (value) =>
     (value === null ? null : native.bytesOfBase64(base64Text(value).split('=', 1)[0]));
 const chunks = (text, line) => (line > 0 && text !== '' ? text + '\r\n' : text);
 class Base64 {
-    static signatures = {'decode decodeBase64': 'String? | byte[]', encode: 'byte[]'};
+    static signatures = {
+        decodeBase64: 'String! | byte[]',
+        decode: 'CharSequence! | byte[]',
+        encode: 'byte[]'
+    };
     #url;
     #line;
     constructor(first) {
@@ -369,7 +373,7 @@ class FilenameUtils {
         'getName getExtension getBaseName removeExtension getPath getFullPath': 'String?',
         'getFullPathNoEndSeparator normalize separatorsToUnix': 'String?',
         'concat wildcardMatch': 'String? String?',
-        isExtension: 'String? any...',
+        isExtension: 'String? any! | String? any...',
     };
     static construct = null;
     static getName(path) { return path === null ? null : fileName(path); }
@@ -397,8 +401,9 @@ class FilenameUtils {
     }
     static isExtension(path, ...extensions) {
         const wanted =
-            extensions.flatMap((item) => (item instanceof kit.JavaList ? Array.from(item, String)
-                                                                       : String(item ?? '')));
+            extensions.flatMap((item) => (Array.isArray(item) || item instanceof kit.JavaArray
+                                              ? Array.from(item, String)
+                                              : String(item ?? '')));
         return path !== null
             && (wanted.length > 0 ? wanted : ['']).includes(FilenameUtils.getExtension(path));
     }

@@ -21,6 +21,8 @@ const stringUtils = 'org.apache.commons.lang3.StringUtils';
 
 const absent = (value) => value === null || value === undefined;
 const text = (value) => (absent(value) ? null : String(value));
+const sequence = (value) =>
+    (java.implementsInterface(value, 'java.lang.CharSequence') ? value : text(value));
 // Wraps a string function so that it returns null for null.
 const onText = (f) => (value, ...rest) => (absent(value) ? null : f(String(value), ...rest));
 const isEmpty = (value) => absent(value) || String(value) === '';
@@ -74,7 +76,7 @@ class StringUtils {
             'String?',
         'chop normalizeSpace stripAccents getDigits': 'String?',
         'defaultString strip chomp': 'String? | String? String?',
-        'defaultIfEmpty defaultIfBlank': 'CharSequence? CharSequence?',
+        'defaultIfEmpty defaultIfBlank': 'any any',
         'containsIgnoreCase startsWith endsWith startsWithIgnoreCase equals equalsIgnoreCase':
             'CharSequence? CharSequence?',
         'stripStart stripEnd substringBeforeLast removeEnd difference compare splitByWholeSeparator':
@@ -88,12 +90,20 @@ class StringUtils {
         substring: 'String? int | String? int int',
         substringBetween: 'String? String? | String? String? String?',
         'contains countMatches': 'CharSequence? CharSequence? | CharSequence? char',
-        containsAny:
-            'CharSequence? char[] | CharSequence? Object[] | CharSequence? CharSequence? | CharSequence? CharSequence?...',
+        containsAny: 'CharSequence? char[] | CharSequence? Object[] | CharSequence? CharSequence? ',
         'indexOf lastIndexOf':
             'CharSequence? CharSequence? | CharSequence? char | CharSequence? CharSequence? int | CharSequence? char int',
         ordinalIndexOf: 'CharSequence? CharSequence? int',
-        equalsAny: 'CharSequence? CharSequence?...',
+        'equalsAny equalsAnyIgnoreCase startsWithAny endsWithAny containsAnyIgnoreCase':
+            'CharSequence? CharSequence?...',
+        'isAllEmpty isNoneEmpty': 'CharSequence?...',
+        'firstNonBlank firstNonEmpty': 'any...',
+        'isAlphaSpace isAlphanumericSpace isAsciiPrintable containsWhitespace': 'CharSequence?',
+        'endsWithIgnoreCase indexOfIgnoreCase appendIfMissing prependIfMissing':
+            'CharSequence? CharSequence?',
+        'stripToEmpty stripToNull': 'String?',
+        'removeStartIgnoreCase removeEndIgnoreCase compareIgnoreCase': 'String? String?',
+        truncate: 'String? int',
         replace: 'String? String? String? | String? String? String? int',
         replaceOnce: 'String? String? String?',
         replaceChars: 'String? String? String? | String? char char',
@@ -127,8 +137,8 @@ define(StringUtils, {
     isWhitespace: (value) => !absent(value) && isBlank(value),
     defaultString: (value, fallback) =>
         (absent(value) ? (fallback === undefined ? '' : text(fallback)) : String(value)),
-    defaultIfEmpty: (value, fallback) => (isEmpty(value) ? text(fallback) : String(value)),
-    defaultIfBlank: (value, fallback) => (isBlank(value) ? text(fallback) : String(value)),
+    defaultIfEmpty: (value, fallback) => sequence(isEmpty(value) ? fallback : value),
+    defaultIfBlank: (value, fallback) => sequence(isBlank(value) ? fallback : value),
     trim: onText(trimmed),
     trimToEmpty: (value) => trimmed(value ?? ''),
     trimToNull: (value) => (absent(value) ? null : trimmed(value) || null),
@@ -209,6 +219,41 @@ define(StringUtils, {
     equalsAny: (value, ...others) =>
         others.some((other) => (absent(value) ? absent(other)
                                               : !absent(other) && String(value) === String(other))),
+    equalsAnyIgnoreCase: (value, ...others) =>
+        others.some((other) => StringUtils.equalsIgnoreCase(value, other)),
+    startsWithAny: (value, ...parts) =>
+        !isEmpty(value) && parts.some((part) => StringUtils.startsWith(value, part)),
+    endsWithAny: (value, ...parts) =>
+        !isEmpty(value) && parts.some((part) => StringUtils.endsWith(value, part)),
+    containsAnyIgnoreCase: (value, ...parts) =>
+        !isEmpty(value) && parts.some((part) => StringUtils.containsIgnoreCase(value, part)),
+    endsWithIgnoreCase: onBoth((value, part) => foldCase(value).endsWith(foldCase(part))),
+    indexOfIgnoreCase: (value, part) =>
+        (absent(value) || absent(part) ? -1 : foldCase(value).indexOf(foldCase(part))),
+    compareIgnoreCase: (a, b) => StringUtils.compare(a && foldCase(a), b && foldCase(b)),
+    removeStartIgnoreCase: onText(
+        (value, part) =>
+            (StringUtils.startsWithIgnoreCase(value, part) ? value.slice(part.length) : value)),
+    removeEndIgnoreCase: onText((value, part) => (StringUtils.endsWithIgnoreCase(value, part)
+                                                      ? value.slice(0, value.length - part.length)
+                                                      : value)),
+    appendIfMissing:
+        onText((value, part) => (absent(part) || value.endsWith(part) ? value : value + part)),
+    prependIfMissing:
+        onText((value, part) => (absent(part) || value.startsWith(part) ? value : part + value)),
+    isAllEmpty: (...values) => values.every(isEmpty),
+    isNoneEmpty: (...values) => !values.some(isEmpty),
+    firstNonBlank: (...values) => sequence(values.find((value) => !isBlank(value))),
+    firstNonEmpty: (...values) => sequence(values.find((value) => !isEmpty(value))),
+    isAlphaSpace: (value) => !absent(value) && /^[\p{L} ]*$/u.test(value),
+    isAlphanumericSpace: (value) => !absent(value) && /^[\p{L}\p{Nd} ]*$/u.test(value),
+    isAsciiPrintable: (value) => !absent(value) && /^[ -~]*$/.test(value),
+    containsWhitespace: (value) => !absent(value) && Array.from(value).some(isWhitespace),
+    stripToEmpty: (value) => stripEnd(stripStart(value ?? '')),
+    stripToNull: (value) => StringUtils.stripToEmpty(value) || null,
+    truncate: (value, width) =>
+        (width < 0 ? fail('java.lang.IllegalArgumentException', 'maxWith cannot be negative')
+                   : value?.slice(0, width) ?? null),
     compare: (a, b) => (absent(a) || absent(b) ? absent(b) - absent(a) : compareTexts(a, b)),
     replace: onText((value, part, by, most = -1) =>
                         (isEmpty(part) || absent(by)
@@ -286,6 +331,8 @@ define(StringUtils, {
         if (typeof first !== 'object' || first === null || native.isJava(first) || kit.isXml(first)
             || typeof first[kit.builtIns.Symbol.iterator] !== 'function')
             return args.map((item) => (absent(item) ? '' : javaText(item))).join('');
+        if (separator === null && args.length === 2)
+            kit.calls.ambiguous(stringUtils + '.join', args);
         if (args.length === 3 || args.length > 4
             || (args.length === 1 && kit.builtIns.ArrayBuffer.isView(first)))
             unsupported(stringUtils + '.join', args);
@@ -294,7 +341,11 @@ define(StringUtils, {
                       from && int(from), to && int(to));
     },
     joinWith: (separator, ...items) =>
-        items.map((item) => (absent(item) ? '' : javaText(item))).join(separator ?? ''),
+        (items.length === 1 && items[0] === null
+             ? fail('java.lang.IllegalArgumentException', 'Object varargs must not be null')
+             : items)
+            .map((item) => (absent(item) ? '' : javaText(item)))
+            .join(separator ?? ''),
     stripAccents: onText((value) => value.normalize('NFD')
                                         .replace(/[\u0300-\u036f]/g, '')
                                         .replace(/\u0141/g, 'L')

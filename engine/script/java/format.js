@@ -160,10 +160,10 @@ const convert = (spec, conversion, value, flags, width, precision) => {
     case 's': return javaText(value).slice(0, precision);
     case 'h': return value === null ? 'null' : (hashOf(value) >>> 0).toString(16);
     case 'c':
-        return value === null                 ? 'null'
-            : kindOfJava(value) === 'Integer' ? String.fromCodePoint(value)
-            : String(value).length === 1      ? String(value)
-                                              : wrongType('c', value);
+        return value === null                              ? 'null'
+            : kindOfJava(value) === 'Integer'              ? String.fromCodePoint(value)
+            : value[kit.javaTag] === 'java.lang.Character' ? String(value)
+                                                           : wrongType('c', value);
     case 'd':
     case 'x':
     case 'o': return value === null ? 'null' : whole(conversion.toLowerCase(), value, flags, width);

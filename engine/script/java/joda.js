@@ -87,8 +87,10 @@ const timeOf = (value, zone) => {
         return zone ? value.time_.withZoneSameInstant(zone.zone_) : value.time_;
     if (typeof value === 'string')
         return inZone(readIso(value), zoneOf(zone));
-    return Instant.ofEpochMilli(typeof value === 'number' ? value : value.getTime())
-        .atZone(zoneOf(zone));
+    const time = Instant.ofEpochMilli(typeof value === 'number' ? value : value.getTime())
+                     .atZone(zoneOf(zone));
+    return time.offset_ % 60 === 0 ? time
+                                   : refuse("Joda-Time's own data for local mean time differs");
 };
 
 class DateTime {

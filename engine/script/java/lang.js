@@ -167,6 +167,12 @@ const primitive = (arrays, name) => Object.freeze({
 });
 // Prints the fewest digits that round to the same float.
 const floatText = (value) => {
+    const power = Math.floor(Math.log2(Math.abs(value)));
+    if (power >= 24 && power < 63) { // Java 17 drops only a few digits of a whole number.
+        const unit = 10n ** BigInt(Math.max(0, Math.floor((power - 25) * Math.log10(2))));
+        const kept = (BigInt(Math.abs(value)) + unit / 2n) / unit;
+        return native.javaNumberText(Math.sign(value) * Number(kept * unit));
+    }
     let digits = 1;
     while (digits < 9 && Math.fround(value.toPrecision(digits)) !== value)
         ++digits;
@@ -293,6 +299,8 @@ const rangeOf = (array, offset = 0, count = array.length) => {
 const newString = (value = '', ...rest) => {
     if (typeof value === 'string')
         return javaString(value);
+    if (rest.length === 3)
+        native.bytes('', rest[2]); // Java looks up the character set first.
     const range = rest.length >= 2 ? rangeOf(value, rest[0], rest[1]) : value;
     return javaString(value instanceof JavaChars
                           ? textOfChars(range)
@@ -318,7 +326,7 @@ class JavaStringType {
     static signatures = {
         new:
             ' | String | char[] | char[] int int | byte[] | byte[] String | byte[] int | byte[] int int | byte[] int int String | byte[] int int int',
-        valueOf: 'any | char[] int int',
+        valueOf: 'any! | char[] int int',
         copyValueOf: 'char[] | char[] int int',
         join: 'CharSequence Iterable | CharSequence String?...',
         format: 'String any... | object any...',
@@ -348,12 +356,12 @@ class JavaStringType {
 class StringBuilder {
     static signatures = {
         new: ' | String | int',
-        append: 'any | char[] int int | CharSequence? int int',
-        insert: 'int any',
+        append: 'any! | char[] int int | CharSequence! int int',
+        insert: 'int any!',
         'appendCodePoint ensureCapacity setLength charAt deleteCharAt': 'int',
         setCharAt: 'int char',
         'delete subSequence': 'int int',
-        replace: 'int int String',
+        replace: 'int int String?',
         'indexOf lastIndexOf': 'String | String int',
         substring: 'int | int int',
         compareTo: 'object',
@@ -424,6 +432,8 @@ class StringBuilder {
     replace(start, end, value) {
         checkRange('StringIndexOutOfBoundsException', start, Math.min(end, this.#length),
                    this.#length);
+        if (value === null)
+            fail('java.lang.NullPointerException', null);
         return this.#set(this.#text().slice(0, start) + value + this.#text().slice(end));
     }
     indexOf(part, from) { return this.#text().indexOf(String(part), from); }
@@ -472,9 +482,9 @@ const javaMath = {
     toIntExact: (a) =>
         (a === (a | 0) ? a : fail('java.lang.ArithmeticException', 'integer overflow')),
 };
-const unary =
-    'abs floor ceil sqrt cbrt exp log log10 log1p expm1 sin cos tan asin acos atan sinh cosh tanh';
-const binary = 'max min pow atan2 hypot';
+// The trigonometric functions are left out, because the C library's often differ in the last digit.
+const unary = 'abs floor ceil sqrt exp log log10';
+const binary = 'max min pow';
 for (const name of (unary + ' ' + binary).split(' '))
     javaMath[name] = Math[name];
 class JavaMath {
@@ -545,8 +555,7 @@ const interruption = (millis) => {
 };
 // Represents the current thread. Scripts cannot start threads.
 class Thread {
-    static construct = (...args) => fail('java.lang.UnsupportedOperationException',
-                                         'A script runs in one thread and cannot start others');
+    static construct = (...args) => kit.calls.refuse('a script cannot start threads');
     static sleep(millis, nanos) {
         interruption(Number(millis) + (nanos === undefined ? 0 : nanos / 1e6));
     }
@@ -588,22 +597,23 @@ const elementOf = (name) => {
     if (name === 'java.lang.String')
         return (value) =>
                    (value === null || value === undefined ? null : javaString(String(value)));
-    if (name === 'java.lang.Integer')
-        return (value) => (value === null ? null : javaInteger(int(value)));
+    if (/^java\.lang\.(Integer|Long|Short|Byte|Float|Character)$/.test(name))
+        return (value) => (value === null ? null : java.use(name)(value));
     return java.boxed;
 };
 const objectArray = (name, length) => {
     const convert = elementOf(name);
     const inRange = (array, key) => typeof key === 'string' && /^\d+$/.test(key);
-    return new Proxy(new JavaArray(new Array(int(length)).fill(null)), {
-        set(array, key, value) {
-            if (inRange(array, key) && Number(key) >= array.length)
-                fail('java.lang.ArrayIndexOutOfBoundsException',
-                     'Index ' + key + ' out of bounds for length ' + array.length);
-            array[key] = inRange(array, key) ? convert(value) : value;
-            return true;
-        },
-    });
+    return new Proxy(
+        define(new JavaArray(new Array(int(length)).fill(null)), {elementClass_: name}), {
+            set(array, key, value) {
+                if (inRange(array, key) && Number(key) >= array.length)
+                    fail('java.lang.ArrayIndexOutOfBoundsException',
+                         'Index ' + key + ' out of bounds for length ' + array.length);
+                array[key] = inRange(array, key) ? array.checkElement_(convert(value)) : value;
+                return true;
+            },
+        });
 };
 class ReflectArray {
     static construct = null;
@@ -689,6 +699,7 @@ java.throwables({
     'java.lang.ArrayIndexOutOfBoundsException': 'java.lang.IndexOutOfBoundsException',
     'java.lang.NegativeArraySizeException': 'java.lang.RuntimeException',
     'java.lang.ArithmeticException': 'java.lang.RuntimeException',
+    'java.lang.ArrayStoreException': 'java.lang.RuntimeException',
     'java.lang.ClassCastException': 'java.lang.RuntimeException',
     'java.lang.ClassNotFoundException': 'java.lang.Exception',
     'java.lang.InterruptedException': 'java.lang.Exception',

@@ -4,11 +4,12 @@
 'use strict';
 
 const {java, listOf, boxed, javaText, same, hashOf, call} = kit;
-const {Array} = kit.builtIns;
+const {Array, Number} = kit.builtIns;
 const {fail} = java;
 
 class Objects {
     static construct = null;
+    static signatures = {requireNonNull: 'any | any String!'};
     static equals(a, b) { return same(boxed(a), boxed(b)); }
     static hash(...values) {
         return listOf(values.length === 1 && typeof values[0] === 'object' && values[0] !== null
@@ -35,7 +36,11 @@ class Objects {
 class Optional {
     static construct = null;
     #value;
-    constructor(value) { this.#value = value; }
+    #kind; // Int, Long or Double for the result of a stream of numbers.
+    constructor(value, kind = '') {
+        this.#value = value;
+        this.#kind = kind;
+    }
     static make(value) { return new Optional(value === undefined ? null : boxed(value)); }
     static of(value) { return Optional.make(Objects.requireNonNull(value)); }
     static ofNullable(value) { return Optional.make(value); }
@@ -48,11 +53,19 @@ class Optional {
     }
     getAsInt() { return Number(this.get()); }
     getAsDouble() { return Number(this.get()); }
-    orElse(other) { return this.#value === null ? boxed(other) : this.#value; }
+    getAsLong() { return Number(this.get()); }
+    orElse(other) {
+        return this.#kind ? Number(this.#value ?? other) : this.#value ?? boxed(other);
+    }
     orElseGet(make) { return this.#value === null ? boxed(call(make, 'get')()) : this.#value; }
     orElseThrow(make) {
-        if (this.#value === null && make !== undefined)
-            throw call(make, 'get')();
+        if (this.#value === null && make !== undefined) {
+            const made = call(make, 'get')();
+            throw made instanceof kit.JavaThrowable
+                ? kit.javaExceptionOf(made)
+                : kit.javaException('java.lang.ClassCastException',
+                                    'The supplier did not return a Throwable');
+        }
         return this.get();
     }
     ifPresent(action) {
@@ -66,7 +79,8 @@ class Optional {
     hashCode() { return hashOf(this.#value); }
     equals(other) { return other instanceof Optional && same(other.#value, this.#value); }
     toString() {
-        return this.#value === null ? 'Optional.empty' : 'Optional[' + javaText(this.#value) + ']';
+        return 'Optional' + this.#kind
+            + (this.#value === null ? '.empty' : '[' + javaText(this.#value) + ']');
     }
 }
 

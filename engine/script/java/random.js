@@ -50,12 +50,10 @@ const parseInt16 = (digit) => Number('0x' + digit);
 
 class Random {
     #seed;
-    #gaussian; // The second value of a pair.
     constructor(seed) {
         this.setSeed(seed === undefined ? Math.floor(Math.random() * 2 ** 48) : seed);
     }
     setSeed(seed) {
-        this.#gaussian = [];
         this.#seed = (BigInt(Math.trunc(Number(seed))) ^ 0x5deece66dn) & (1n << 48n) - 1n;
     }
     next(bits) {
@@ -89,14 +87,6 @@ class Random {
         for (let i = 0; i < bytes.length;)
             for (let rnd = this.next(32), n = Math.min(bytes.length - i, 4); n-- > 0; rnd >>= 8)
                 bytes[i++] = rnd;
-    }
-    nextGaussian() {
-        while (this.#gaussian.length === 0) {
-            const x = 2 * this.nextDouble() - 1, y = 2 * this.nextDouble() - 1, s = x * x + y * y;
-            if (s > 0 && s < 1)
-                this.#gaussian = [y, x].map((value) => value * Math.sqrt(-2 * Math.log(s) / s));
-        }
-        return this.#gaussian.pop();
     }
 }
 

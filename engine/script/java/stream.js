@@ -14,7 +14,7 @@ const countOf = (count) =>
 // Streams are backed by an array and evaluated eagerly.
 class Stream {
     static signatures = {
-        of: 'Object?...',
+        of: 'Object! | Object?...',
         'limit skip': 'long',
         'sorted min max': ' | Object',
     };
@@ -29,10 +29,21 @@ class Stream {
         return new Stream(numeric ? items : items.map(boxed), numeric);
     }
     #box(item) { return (this.#isNumeric === true ? javaInteger : this.#isNumeric || boxed)(item); }
-    #optional(item) {
-        return java.use('java.util.Optional').ofNullable(item === undefined ? null : item);
+    #optional(item, numeric = this.#isNumeric) {
+        const kind = numeric === true ? 'Int'
+            : numeric === javaLong    ? 'Long'
+            : numeric                 ? 'Double'
+                                      : '';
+        const box = numeric === true ? javaInteger : numeric || boxed;
+        return new (java.type('java.util.Optional'))(
+            item === undefined || item === null ? null : box(item), kind);
     }
-    static of(...items) { return new Stream(items.map(boxed)); }
+    static of(...items) {
+        const isArray = items.length === 1 && Array.isArray(items[0])
+            ? !(items[0] instanceof kit.JavaList)
+            : items.length === 1 && items[0] instanceof JavaArray;
+        return new Stream(Array.from(isArray ? items[0] : items, boxed));
+    }
     static empty() { return new Stream([]); }
     static concat(a, b) { return new Stream([...a, ...b]); }
     [Symbol.iterator]() { return this.#items[Symbol.iterator](); }
@@ -50,7 +61,12 @@ class Stream {
     }
     boxed() { return this.#with(this.#items.map((item) => this.#box(item)), false); }
     flatMap(f) {
-        return this.#with(this.#items.flatMap((item) => Array.from(call(f, 'apply')(item) ?? [])));
+        const itemsOf = (part) =>
+            (part instanceof Stream
+                 ? part.#items
+                 : fail('java.lang.ClassCastException', 'The function did not return a Stream'));
+        return this.#with(
+            this.#items.flatMap((item) => itemsOf(call(f, 'apply')(item) ?? new Stream([]))));
     }
     filter(f) { return this.#with(this.#items.filter((item) => call(f, 'test')(item))); }
     distinct() {
@@ -79,7 +95,8 @@ class Stream {
     count() { return this.#items.length; }
     sum() { return this.#items.reduce((sum, item) => sum + Number(item), 0); }
     average() {
-        return this.#optional(this.#items.length ? this.sum() / this.#items.length : null);
+        return this.#optional(this.#items.length ? this.sum() / this.#items.length : null,
+                              javaDouble);
     }
     max(order) {
         return this.#optional(this.#items.slice()

@@ -16,6 +16,8 @@ const {
     compare,
     hashOf,
     iteratorOf,
+    failFast,
+    forEachOf,
     call,
     entry,
     mapMembers,
@@ -23,8 +25,9 @@ const {
     javaTag
 } = kit;
 const {kindOfJava, isJava} = native;
-const {Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol} = kit.builtIns;
+const {Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol, TypeError} = kit.builtIns;
 const {fail, int} = java;
+const {refuse} = kit.calls;
 
 const nonNull = (value) => value ?? fail('java.lang.NullPointerException', null);
 const capacityOf = (value) =>
@@ -55,15 +58,16 @@ const keyOf = (key) => {
 const isIdentity = (equals) =>
     equals === Object.getPrototypeOf(new (java.type('java.lang.Object'))()).equals;
 
-// Reproduces Java's hash table order: by bucket, then by insertion.
+// Reproduces Java's hash table order: by bucket, then by insertion. An entry with a negative `rank`
+// was inserted at the head of its bucket.
+const bucketOf = ([key], capacity) => {
+    const hash = hashOf(key);
+    return (hash ^ hash >>> 16) & (capacity - 1);
+};
 const byBucket = (entries, capacity) =>
-    entries
-        .map(([key, value]) => {
-            const hash = hashOf(key);
-            return [(hash ^ hash >>> 16) & (capacity - 1), [key, value]];
-        })
-        .sort((a, b) => a[0] - b[0])
-        .map(([, pair]) => pair);
+    entries.map((pair) => [bucketOf(pair, capacity), pair.rank ?? 0, pair])
+        .sort((a, b) => a[0] - b[0] || a[1] - b[1])
+        .map(([, , pair]) => pair);
 const tableSize = (wanted) => {
     let size = 1;
     while (size < wanted)
@@ -77,22 +81,43 @@ class HashMap {
     constructor(other, loadFactor = 0.75) {
         if (Number(loadFactor) !== 0.75)
             java.unsupported('new ' + this[javaTag], [other, loadFactor]);
-        define(this, {table: new Map(), capacity: 16});
+        // The capacity is 0 until the first insertion, and then starts at `planned_` or 16.
+        define(this, {table: new Map(), capacity_: 0, planned_: 0, edits_: 0});
         this.prepare(other);
         const map = new Proxy(this, mapHandler);
         if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)
-            && !isComparator(other)) {
-            this.capacity = tableSize(Math.max(
-                1, Math.floor((other.size ? other.size() : Object.keys(other).length) / 0.75) + 1));
+            && !isComparator(other))
             map.putAll(other);
-        }
         return map;
     }
     prepare(other) {
         if (java.isNumber(other))
-            this.capacity = tableSize(capacityOf(other));
+            this.planned_ = tableSize(capacityOf(other));
     }
-    entries() { return byBucket(Array.from(this.table.values()), this.capacity); }
+    entries() { return byBucket(Array.from(this.table.values()), this.capacity_); }
+    // Allocates the table, and doubles it if it is full.
+    grow_() {
+        this.capacity_ ||= this.planned_ || 16;
+        if (this.table.size > this.capacity_ * 0.75)
+            this.capacity_ *= 2;
+    }
+    reserve_(count) {
+        if (count > 0 && this.capacity_ === 0)
+            this.planned_ = Math.max(this.planned_, tableSize(Math.floor(count / 0.75) + 1));
+        while (this.capacity_ > 0 && count > this.capacity_ * 0.75)
+            this.capacity_ *= 2;
+    }
+    current_(key) {
+        this.grow_();
+        return this.get(key);
+    }
+    store_(key, value) {
+        if (this.containsKey(key))
+            this.put(key, value);
+        else
+            this.table.set(this.slot_(key),
+                           Object.assign([boxed(key), value], {rank: -++this.edits_}));
+    }
     slot_(key) { return keyOf(key); }
     size() { return this.table.size; }
     isEmpty() { return this.table.size === 0; }
@@ -108,48 +133,26 @@ class HashMap {
             return old;
         }
         this.table.set(name, [boxed(key), boxed(value)]);
-        while (this.table.size > this.capacity * 0.75)
-            this.capacity *= 2;
+        ++this.edits_;
+        this.grow_();
         return null;
     }
     add(key, value) {
         this.put(key, value);
         return this;
     }
-    remove(key) {
+    remove(key, value) {
         const old = this.get(key);
-        this.table.delete(this.slot_(key));
-        return old;
+        const matches = arguments.length < 2 || same(old, boxed(value));
+        const isRemoved = matches && this.table.delete(this.slot_(key));
+        this.edits_ += Number(isRemoved);
+        return arguments.length < 2 ? old : isRemoved;
     }
     containsKey(key) { return this.table.has(this.slot_(key)); }
-    clear() { this.table.clear(); }
-    forEach(action) {
-        const each = call(action, 'accept');
-        this.entries().forEach(([key, value]) => { each(key, value); });
+    clear() {
+        this.table.clear();
+        ++this.edits_;
     }
-    computeIfAbsent(key, make) {
-        const old = this.get(key);
-        if (old !== null)
-            return old;
-        const made = boxed(call(make, 'apply')(boxed(key)));
-        if (made !== null)
-            this.put(key, made);
-        return made;
-    }
-    computeIfPresent(key, make) { return this.get(key) === null ? null : this.compute(key, make); }
-    compute(key, make) {
-        const made = boxed(call(make, 'apply')(boxed(key), this.get(key)));
-        if (made === null)
-            this.remove(key);
-        else
-            this.put(key, made);
-        return made;
-    }
-    merge(key, value, combine) {
-        const old = this.get(key), given = boxed(nonNull(value));
-        return this.compute(key, () => (old === null ? given : call(combine, 'apply')(old, given)));
-    }
-    replace(key, value) { return this.containsKey(key) ? this.put(key, value) : null; }
     equals(other) {
         return other !== null && other !== undefined && typeof other.entrySet === 'function'
             && other.size() === this.size()
@@ -175,16 +178,35 @@ const mapHandler = {
         map.remove(name);
         return true;
     },
-    ownKeys: (map) => ['table', 'capacity', ...map.entries().map(([key]) => String(key))],
+    ownKeys: (map) => map.entries().map(([key]) => String(key)),
     getOwnPropertyDescriptor: (map, name) =>
-        (name === 'table' || name === 'capacity' ? Object.getOwnPropertyDescriptor(map, name)
-             : map.containsKey(name)
+        (typeof name === 'string' && map.containsKey(name)
              ? {value: map.get(name), writable: true, enumerable: true, configurable: true}
              : undefined),
 };
-define(HashMap.prototype,
-       mapMembers((map) => map.entries().map(([key, value]) => entry(key, value))));
-define(HashMap.prototype, {isJavaMap: true});
+const members = mapMembers((map) => map.entries().map(([key, value]) => entry(key, value)));
+const {current_, store_, ...defaults} = kit.mapDefaults;
+// Makes the loops over a view fail if its map changes.
+const watched = (name) => function() {
+    const view = members[name].call(this), {iterator} = view, edits = () => this.changes_();
+    return define(view, {
+        iterator: () => failFast(iterator.call(view), edits),
+        forEach: (action) => forEachOf(view, action, edits),
+    });
+};
+define(HashMap.prototype, {
+    ...members,
+    ...defaults,
+    isJavaMap: true,
+    changes_() { return this.edits_; },
+    keySet: watched('keySet'),
+    values: watched('values'),
+    entrySet: watched('entrySet'),
+    putAll(other) {
+        this.reserve_(typeof other.size === 'function' ? other.size() : Object.keys(other).length);
+        members.putAll.call(this, other);
+    },
+});
 class LinkedHashMap extends HashMap {
     entries() { return Array.from(this.table.values()); }
 }
@@ -205,6 +227,17 @@ class TreeMap extends HashMap {
         define(this, {order: isComparator(other) ? call(other, 'compare') : compare});
     }
     slot_(key) { return sortedSlot(this, key, ([stored]) => stored); }
+    computeIfAbsent(key, make) {
+        // Java's empty tree does not look at the key until it has a value for it.
+        return key === null && this.isEmpty() ? refuse('the key is null')
+                                              : super.computeIfAbsent(key, make);
+    }
+    higherKey(key) {
+        return this.entries().find(([k]) => this.order(k, boxed(key)) > 0)?.[0] ?? null;
+    }
+    lowerKey(key) {
+        return this.entries().findLast(([k]) => this.order(k, boxed(key)) < 0)?.[0] ?? null;
+    }
     entries() { return Array.from(this.table.values()).sort(([a], [b]) => this.order(a, b)); }
     firstKey() { return endKey(this, 0); }
     lastKey() { return endKey(this, -1); }
@@ -235,7 +268,7 @@ class TreeMap extends HashMap {
     descendingMap() {
         const made = new LinkedHashMap();
         this.entries().reverse().forEach(([key, value]) => made.put(key, value));
-        return made;
+        return snapshot(made);
     }
 }
 const endKey = (map, index) => {
@@ -245,18 +278,48 @@ const endKey = (map, index) => {
 const part = (map, wanted) => {
     const made = new TreeMap(map.order);
     map.entries().filter(([key]) => wanted(key)).forEach(([key, value]) => made.put(key, value));
-    return made;
+    return snapshot(made);
 };
 // The base of the maps that accept neither null keys nor null values.
 class ConcurrentHashMap extends HashMap {
     prepare(other) {
         if (java.isNumber(other))
             super.prepare(capacityOf(other) / 0.75 + 1);
+        else if (other !== undefined)
+            this.planned_ = 16;
+    }
+    changes_() { return 0; } // Its iterators tolerate changes.
+    current_(key) { return this.get(key); }
+    store_(key, value) { this.put(key, value); }
+    grow_() {
+        this.capacity_ ||= this.planned_ || 16;
+        while (this.table.size >= this.capacity_ - (this.capacity_ >> 2))
+            this.double_();
+    }
+    reserve_(count) {
+        const wanted = tableSize(count + (count >> 1) + 1);
+        this.capacity_ ||= Math.max(this.planned_, wanted);
+        while (wanted > this.capacity_ - (this.capacity_ >> 2))
+            this.double_();
+    }
+    // Of each bucket, the last run of entries that stay together keeps its order. The entries
+    // before it are inserted at the heads of their new buckets.
+    double_() {
+        const pairs = this.entries(), old = this.capacity_;
+        const buckets = pairs.map((pair) => bucketOf(pair, 2 * old));
+        pairs.forEach((pair, i) => {
+            let end = i;
+            while (buckets[end + 1] === buckets[i])
+                ++end;
+            if (buckets[end + 1] % old === buckets[i] % old)
+                pair.rank = -++this.edits_;
+        });
+        this.capacity_ *= 2;
     }
     slot_(key) { return keyOf(nonNull(key)); }
     put(key, value) { return super.put(key, nonNull(value)); }
     putIfAbsent(key, value) { return super.putIfAbsent(key, nonNull(value)); }
-    replace(key, value) { return super.replace(key, nonNull(value)); }
+    replace(key, ...values) { return super.replace(key, ...values.map(nonNull)); }
     containsValue(value) { return super.containsValue(nonNull(value)); }
 }
 class Properties extends ConcurrentHashMap {
@@ -265,6 +328,7 @@ class Properties extends ConcurrentHashMap {
         setProperty: 'String String',
         getProperty: 'String | String String?'
     };
+    prepare(other) { this.planned_ = 16; }
     setProperty(key, value) { return this.put(String(key), String(value)); }
     getProperty(key, fallback) {
         const found = this.get(String(key));
@@ -306,7 +370,7 @@ const escaped = (text) =>
 class HashSet {
     static implements = ['java.util.Set', 'java.util.Collection', 'java.lang.Iterable'];
     constructor(other) {
-        define(this, {table: new Map(), capacity: 16});
+        define(this, {table: new Map(), capacity: 16, edits_: 0});
         this.prepare(other);
         if (java.isNumber(other))
             this.capacity = tableSize(capacityOf(other));
@@ -329,37 +393,48 @@ class HashSet {
         if (this.table.has(key))
             return false;
         this.table.set(key, boxed(value));
+        ++this.edits_;
         while (this.table.size > this.capacity * 0.75)
             this.capacity *= 2;
         return true;
     }
     addAll(values) { return Array.from(values).map((value) => this.add(value)).includes(true); }
-    remove(value) { return this.table.delete(this.slot_(value)); }
-    removeAll(values) {
-        return Array.from(values).map((value) => this.remove(value)).includes(true);
+    remove(value) {
+        const isRemoved = this.table.delete(this.slot_(value));
+        this.edits_ += Number(isRemoved);
+        return isRemoved;
     }
+    // As in Java, the larger collection decides what is equal.
+    removeAll(values) {
+        const others = typeof values.contains === 'function' ? values : java.list(values);
+        return this.removeEach_(this.size() > others.size()
+                                    ? Array.from(others)
+                                    : this.items().filter((item) => others.contains(item)));
+    }
+    removeEach_(values) { return values.map((value) => this.remove(value)).includes(true); }
     removeIf(test) {
-        return this.removeAll(this.items().filter((item) => call(test, 'test')(item)));
+        return this.removeEach_(this.items().filter((item) => call(test, 'test')(item)));
     }
     retainAll(values) {
         const kept = new HashSet(values);
-        return this.removeAll(this.items().filter((item) => !kept.contains(item)));
+        return this.removeEach_(this.items().filter((item) => !kept.contains(item)));
     }
     contains(value) { return this.table.has(this.slot_(value)); }
     containsAll(values) { return Array.from(values).every((value) => this.contains(value)); }
     size() { return this.table.size; }
     isEmpty() { return this.table.size === 0; }
-    clear() { this.table.clear(); }
+    clear() {
+        this.table.clear();
+        ++this.edits_;
+    }
     forEach(action) {
-        this.items().forEach((item) => { call(action, 'accept')(item); });
+        forEachOf(this.items(), (item) => call(action, 'accept')(item), () => this.edits_);
     }
     toArray(target) { return kit.filledArray(this.items(), target); }
     iterator() {
         const items = this.items();
-        return iteratorOf(items, (index) => {
-            this.remove(items[index]);
-            items.splice(index, 1);
-        });
+        return failFast(iteratorOf(items, (index) => this.remove(items.splice(index, 1)[0])),
+                        () => this.edits_);
     }
     stream() { return kit.javaStream(this.items()); }
     equals(other) {
@@ -398,7 +473,7 @@ class TreeSet extends HashSet {
     ceiling(value) {
         return this.items().find((item) => this.order(item, boxed(value)) >= 0) ?? null;
     }
-    descendingSet() { return new LinkedHashSet(this.items().reverse()); }
+    descendingSet() { return snapshot(new LinkedHashSet(this.items().reverse())); }
 }
 
 // Lists
@@ -413,6 +488,8 @@ const listMaker = (name) => (other) => {
 class ArrayList extends JavaList {
     static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
     static construct = listMaker('java.util.ArrayList');
+    ensureCapacity(capacity) {}
+    trimToSize() {}
 }
 class Deque extends JavaList {
     static implements = ['java.util.List', 'java.util.Collection', 'java.lang.Iterable'];
@@ -420,7 +497,9 @@ class Deque extends JavaList {
     #end(index) {
         return this.length ? this[index] : fail('java.util.NoSuchElementException', null);
     }
-    addFirst(value) { this.unshift(boxed(value)); }
+    addFirst(value) { this.add(0, value); }
+    offerFirst(value) { return this.addFirst(value) ?? true; }
+    offerLast(value) { return this.add(value); }
     addLast(value) { this.add(value); }
     offer(value) { return this.add(value); }
     push(value) { this.addFirst(value); }
@@ -444,19 +523,64 @@ class Deque extends JavaList {
     descendingIterator() { return listOf(Array.from(this).reverse()).iterator(); }
 }
 
-// A list that refuses changes.
-const readOnly = (target) => new Proxy(target, {
-    get: (object, name) => {
-        if ([
-                'add', 'addAll', 'remove', 'removeAll', 'removeIf', 'retainAll', 'clear', 'set',
-                'put', 'putAll', 'push', 'pop', 'splice', 'sort', 'append'
-            ].includes(name))
-            return () => fail('java.lang.UnsupportedOperationException', null);
+// Returns a view of a collection that calls `deny` instead of changing it.
+const mutators = [
+    'add addAll addFirst addLast append offer offerFirst offerLast push splice put putAll',
+    'remove removeAll removeIf removeFirst removeLast retainAll clear pop poll pollFirst pollLast',
+    'set sort reverse replace replaceAll setProperty',
+    'putIfAbsent compute computeIfAbsent computeIfPresent merge'
+].join(' ').split(' ');
+const immutable = () => fail('java.lang.UnsupportedOperationException', null);
+const restricted = (target, deny) => new Proxy(target, {
+    get: (object, name, self) => {
         const value = Reflect.get(object, name, object);
-        return typeof value === 'function' && name !== 'constructor' ? value.bind(object) : value;
+        if (typeof value !== 'function' || name === 'constructor')
+            return value;
+        if (mutators.includes(name))
+            return () => deny(name);
+        if (name === 'iterator' || name === 'listIterator')
+            return (...args) => ({...value.apply(object, args), remove: () => deny(name)});
+        if (['keySet', 'values', 'entrySet'].includes(name) && object.isJavaMap)
+            return () => restricted(value.call(self), deny);
+        return value.bind(object);
     },
-    set: () => fail('java.lang.UnsupportedOperationException', null),
+    set: () => deny('set'),
 });
+const readOnly = (target) => restricted(target, immutable);
+// A copy that stands for a view, so that a change would not reach the original.
+const snapshot = (target) => restricted(target, (name) => {
+    throw new TypeError(kit.calls.unsupportedText(name + '() on a part of a collection'));
+});
+// The result of Arrays.asList(), which writes its changes back to `array`.
+class FixedList extends JavaList {
+    #array;
+    constructor(array) {
+        super();
+        this.#array = array;
+        array.forEach((item, i) => { this[i] = boxed(item); });
+    }
+    #written(result) {
+        Object.assign(this.#array, Array.from(this));
+        return result;
+    }
+    set(index, value) {
+        const old = super.set(index, value);
+        this.#array[Math.trunc(index)] = this.get(index);
+        return old;
+    }
+    sort(comparator) { this.#written(super.sort(comparator)); }
+    reverse() { return this.#written(super.reverse()); }
+    replaceAll(operator) { this.#written(super.replaceAll(operator)); }
+    add() { immutable(); }
+    addAll(first, second) { return Array.from(second ?? first).length > 0 && immutable(); }
+    remove(value) { return (typeof value === 'number' || this.contains(value)) && immutable(); }
+    removeIf(test) { return this.some((item) => call(test, 'test')(item)) && immutable(); }
+    removeAll(values) { return this.removeIf((item) => listOf(values).contains(item)); }
+    retainAll(values) { return this.removeIf((item) => !listOf(values).contains(item)); }
+    clear() { this.removeIf(() => true); }
+    iterator() { return {...super.iterator(), remove: immutable}; }
+    getClass() { return kit.javaClassOf('java.util.Arrays$ArrayList'); }
+}
 const natural = (comparator) =>
     (comparator === undefined || comparator === null ? compare : call(comparator, 'compare'));
 const itemsOf = (items) =>
@@ -475,7 +599,10 @@ const arrayText = (items) =>
                                         : javaText(item)))
                    .join(', ')
              + ']');
-const elementFor = (items, value) => (items instanceof kit.JavaChars ? java.char(value) : value);
+const elementFor = (items, value) =>
+    (items instanceof kit.JavaChars  ? java.char(value)
+         : ArrayBuffer.isView(items) ? items.constructor.of(value)[0]
+                                     : value);
 const anyArray =
     (rest = '') => ['Object[]', 'number[]', 'char[]'].map((type) => type + rest).join(' | ');
 class Arrays {
@@ -488,7 +615,10 @@ class Arrays {
         copyOf: anyArray(' int'),
         copyOfRange: anyArray(' int int'),
     };
-    static asList(...items) { return java.list(itemsOf(items)); }
+    static asList(...items) {
+        return new FixedList(items.length === 1 && items[0] instanceof JavaArray ? items[0]
+                                                                                 : itemsOf(items));
+    }
     static toString(items) { return arrayText(items); }
     static deepToString(items) { return arrayText(items); }
     static sort(items, comparator) {
@@ -497,7 +627,8 @@ class Arrays {
     }
     static fill(items, value) {
         for (let i = 0; i < items.length; ++i)
-            items[i] = elementFor(items, value);
+            items[i] =
+                items instanceof JavaArray ? items.checkElement_(value) : elementFor(items, value);
     }
     static equals(a, b) {
         return a === b
@@ -546,6 +677,8 @@ class Arrays {
 const nonEmpty = (items) =>
     (items.length > 0 ? items : fail('java.util.NoSuchElementException', null));
 const {ArrayBuffer} = kit.builtIns;
+const naturalOrder = Object.freeze({compare, toString: () => 'INSTANCE'});
+const reverseOrder = Object.freeze({compare: (a, b) => compare(b, a)});
 class Collections {
     static construct = null;
     static emptyList() { return readOnly(listOf([])); }
@@ -560,6 +693,7 @@ class Collections {
     static unmodifiableCollection(items) { return readOnly(items); }
     static synchronizedList(list) { return list; }
     static synchronizedMap(map) { return map; }
+    static synchronizedSet(set) { return set; }
     static sort(list, comparator) { list.sort(natural(comparator)); }
     static reverse(list) { list.reverse(); }
     static shuffle(list) {
@@ -577,10 +711,14 @@ class Collections {
             .reduce((a, b) => (natural(comparator)(b, a) < 0 ? b : a));
     }
     static reverseOrder(comparator) {
+        if (comparator === reverseOrder)
+            return naturalOrder;
         const order = natural(comparator);
-        return Object.freeze({compare: (a, b) => order(b, a)});
+        return order === compare ? reverseOrder : Object.freeze({compare: (a, b) => order(b, a)});
     }
     static addAll(collection, ...items) {
+        if (items.length === 1)
+            nonNull(items[0]); // Rhino passes a single null as the array.
         return itemsOf(items).map((item) => collection.add(item)).includes(true);
     }
     static frequency(items, value) {
@@ -640,8 +778,8 @@ java.interfaces({
     'java.util.Comparator': {
         method: 'compare',
         statics: {
-            naturalOrder: () => Object.freeze({compare}),
-            reverseOrder: () => Object.freeze({compare: (a, b) => compare(b, a)}),
+            naturalOrder: () => naturalOrder,
+            reverseOrder: () => reverseOrder,
             comparing: (key) => Object.freeze(
                 {compare: (a, b) => compare(call(key, 'apply')(a), call(key, 'apply')(b))}),
         }
@@ -665,5 +803,5 @@ java.define({
 for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaBase64'])
     java.part(name);
 
-return {ConcurrentHashMap, readOnly};
+return {ConcurrentHashMap, readOnly, snapshot};
 })
