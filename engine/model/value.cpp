@@ -248,7 +248,7 @@ Value::Value(Response v) : m_v(std::make_shared<const Response>(std::move(v))) {
 
 const Response *Value::response() const
 {
-    const auto *pointer = get<std::shared_ptr<const Response>>();
+    const auto *pointer = LiveObject::dataOf(*this).get<std::shared_ptr<const Response>>();
     return pointer ? pointer->get() : nullptr;
 }
 

@@ -23,6 +23,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         e4x/qname_object.cpp
         e4x/rewriter.cpp
         e4x/scopes.cpp
+        e4x/shared_xml.cpp
         e4x/source_map.cpp
         e4x/xml_constructors.cpp
         e4x/xml_list.cpp
@@ -106,6 +107,7 @@ set(runtime_parts
     runtime=host/runtime.js
     javaCalls=host/java_calls.js
     javaValues=host/java_values.js
+    variableMaps=host/variable_maps.js
     rhino=host/rhino.js
     apiClasses=host/api_classes.js
     messageApi=host/message_api.js

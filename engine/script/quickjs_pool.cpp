@@ -477,7 +477,7 @@ ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id
                                return std::nullopt;
                            if (isAbsent(result))
                                return Output();
-                           if (const Response *response = responseOf(result))
+                           if (const Response *response = currentResponseOf(realm.context(), result))
                                return Output(*response);
                            const std::optional<Value> value = valueFromScript(realm.host(), result);
                            if (!value)
@@ -514,7 +514,7 @@ ScriptOutcome<JavaScriptWriterResult> QuickJsPool::runWriter(ScriptId id, Script
             if (result.isException())
                 return std::nullopt;
             JavaScriptWriterResult output;
-            if (const Response *response = responseOf(result)) {
+            if (const Response *response = currentResponseOf(realm.context(), result)) {
                 output.response = *response;
                 output.isScriptsOwn = true;
                 return output;

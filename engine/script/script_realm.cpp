@@ -60,6 +60,7 @@ ScriptRealm::~ScriptRealm()
 {
     for (const JSValue functions : m_functions)
         JS_FreeValue(m_context, functions);
+    m_exchange.forgetRecent();
     m_exchange.freeReleased();
     JS_FreeValue(m_context, m_functionsOfRun);
     JS_FreeValue(m_context, m_errorClass);
@@ -132,6 +133,7 @@ bool ScriptRealm::tryEnter()
 
 void ScriptRealm::leave()
 {
+    m_exchange.forgetRecent();
     m_exchange.collectProxies();
     RunControl::current()->setRealm(nullptr);
     m_gate.leave();

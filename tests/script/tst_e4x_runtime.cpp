@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 
+#include <latch>
 #include <thread>
 
 namespace tst_e4x_runtime {
@@ -26,7 +27,7 @@ private Q_SLOTS:
     void deepNesting();
     void aStopEndsParsing();
     void manyAttributesAreRefused();
-    void objectsCrossRuntimesAsCopies();
+    void objectsCrossRuntimes();
     void aListCrossesAsAList();
     void otherValuesAreNotXml();
     void resetsStateForEachRun();
@@ -164,7 +165,7 @@ void TestE4xRuntime::manyAttributesAreRefused()
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
 }
 
-void TestE4xRuntime::objectsCrossRuntimesAsCopies()
+void TestE4xRuntime::objectsCrossRuntimes()
 {
     std::shared_ptr<const ScriptObject> object;
     {
@@ -177,16 +178,21 @@ void TestE4xRuntime::objectsCrossRuntimesAsCopies()
     }
     QCOMPARE(object->text(),
              u"<a:x xmlns:a=\"urn:a\" b=\"1\"><a:y/>text<!-- c --><![CDATA[d]]></a:x>"_s);
-    const auto readIt = [&object] {
+    std::latch bothHaveRead(2);
+    const auto readIt = [&] {
         E4xRuntime second;
         const JSValue value = e4x::xmlFromScriptObject(second.context(), *object);
         second.setGlobal("x", value);
-        QCOMPARE(second.evaluate("x.toXMLString()"), object->text());
+        const QString markup = second.evaluate("x.toXMLString()");
+        bothHaveRead.arrive_and_wait();
+        QCOMPARE(markup, object->text());
         QCOMPARE(second.evaluate("x['@b'] = 2; x['@b'].toString() + E.typeOf(x)"), u"2xml"_s);
     };
     std::thread other(readIt);
     readIt();
     other.join();
+    QVERIFY(object->text().contains(u"b=\"1\""_s));
+    QVERIFY(e4x::currentXmlObject(object)->text().contains(u"b=\"2\""_s));
 }
 
 void TestE4xRuntime::aListCrossesAsAList()

@@ -36,6 +36,8 @@ QString valueTypeLabel(const Value &value)
 
 QString valueText(const Value &value)
 {
+    if (const LiveObject *object = LiveObject::in(value))
+        return valueText(object->data());
     if (const Response *response = value.response()) {
         QString text = messageStatusLabel(response->status);
         if (!response->statusMessage.isEmpty())

@@ -61,6 +61,8 @@ bool sameText(JSContext *ctx, const XmlNode &node, JSValueConst other)
 // equals undefined and other empty lists.
 bool equalsXml(JSContext *ctx, JSValueConst xml, JSValueConst other)
 {
+    refreshValue(xml);
+    refreshValue(other);
     XmlList *list = listOf(xml);
     XmlList *otherList = listOf(other);
     const XmlNode *node = singleNodeOf(xml);
@@ -124,6 +126,7 @@ JSValue add(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         return callHelper(ctx, state.plus, argv[0], argv[1]);
     XmlListRef sum = XmlList::create(state.pool());
     for (const JSValueConst value : {argv[0], argv[1]}) {
+        refreshValue(value, XmlReach::List);
         if (XmlList *list = listOf(value))
             sum->append(*list);
         else
@@ -194,6 +197,7 @@ XmlListRef findDescendants(JSContext *ctx, JSValueConst xml, JSValueConst name)
     const std::optional<XmlKey> wanted = toKey(ctx, name);
     if (!wanted)
         return {};
+    refreshValue(xml);
     XmlListRef result = XmlList::create(E4xState::of(ctx).pool());
     XmlList *list = listOf(xml);
     for (qsizetype i = 0; i < (list ? list->size() : 1); ++i)
@@ -212,8 +216,10 @@ JSValue deleteDescendants(JSContext *ctx, JSValueConst, int argc, JSValueConst *
     const XmlListRef found = argc < 2 ? XmlListRef() : findDescendants(ctx, argv[0], argv[1]);
     if (!found)
         return JS_EXCEPTION;
-    for (qsizetype i = 0; i < found->size(); ++i)
+    for (qsizetype i = 0; i < found->size(); ++i) {
+        const XmlChange change(found->at(i));
         found->at(i)->remove();
+    }
     return JS_TRUE;
 }
 
@@ -244,6 +250,7 @@ JSValue filter(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc < 2 || !isXml(argv[0]))
         return throwType(ctx, "a predicate needs XML");
+    refreshValue(argv[0]);
     XmlListRef items = XmlList::create(E4xState::of(ctx).pool());
     if (XmlList *list = listOf(argv[0]))
         items->append(*list);
@@ -271,6 +278,7 @@ JSValue filter(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 bool appendHole(JSContext *ctx, JSValueConst value, std::string_view kind, std::string &out)
 {
     if (kind == "text" && isXml(value)) {
+        refreshValue(value);
         if (XmlList *list = listOf(value))
             out += listMarkup(*list, {});
         else

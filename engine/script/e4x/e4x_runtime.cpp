@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/e4x_runtime.h"
 
-#include "engine/base/budget.h"
 #include "engine/script/e4x/e4x_operators.h"
 #include "engine/script/e4x/e4x_state.h"
 #include "engine/script/e4x/qname_object.h"
@@ -57,69 +56,33 @@ QByteArray bytes(const std::string &text)
     return QByteArray(text.data(), qsizetype(text.size()));
 }
 
-// XML stored as markup, independent of any runtime, so that threads can share it. As in OIE, its
-// text is the result of toString().
+std::string plainTextOf(const XmlTarget &xml, const XmlSettings &settings)
+{
+    if (const XmlListRef *list = std::get_if<XmlListRef>(&xml))
+        return listText(**list, settings);
+    std::string text;
+    if (const XmlRef *node = std::get_if<XmlRef>(&xml))
+        appendPlainText(**node, text);
+    return text;
+}
+
+// Shared XML and, as in OIE, the result of its toString() when the object was made.
 class XmlScriptObject : public ScriptObject
 {
 public:
-    enum class Form { Single, List };
-    struct Item
+    XmlScriptObject(const XmlTarget &xml, const XmlSettings &settings) : m_xml(xml)
     {
-        XmlKind kind;
-        std::string attributeName; // as a property name, with '@'
-        std::string text; // Markup, or the unescaped value of a text or attribute node.
-    };
-
-    XmlScriptObject(Form form, std::vector<Item> items, QString text)
-        : m_form(form), m_items(std::move(items)), m_text(std::move(text))
-    {}
-    QString text() const override { return m_text; }
-    qint64 memoryUse() const override
-    {
-        qint64 total = 2 * m_text.size();
-        for (const Item &item : m_items)
-            total += qint64(sizeof item + item.attributeName.size() + item.text.size());
-        return total;
+        refreshXml(xml); // The text must not be older than m_xml.
+        m_text = QString::fromStdString(plainTextOf(xml, settings));
     }
-    Form form() const { return m_form; }
-    const std::vector<Item> &items() const { return m_items; }
+    QString text() const override { return m_text; }
+    qint64 memoryUse() const override { return 2 * m_text.size() + m_xml.memoryUse(); }
+    const SharedXml &xml() const { return m_xml; }
 
 private:
-    const Form m_form;
-    const std::vector<Item> m_items;
-    const QString m_text;
+    const SharedXml m_xml;
+    QString m_text;
 };
-
-XmlScriptObject::Item itemFrom(const XmlNode &node)
-{
-    XmlScriptObject::Item item{node.kind(), {}, {}};
-    if (node.isAttribute())
-        item.attributeName = "@" + std::string(node.name().uri.text())
-            + "::" + std::string(node.name().local.text());
-    Budget::charge(qint64(item.attributeName.size() + node.text().size()));
-    if (node.isAttribute() || node.isText())
-        item.text = node.text();
-    else
-        appendMarkup(node, item.text);
-    return item;
-}
-
-XmlRef nodeFrom(E4xState &state, const XmlScriptObject::Item &item)
-{
-    XmlPool &pool = state.pool();
-    if (item.kind == XmlKind::Attribute) {
-        const XmlKey key = state.keyFromText(item.attributeName);
-        return pool.newNode(item.kind,
-                            {key.local, key.uri, key.uri.isEmpty() ? pool.empty() : XmlSymbolRef()},
-                            std::string(item.text));
-    }
-    if (item.kind == XmlKind::Text || item.kind == XmlKind::CData)
-        return pool.newNode(item.kind, {}, std::string(item.text));
-    const XmlSettings keepEverything{XmlLayoutRules::Oie, false, false, false, false, 0};
-    const XmlParseResult parsed = parseXml(pool, item.text, XmlSource::Document, keepEverything,
-                                           pool.empty());
-    return parsed.nodes.empty() ? XmlRef(pool.newNode(XmlKind::Text)) : parsed.nodes.front();
-}
 
 } // namespace
 
@@ -174,6 +137,7 @@ bool isXmlValue(JSValueConst value)
 
 QByteArray xmlToText(JSContext *ctx, JSValueConst value)
 {
+    refreshValue(value);
     std::string text;
     if (XmlList *list = listOf(value))
         text = listMarkup(*list, E4xState::of(ctx).settings);
@@ -184,16 +148,13 @@ QByteArray xmlToText(JSContext *ctx, JSValueConst value)
 
 QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value)
 {
-    std::string text;
-    if (XmlList *list = listOf(value))
-        text = listText(*list, E4xState::of(ctx).settings);
-    else if (const XmlNode *node = nodeOf(value))
-        appendPlainText(*node, text);
-    return bytes(text);
+    refreshValue(value);
+    return bytes(plainTextOf(targetOf(value), E4xState::of(ctx).settings));
 }
 
 bool xmlHasSimpleContent(JSContext *, JSValueConst value)
 {
+    refreshValue(value);
     if (XmlList *list = listOf(value))
         return listHasSimpleContent(*list);
     const XmlNode *node = nodeOf(value);
@@ -204,13 +165,23 @@ std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueCon
 {
     if (!isXmlValue(value))
         return nullptr;
-    std::vector<XmlScriptObject::Item> items;
-    XmlList *list = listOf(value);
-    for (qsizetype i = 0; i < (list ? list->size() : 1); ++i)
-        items.push_back(itemFrom(list ? *list->at(i) : *nodeOf(value)));
-    const auto form = list ? XmlScriptObject::Form::List : XmlScriptObject::Form::Single;
-    return std::make_shared<XmlScriptObject>(form, std::move(items),
-                                             QString::fromUtf8(xmlToPlainText(ctx, value)));
+    refreshValue(value);
+    return std::make_shared<XmlScriptObject>(targetOf(value), E4xState::of(ctx).settings);
+}
+
+bool isXmlObject(const ScriptObject &object)
+{
+    return dynamic_cast<const XmlScriptObject *>(&object);
+}
+
+std::shared_ptr<const ScriptObject> currentXmlObject(std::shared_ptr<const ScriptObject> object)
+{
+    const auto *xml = dynamic_cast<const XmlScriptObject *>(object.get());
+    if (!xml || !xml->xml().hasChanged())
+        return object;
+    E4xLimits limits;
+    const XmlPoolRef pool(XmlPool::create(limits));
+    return std::make_shared<XmlScriptObject>(xml->xml().in(*pool), XmlSettings());
 }
 
 JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object)
@@ -219,12 +190,10 @@ JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object)
     if (!xml)
         return JS_UNDEFINED;
     E4xState &state = E4xState::of(ctx);
-    XmlListRef list = XmlList::create(state.pool());
-    for (const XmlScriptObject::Item &item : xml->items())
-        list->append(nodeFrom(state, item).get());
-    const JSValue value = xml->form() == XmlScriptObject::Form::List
-        ? wrapList(ctx, std::move(list))
-        : wrapNode(ctx, list->at(0));
+    const XmlTarget target = xml->xml().in(state.pool());
+    const XmlListRef *list = std::get_if<XmlListRef>(&target);
+    const JSValue value = list ? wrapList(ctx, *list)
+                               : wrapNode(ctx, std::get<XmlRef>(target).get());
     return checkLimits(ctx, state.pool(), value);
 }
 

@@ -63,13 +63,15 @@ QByteArray xmlToText(JSContext *ctx, JSValueConst value);
 QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value);
 bool xmlHasSimpleContent(JSContext *ctx, JSValueConst value);
 
-/// Copies XML out of the runtime for storage in a map, so that parallel chains cannot corrupt it.
-/// Returns null if `value` is not XML. The copy's text() is the result of toString().
-///
-/// To give scripts one live value, the caller must reuse one JSValue per key during a run and store
-/// it again when the run ends.
+/// Returns an object through which other runtimes and threads can use the XML, or null if `value`
+/// is not XML. Its text() is the present result of toString().
 std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueConst value);
-/// Copies XML into the runtime. Returns JS_UNDEFINED unless `object` came from xmlToScriptObject().
+/// Returns whether `object` came from xmlToScriptObject(). Thread-safe.
+bool isXmlObject(const ScriptObject &object);
+/// Returns `object`, or a new one with the present text if it is XML that has changed. Thread-safe.
+std::shared_ptr<const ScriptObject> currentXmlObject(std::shared_ptr<const ScriptObject> object);
+/// Returns the XML of `object`, or JS_UNDEFINED unless it came from xmlToScriptObject(). Changes to
+/// it take effect in all runtimes.
 JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object);
 
 } // namespace millrace::e4x

@@ -42,6 +42,7 @@ JSValue constructXml(JSContext *ctx, JSValueConst newTarget, int argc, JSValueCo
     if (lacksArgument(argc, argv))
         return newText(ctx, {});
     if (!std::holds_alternative<std::monostate>(targetOf(argv[0]))) {
+        refreshValue(argv[0]);
         XmlNode *node = singleNodeOf(argv[0]);
         if (!node)
             return throwType(ctx, "Only a list with one item can be converted to XML");
@@ -62,6 +63,7 @@ JSValue constructList(JSContext *ctx, JSValueConst newTarget, int argc, JSValueC
     if (XmlList *list = listOf(argv[0])) {
         if (JS_IsUndefined(newTarget))
             return JS_DupValue(ctx, argv[0]);
+        refreshValue(argv[0], XmlReach::List);
         result->append(*list);
         return wrapList(ctx, std::move(result));
     }

@@ -39,7 +39,8 @@ struct XmlKey
     bool isAnything() const { return !local && !uri; }
 };
 
-class XmlList;
+struct SharedXmlItem;
+using SharedXmlItems = std::vector<SharedXmlItem>;
 
 /// A reference-counting pointer to an XmlList. May be null.
 class XmlListRef
@@ -111,12 +112,21 @@ public:
     /// target. Fails if there are several items.
     Result<void> put(const XmlKey &key, const XmlValue &value);
 
+    /// The JavaScript object for this list, which preserves its identity. Not owned.
+    void *wrapper = nullptr;
+    std::shared_ptr<SharedXmlList> shared; ///< Null for most lists; see shared_xml.h.
+    std::shared_ptr<const SharedXmlItems> sharedItems; ///< The state of `shared` that this reflects.
+
 private:
     friend class XmlListRef;
     using Items = QVarLengthArray<XmlRef, 1>;
 
     explicit XmlList(XmlPool &pool) : m_pool(pool) {}
-    ~XmlList() = default;
+    ~XmlList()
+    {
+        if (shared)
+            m_pool->sharedLists.erase(shared.get());
+    }
     Items &items()
     {
         if (m_isPending)

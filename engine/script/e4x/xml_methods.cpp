@@ -80,10 +80,13 @@ JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int a
                       JSValueConst *argv)
 {
     const XmlMethod &method = methods()[size_t(number)];
+    E4xState &state = E4xState::of(ctx);
+    if (state.pool().sharesXml())
+        refreshXml(target, qstrcmp(method.name, "length") == 0 ? XmlReach::List : XmlReach::Items);
     const XmlRef *node = std::get_if<XmlRef>(&target);
     XmlList *list = node ? nullptr : std::get<XmlListRef>(target).get();
     XmlMethodCall call{ctx,
-                       E4xState::of(ctx),
+                       state,
                        method.name,
                        target,
                        argc,

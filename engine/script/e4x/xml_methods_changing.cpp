@@ -17,58 +17,64 @@ JSValue self(const XmlMethodCall &call)
     return wrapNode(call.ctx, call.node);
 }
 
-JSValue selfIf(const XmlMethodCall &call, const Result<void> &done)
+// Calls `change`, which returns a Result<void>, and returns the call's node.
+template<typename Change>
+JSValue changeNode(const XmlMethodCall &call, Change change)
 {
+    const Result<void> done = [&] {
+        const XmlChange scope(call.node);
+        return change();
+    }();
     return done ? self(call) : throwError(call.ctx, done.error());
 }
 
-JSValue insertBefore(const XmlMethodCall &call, XmlNode *before, JSValueConst value)
+// Inserts `value` where `position` says. It returns the node to insert before, or nullopt to insert
+// nothing. It is called last, because the value's toString() or another script may change the tree.
+template<typename Position>
+JSValue insertAt(const XmlMethodCall &call, JSValueConst value, Position position)
 {
-    const XmlRef position(before);
     const std::optional<XmlValue> content = toXmlValue(call.ctx, value);
     if (!content)
         return JS_EXCEPTION;
-    // The value's toString() may have removed the node.
-    if (position && position->parent() != call.node)
-        return self(call);
-    return selfIf(call, insertXml(*call.node, before, *content));
+    return changeNode(call, [&] {
+        const std::optional<XmlNode *> before = position();
+        return before ? insertXml(*call.node, *before, *content) : Result<void>();
+    });
 }
 
 JSValue appendChild(XmlMethodCall &call)
 {
-    return insertBefore(call, nullptr, call.arg(0));
+    return insertAt(call, call.arg(0), []() -> XmlNode * { return nullptr; });
 }
 
 JSValue prependChild(XmlMethodCall &call)
 {
-    return insertBefore(call, call.node->firstChild(), call.arg(0));
+    return insertAt(call, call.arg(0), [&] { return call.node->firstChild(); });
 }
+
+enum class Side { Before, After };
 
 // Does nothing unless the first argument is a child or null. A list does not count as a child.
-JSValue insertChildAfter(XmlMethodCall &call)
+template<Side side>
+JSValue insertChild(XmlMethodCall &call)
 {
-    if (JS_IsNull(call.arg(0)))
-        return insertBefore(call, call.node->firstChild(), call.arg(1));
-    const XmlNode *reference = nodeOf(call.arg(0));
-    if (!reference || reference->isAttribute() || reference->parent() != call.node)
-        return reference ? self(call) : JS_UNDEFINED;
-    return insertBefore(call, reference->next(), call.arg(1));
-}
-
-JSValue insertChildBefore(XmlMethodCall &call)
-{
-    if (JS_IsNull(call.arg(0)))
-        return insertBefore(call, nullptr, call.arg(1));
-    XmlNode *reference = nodeOf(call.arg(0));
-    if (!reference || reference->isAttribute() || reference->parent() != call.node)
-        return reference ? self(call) : JS_UNDEFINED;
-    return insertBefore(call, reference, call.arg(1));
+    XmlNode *const reference = nodeOf(call.arg(0));
+    if (!reference && !JS_IsNull(call.arg(0)))
+        return JS_UNDEFINED;
+    return insertAt(call, call.arg(1), [&]() -> std::optional<XmlNode *> {
+        if (!reference)
+            return side == Side::After ? call.node->firstChild() : nullptr;
+        if (reference->isAttribute() || reference->parent() != call.node)
+            return std::nullopt;
+        return side == Side::After ? reference->next() : reference;
+    });
 }
 
 JSValue setChildren(XmlMethodCall &call)
 {
     const std::optional<XmlValue> content = toXmlValue(call.ctx, call.arg(0));
-    return content ? selfIf(call, setXmlChildren(*call.node, *content)) : JS_EXCEPTION;
+    return content ? changeNode(call, [&] { return setXmlChildren(*call.node, *content); })
+                   : JS_EXCEPTION;
 }
 
 // replace(index, value), replace(name, value): a child that is not there changes nothing.
@@ -81,20 +87,23 @@ JSValue replace(XmlMethodCall &call)
     if (JS_IsNumber(position)) {
         int32_t index = -1;
         JS_ToInt32(call.ctx, &index, position);
-        const XmlRef old(call.node->childAt(index));
-        if (!old)
-            return self(call);
-        const Result<void> done = insertXml(*call.node, old.get(), *content);
-        old->remove();
-        return selfIf(call, done);
+        return changeNode(call, [&] {
+            const XmlRef old(call.node->childAt(index));
+            if (!old)
+                return Result<void>();
+            Result<void> done = insertXml(*call.node, old.get(), *content);
+            old->remove();
+            return done;
+        });
     }
     const std::optional<XmlKey> key = toKey(call.ctx, position);
     if (!key)
         return JS_EXCEPTION;
-    const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);
-    if (found->size() == 0 && !key->isAnything())
-        return self(call);
-    return selfIf(call, putXml(*call.node, *key, *content));
+    return changeNode(call, [&] {
+        const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);
+        return found->size() == 0 && !key->isAnything() ? Result<void>()
+                                                        : putXml(*call.node, *key, *content);
+    });
 }
 
 // Merges adjacent text nodes and removes empty ones.
@@ -118,8 +127,10 @@ void normalizeNode(XmlNode &node)
 
 JSValue normalize(XmlMethodCall &call)
 {
-    for (qsizetype i = 0; i < call.size(); ++i)
+    for (qsizetype i = 0; i < call.size(); ++i) {
+        const XmlChange change(call.item(i));
         normalizeNode(*call.item(i));
+    }
     return JS_UNDEFINED;
 }
 
@@ -132,6 +143,7 @@ JSValue rename(const XmlMethodCall &call, XmlName name)
 {
     if (!isXmlName(name.local.text()))
         return throwType(call.ctx, "\"" + std::string(name.local.text()) + "\" is not an XML name");
+    const XmlChange change(call.node);
     call.node->setName(std::move(name));
     return JS_UNDEFINED;
 }
@@ -171,8 +183,8 @@ using enum XmlMethodNeeds;
 
 constexpr XmlMethod changingMethods[] = {
     {"appendChild", 1, OneItem, appendChild},
-    {"insertChildAfter", 2, OneItem, insertChildAfter},
-    {"insertChildBefore", 2, OneItem, insertChildBefore},
+    {"insertChildAfter", 2, OneItem, insertChild<Side::After>},
+    {"insertChildBefore", 2, OneItem, insertChild<Side::Before>},
     {"normalize", 0, Items, normalize},
     {"prependChild", 1, OneItem, prependChild},
     {"replace", 2, OneItem, replace},

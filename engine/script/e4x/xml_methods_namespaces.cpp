@@ -82,8 +82,10 @@ JSValue addNamespace(XmlMethodCall &call)
     if (!ns)
         return JS_EXCEPTION;
     const bool isUnspecified = !ns->prefix || (ns->prefix.isEmpty() && ns->uri.isEmpty());
-    if (call.node->isElement() && !isUnspecified)
+    if (call.node->isElement() && !isUnspecified) {
+        const XmlChange change(call.node);
         call.node->declare(*ns);
+    }
     return wrapNode(call.ctx, call.node);
 }
 
@@ -127,8 +129,10 @@ JSValue removeNamespace(XmlMethodCall &call)
     const std::optional<XmlNamespace> ns = toNamespace(call.ctx, call.arg(0));
     if (!ns)
         return JS_EXCEPTION;
-    if (call.node->isElement())
+    if (call.node->isElement()) {
+        const XmlChange change(call.node);
         removeFrom(*call.node, *ns);
+    }
     return wrapNode(call.ctx, call.node);
 }
 
@@ -140,6 +144,7 @@ JSValue setNamespace(XmlMethodCall &call)
     if (!ns)
         return JS_EXCEPTION;
     const XmlSymbolRef prefix = ns->uri.isEmpty() ? call.state.pool().empty() : ns->prefix;
+    const XmlChange change(call.node);
     call.node->setName({call.node->name().local, ns->uri, prefix});
     return JS_UNDEFINED;
 }

@@ -73,6 +73,7 @@ std::string XmlName::qualified() const
 
 void XmlNode::setName(XmlName name)
 {
+    noteChange();
     if (!isAttribute() || !m_parent) {
         m_name = std::move(name);
         return;
@@ -85,6 +86,7 @@ void XmlNode::setName(XmlName name)
 
 void XmlNode::setText(std::string text)
 {
+    noteChange();
     m_pool.uncount(heapBytes(m_text));
     m_text = std::move(text);
     m_pool.count(heapBytes(m_text));
@@ -145,6 +147,7 @@ int XmlNode::height() const
 void XmlNode::insert(XmlNode *child, XmlNode *before)
 {
     assert(isElement() && !child->m_parent && (!before || before->m_parent == this));
+    noteChange();
     child->m_parent = this;
     child->m_next = before;
     child->m_previous = before ? before->m_previous : m_lastChild;
@@ -158,6 +161,7 @@ void XmlNode::insert(XmlNode *child, XmlNode *before)
 
 void XmlNode::unlink()
 {
+    m_parent->noteChange();
     if (isAttribute()) {
         (m_previous ? m_previous->m_next : m_parent->m_firstAttribute) = m_next;
         if (m_next)
@@ -223,6 +227,7 @@ void XmlNode::insertAttribute(XmlNode *attribute)
         previous = next;
         next = next->m_next;
     }
+    noteChange();
     attribute->m_parent = this;
     attribute->m_previous = previous;
     attribute->m_next = next;
@@ -243,6 +248,7 @@ const std::vector<XmlNamespace> &XmlNode::declarations() const
 
 void XmlNode::declare(const XmlNamespace &ns)
 {
+    noteChange();
     if (!m_declarations)
         m_declarations = std::make_unique<std::vector<XmlNamespace>>();
     const auto place = std::lower_bound(m_declarations->begin(), m_declarations->end(), ns,
@@ -257,6 +263,7 @@ void XmlNode::declare(const XmlNamespace &ns)
 
 void XmlNode::undeclare(const XmlSymbolRef &prefix)
 {
+    noteChange();
     if (m_declarations)
         std::erase_if(*m_declarations, [&](const XmlNamespace &ns) { return ns.prefix == prefix; });
 }
@@ -402,6 +409,8 @@ void XmlPool::destroy(XmlNode *top)
 void XmlPool::free(XmlNode *node)
 {
     uncount(sizeof(XmlNode) + heapBytes(node->m_text));
+    if (node->link)
+        sharedNodes.erase(node->link->node.get());
     node->~XmlNode();
     if constexpr (nodesPerSlab > 1) {
         Slot *slot = reinterpret_cast<Slot *>(node);

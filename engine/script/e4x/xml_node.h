@@ -15,12 +15,17 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
 namespace millrace::e4x {
 
+class XmlList;
 class XmlPool;
+struct SharedXmlList;
+struct SharedXmlNode;
+struct SharedXmlTree;
 
 /// An interned string. Equal strings in one pool are the same object.
 struct XmlSymbol
@@ -88,6 +93,21 @@ struct XmlNamespace
 
 enum class XmlKind : uint8_t { Element, Text, CData, Comment, Instruction, Attribute };
 
+/// Connects a node to its counterpart for other pools; see shared_xml.h. The ancestors of a linked
+/// node are linked too.
+struct XmlLink
+{
+    explicit XmlLink(std::shared_ptr<SharedXmlTree> tree, std::shared_ptr<SharedXmlNode> node = {})
+        : tree(std::move(tree)), node(std::move(node))
+    {}
+
+    const std::shared_ptr<SharedXmlTree> tree;
+    std::shared_ptr<SharedXmlNode> node; ///< Null if only descendants are shared.
+    uint64_t version = 0; ///< The version of `node` that this one reflects.
+    uint64_t treeVersion = 0; ///< In a root: the version of `tree` that all nodes reflect.
+    bool isChanged = false; ///< Whether this node or a descendant has an unpublished change.
+};
+
 /// A node of any kind, created by XmlPool. Navigation functions return null if there is no such
 /// node.
 class XmlNode
@@ -136,6 +156,7 @@ public:
 
     /// The JavaScript object for this node, which preserves its identity. Not owned.
     void *wrapper = nullptr;
+    std::unique_ptr<XmlLink> link; ///< Null for most nodes.
 
 private:
     friend class XmlPool;
@@ -145,6 +166,11 @@ private:
         : m_pool(pool), m_name(std::move(name)), m_text(std::move(text)), m_kind(kind)
     {}
     ~XmlNode() = default;
+    void noteChange()
+    {
+        for (XmlNode *at = this; at && at->link && !at->link->isChanged; at = at->m_parent)
+            at->link->isChanged = true;
+    }
     void unlink();
     size_t handlesBelow() const;
 
@@ -219,6 +245,12 @@ public:
     State state() const { return m_state; }
     /// Clears the state and releases spare memory. Call it between runs.
     void reset();
+
+    /// Returns whether any node or list of the pool is shared with other pools.
+    bool sharesXml() const { return !sharedNodes.empty() || !sharedLists.empty(); }
+    /// The pool's nodes and lists for shared ones. Not owned; they remove themselves.
+    std::unordered_map<const SharedXmlNode *, XmlNode *> sharedNodes;
+    std::unordered_map<const SharedXmlList *, XmlList *> sharedLists;
 
 private:
     friend class XmlNode;

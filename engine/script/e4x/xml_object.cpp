@@ -52,10 +52,18 @@ bool hasName(JSValueConst object, const XmlKey &key)
     return false;
 }
 
+XmlReach reachOf(const E4xProperty &property)
+{
+    return property.kind == Kind::Name ? XmlReach::Items : XmlReach::List;
+}
+
 JSValue getProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst receiver)
 {
     E4xState &state = E4xState::of(ctx);
     const E4xProperty property = state.property(ctx, atom);
+    // Loops call length() for every item of a list.
+    if (state.pool().sharesXml())
+        refreshValue(object, property.isMethod ? XmlReach::List : reachOf(property));
     switch (property.kind) {
     case Kind::Index:
         return property.index < sizeOf(object) ? wrapNode(ctx, itemOf(object, property.index))
@@ -87,9 +95,13 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
     const std::optional<XmlValue> content = toXmlValue(ctx, value);
     if (!content)
         return -1;
-    const Result<void> done = property.kind == Kind::Index ? list->putAt(property.index, *content)
-        : list                                             ? list->put(property.key, *content)
-               : putXml(*nodeOf(object), property.key, *content);
+    const Result<void> done = [&] {
+        const XmlChange change(targetOf(object), property.index);
+        if (property.kind == Kind::Index)
+            return list->putAt(property.index, *content);
+        return list ? list->put(property.key, *content)
+                    : putXml(*nodeOf(object), property.key, *content);
+    }();
     if (!done) {
         throwError(ctx, done.error());
         return -1;
@@ -100,6 +112,7 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
 int hasProperty(JSContext *ctx, JSValueConst object, JSAtom atom)
 {
     const E4xProperty property = E4xState::of(ctx).property(ctx, atom);
+    refreshValue(object, reachOf(property));
     switch (property.kind) {
     case Kind::Index: return property.index < sizeOf(object);
     case Kind::NoIndex: return false;
@@ -115,14 +128,20 @@ int hasProperty(JSContext *ctx, JSValueConst object, JSAtom atom)
 int deleteProperty(JSContext *ctx, JSValueConst object, JSAtom atom)
 {
     const E4xProperty property = E4xState::of(ctx).property(ctx, atom);
-    if (property.kind == Kind::Index && property.index < sizeOf(object)) {
+    refreshValue(object, XmlReach::List);
+    if (property.kind == Kind::Index) {
+        const XmlChange change(targetOf(object), property.index);
+        if (property.index >= sizeOf(object))
+            return true;
         const XmlRef item(itemOf(object, property.index));
         item->remove();
         if (XmlList *list = listOf(object))
             list->removeAt(property.index);
     } else if (property.kind == Kind::Name) {
-        for (qsizetype i = 0; i < sizeOf(object); ++i)
+        for (qsizetype i = 0; i < sizeOf(object); ++i) {
+            const XmlChange change(itemOf(object, i));
             deleteXml(*itemOf(object, i), property.key);
+        }
     }
     return true;
 }
@@ -131,6 +150,7 @@ int getOwnProperty(JSContext *ctx, JSPropertyDescriptor *descriptor, JSValueCons
                    JSAtom atom)
 {
     const E4xProperty property = E4xState::of(ctx).property(ctx, atom);
+    refreshValue(object, reachOf(property));
     const bool has = property.kind == Kind::Index ? property.index < sizeOf(object)
         : property.kind == Kind::Name             ? hasName(object, property.key)
                                                   : false;
@@ -145,6 +165,7 @@ int getOwnProperty(JSContext *ctx, JSPropertyDescriptor *descriptor, JSValueCons
 int getOwnPropertyNames(JSContext *ctx, JSPropertyEnum **names, uint32_t *count,
                         JSValueConst object)
 {
+    refreshValue(object, XmlReach::List);
     *count = uint32_t(sizeOf(object));
     *names = static_cast<JSPropertyEnum *>(
         js_malloc(ctx, std::max<size_t>(*count, 1) * sizeof(JSPropertyEnum)));
@@ -182,6 +203,7 @@ JSValue callList(JSContext *ctx, JSValueConst function, JSValueConst, int argc, 
     const JSValue self = std::holds_alternative<XmlRef>(target)
         ? wrapNode(ctx, std::get<XmlRef>(target).get())
         : wrapList(ctx, std::get<XmlListRef>(target));
+    refreshXml(target);
     JSValue prototype = prototypeOf(ctx, self);
     JSValue receiver = JS_DupValue(ctx, self);
     JSValue found = JS_GetPropertyStr(ctx, prototype, name.c_str());
@@ -214,7 +236,10 @@ void finalizeNode(JSRuntime *, JSValue value)
 
 void finalizeList(JSRuntime *, JSValue value)
 {
-    XmlListRef::adopt(listOf(value));
+    if (XmlList *list = listOf(value)) {
+        list->wrapper = nullptr;
+        XmlListRef::adopt(list);
+    }
 }
 
 // --- the predicates' scope ---
@@ -366,6 +391,11 @@ XmlTarget targetOf(JSValueConst value)
     return {};
 }
 
+void refreshValue(JSValueConst value, XmlReach reach)
+{
+    refreshXml(targetOf(value), reach);
+}
+
 XmlNode *singleNodeOf(JSValueConst value)
 {
     XmlList *list = listOf(value);
@@ -374,6 +404,7 @@ XmlNode *singleNodeOf(JSValueConst value)
 
 std::optional<XmlValue> toXmlValue(JSContext *ctx, JSValueConst value)
 {
+    refreshValue(value);
     if (XmlNode *node = nodeOf(value))
         return XmlValue(XmlRef(node));
     if (XmlList *list = listOf(value))
@@ -401,14 +432,19 @@ JSValue wrapNode(JSContext *ctx, XmlNode *node)
 
 JSValue wrapList(JSContext *ctx, XmlListRef list)
 {
+    if (list->wrapper)
+        return JS_DupValue(ctx, JS_MKPTR(JS_TAG_OBJECT, list->wrapper));
     const JSValue object = JS_NewObjectClass(ctx, int(e4xClasses().list));
-    if (!JS_IsException(object))
-        JS_SetOpaque(object, list.release());
+    if (JS_IsException(object))
+        return object;
+    list->wrapper = JS_VALUE_GET_PTR(object);
+    JS_SetOpaque(object, list.release());
     return object;
 }
 
 JSValue itemArray(JSContext *ctx, JSValueConst object)
 {
+    refreshValue(object, XmlReach::List);
     const JSValue array = JS_NewArray(ctx);
     for (qsizetype i = 0; !JS_IsException(array) && i < sizeOf(object); ++i)
         JS_DefinePropertyValueUint32(ctx, array, uint32_t(i), wrapNode(ctx, itemOf(object, i)),

@@ -7,6 +7,7 @@
 /// JS_EXCEPTION with an exception pending.
 
 #include "engine/script/e4x/e4x_state.h"
+#include "engine/script/e4x/shared_xml.h"
 
 namespace millrace::e4x {
 
@@ -15,7 +16,7 @@ void defineXmlClasses(JSContext *ctx, JSValueConst global);
 
 /// Returns the unique object for `node`, or JS_NULL if `node` is null.
 JSValue wrapNode(JSContext *ctx, XmlNode *node);
-JSValue wrapList(JSContext *ctx, XmlListRef list);
+JSValue wrapList(JSContext *ctx, XmlListRef list); ///< Returns the unique object for `list`.
 /// Returns an array of the current items of an XML or XMLList object.
 JSValue itemArray(JSContext *ctx, JSValueConst xml);
 
@@ -24,6 +25,8 @@ XmlNode *nodeOf(JSValueConst value);
 /// Returns the list, or null if `value` is not an XMLList.
 XmlList *listOf(JSValueConst value);
 XmlTarget targetOf(JSValueConst value);
+/// Calls refreshXml() if `value` is XML or an XMLList. Do so before reading its nodes.
+void refreshValue(JSValueConst value, XmlReach reach = XmlReach::Items);
 /// Returns the node of an XML object or of a list with one item; otherwise null.
 XmlNode *singleNodeOf(JSValueConst value);
 

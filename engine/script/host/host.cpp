@@ -232,6 +232,9 @@ void Host::setGlobal(const char *name, JSValue value)
 void Host::begin(HostRun &run)
 {
     m_scope = {RunControl::current(), &run, ++m_runCount, &m_environment, m_resources.get()};
+    const ScriptMaps &maps = run.context->maps;
+    run.initialChannelKeys = maps.channel ? maps.channel->size() : 0;
+    run.initialResponseKeys = maps.response ? maps.response->size() : 0;
     e4x::resetE4xSettings(m_context);
     defineGlobals(run);
 }
@@ -242,6 +245,8 @@ void Host::beginVisit(HostRun &run, const Scope &origin)
     run.stage = origin.run->stage;
     run.loggerName = origin.run->loggerName;
     run.program = origin.run->program;
+    run.initialChannelKeys = origin.run->initialChannelKeys;
+    run.initialResponseKeys = origin.run->initialResponseKeys;
     m_scope = {origin.control, &run, ++m_runCount, origin.environment, origin.resources};
     defineGlobals(run);
 }

@@ -47,7 +47,7 @@ struct LiveValue
     MapSection section;
     QString key;
     JSValue value;
-    Value original; ///< What a global map held, so that an unchanged copy is not written back.
+    Value original; ///< What the map held. Null for a value that was put into a message's map.
 };
 
 /// The identity of a thrown value. For comparison only: it does not keep the value alive.
@@ -75,6 +75,8 @@ struct HostRun
     ThrownValue thrown; ///< The last thrown value that was not an Error object.
     QString throwStack; ///< The stack trace of `thrown`.
     std::vector<LiveValue> live;
+    qsizetype initialChannelKeys = 0; ///< The size of the channel map when the run began.
+    qsizetype initialResponseKeys = 0; ///< Likewise, for the response map.
 };
 
 /// The functions of runtime.js that are called from C++.

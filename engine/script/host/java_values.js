@@ -431,10 +431,65 @@ const pairs = (flat) => {
         result.push(entry(flat[i], flat[i + 1]));
     return result;
 };
+// The keys, values or entries that a map had. Removing one removes it from the map too.
+class MapView extends JavaList {
+    #map;
+    #keys;
+    constructor(map, entries, itemOf) {
+        super();
+        this.#map = map;
+        this.#keys = entries.map((e) => e.key);
+        entries.forEach((e) => push.call(this, itemOf(e)));
+    }
+    #removeAt(index) {
+        changeable(this.#map).remove(this.#keys[index]);
+        this.#keys.splice(index, 1);
+        this.splice(index, 1);
+    }
+    add() { throw javaException('java.lang.UnsupportedOperationException', null); }
+    addAll() { this.add(); }
+    remove(value) {
+        const index = this.indexOf(value);
+        if (index >= 0)
+            this.#removeAt(index);
+        return index >= 0;
+    }
+    removeIf(test) {
+        const unwanted = Array.from(this, (item) => call(test, 'test')(item));
+        for (let i = unwanted.length - 1; i >= 0; --i) {
+            if (unwanted[i])
+                this.#removeAt(i);
+        }
+        return this.length < unwanted.length;
+    }
+    removeAll(values) {
+        const items = listOf(values);
+        return this.removeIf((item) => items.contains(item));
+    }
+    retainAll(values) {
+        const items = listOf(values);
+        return this.removeIf((item) => !items.contains(item));
+    }
+    clear() { this.removeIf(() => true); }
+    iterator() { return iteratorOf(this, (index) => this.#removeAt(index)); }
+}
+const changeable = (map) => {
+    if (typeof map.put !== 'function')
+        throw javaException('java.lang.UnsupportedOperationException', null);
+    return map;
+};
+const entryOfMap = (map, e) => Object.defineProperty(entry(e.key, e.value), 'setValue', {
+    value(value) {
+        const old = this.value;
+        changeable(map).put(e.key, value);
+        Object.assign(this, entry(e.key, boxed(value)));
+        return old;
+    }
+});
 const mapMembers = (entriesOf) => ({
-    keySet() { return listOf(entriesOf(this).map((e) => e.key)); },
-    values() { return listOf(entriesOf(this).map((e) => e.value)); },
-    entrySet() { return listOf(entriesOf(this)); },
+    keySet() { return new MapView(this, entriesOf(this), (e) => e.key); },
+    values() { return new MapView(this, entriesOf(this), (e) => e.value); },
+    entrySet() { return new MapView(this, entriesOf(this), (e) => entryOfMap(this, e)); },
     containsValue(value) { return entriesOf(this).some((e) => same(e.value, value)); },
     toString() { return '{' + entriesOf(this).map(String).join(', ') + '}'; },
     toJSON() { return Object.fromEntries(entriesOf(this).map((e) => [String(e.key), e.value])); },

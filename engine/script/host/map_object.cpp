@@ -13,6 +13,7 @@
 #include "engine/text/java_hash_order.h"
 
 #include <algorithm>
+#include <bit>
 #include <span>
 
 namespace millrace {
@@ -118,15 +119,26 @@ public:
 
     JSValue get(const QString &key)
     {
-        if (LiveValue *live = findLive(key))
-            return JS_DupValue(m_context, live->value);
+        if (LiveValue *live = findLive(key)) {
+            if (!isReplaced(*live))
+                return JS_DupValue(m_context, live->value);
+            dropLive(key);
+        }
         if (!contains(key))
             return JS_NULL;
         const Value value = m_store.shared ? sharedValues().entry(key) : m_store.plain->value(key);
-        const JSValue result = mapValueToScript(m_host, value);
-        if (!m_isView && isWritable())
+        const JSValue result = mapValueToScript(m_host, value, key);
+        if (!m_isView)
             track(key, result, value);
         return result;
+    }
+
+    // Implements get() for scripts. As in OIE, the channel map falls back on the source map.
+    JSValue lookUp(const QString &key)
+    {
+        if (m_kind == MapKind::Channel && !m_isView && exists() && !contains(key))
+            return MapAccess(m_context, MapKind::Source).get(key);
+        return get(resolved(key));
     }
 
     // Returns the previous value.
@@ -159,7 +171,7 @@ public:
     {
         if (!isWritable())
             return throwJava(m_context, "java.lang.UnsupportedOperationException", {});
-        js::Owned previous(m_context, get(key));
+        js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : get(key));
         dropLive(key);
         if (m_store.shared)
             sharedValues().remove(key);
@@ -172,14 +184,14 @@ public:
     // thread has put into a global map.
     void update(LiveValue &live, const Value &value)
     {
-        if (!isWritable() || !contains(live.key))
+        if (!contains(live.key) || isReplaced(live))
             return;
         if (m_store.shared) {
             if (mapToStored({{live.key, value}}) == mapToStored({{live.key, live.original}}))
                 return;
-            live.original = value;
         }
-        store(live.key, value);
+        if (store(live.key, value) && m_store.shared)
+            live.original = value;
     }
 
     SharedMap *shared() const { return m_store.shared; }
@@ -202,16 +214,8 @@ public:
                               : QStringList();
     }
 
-    // Sorts the keys by their bucket in a Java HashMap. A destination's channel and response maps
-    // are copies in OIE, whose tables are no larger than necessary.
-    QStringList keysInJavaOrder() const
-    {
-        const ConnectorMessage *message = m_host.run() ? m_host.run()->context->connectorMessage
-                                                       : nullptr;
-        const bool isCopy = !m_isView && message && message->metaDataId > 0
-            && (m_kind == MapKind::Channel || m_kind == MapKind::Response);
-        return inJavaHashOrder(keys(), isCopy ? 2 : 16);
-    }
+    // Sorts the keys by their bucket in a Java HashMap.
+    QStringList keysInJavaOrder() const { return inJavaHashOrder(keys(), initialBuckets()); }
 
     // Returns false, with the reason in the budget, if the value does not fit.
     bool store(const QString &key, const Value &value)
@@ -232,6 +236,29 @@ private:
     // Maps are writable only during a run, and every run has a budget.
     static bool retain(qint64 bytes) { return Budget::current()->tryRetain(bytes); }
 
+    // A destination's channel and response maps are copies in OIE, whose tables fit the entries
+    // that were copied, unless there were none. Only its first script knows their number.
+    quint32 initialBuckets() const
+    {
+        const HostRun *run = m_isView ? nullptr : m_host.run();
+        const ConnectorMessage *message = run ? run->context->connectorMessage : nullptr;
+        const qsizetype copied = !message || message->metaDataId == 0 ? 0
+            : m_kind == MapKind::Channel                              ? run->initialChannelKeys
+            : m_kind == MapKind::Response                             ? run->initialResponseKeys
+                                                                      : 0;
+        if (copied == 0)
+            return 16;
+        return run->stage == ScriptStage::FilterTransformer
+            ? std::bit_ceil(quint32(copied * 4 / 3 + 1))
+            : 2;
+    }
+
+    // Returns whether another script has put a new value into a global map.
+    bool isReplaced(const LiveValue &live) const
+    {
+        return m_store.shared && sharedValues().entry(live.key).variant() != live.original.variant();
+    }
+
     ValueStore &sharedValues() const
     {
         return m_section == MapSection::Plain ? *m_store.shared : m_store.shared->synchronized();
@@ -242,7 +269,7 @@ private:
         const Value held = JS_IsObject(value) ? sharedValues().entry(key) : Value();
         if (!isReference(held))
             return false;
-        const js::Owned object(m_context, mapValueToScript(m_host, held));
+        const js::Owned object(m_context, mapValueToScript(m_host, held, key));
         if (object.isException())
             JS_FreeValue(m_context, JS_GetException(m_context));
         return JS_IsObject(object) && JS_VALUE_GET_PTR(object.get()) == JS_VALUE_GET_PTR(value);
@@ -250,9 +277,9 @@ private:
 
     void track(const QString &key, JSValueConst value, const Value &stored)
     {
-        if (isLiveInMap(value) && !(m_store.shared && isReference(stored)))
-            m_host.run()->live.push_back({m_kind, m_section, key, JS_DupValue(m_context, value),
-                                          m_store.shared ? stored : Value()});
+        if (isLiveInMap(value) && (m_store.writable || isCopied(stored)))
+            m_host.run()->live.push_back(
+                {m_kind, m_section, key, JS_DupValue(m_context, value), stored});
     }
 
     // A global map outlives the run, so the limit applies to its total size.
@@ -308,8 +335,7 @@ JSValue mapGet(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
     QString key;
     if (!js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
-    MapAccess map(context, *object);
-    return map.get(map.resolved(key));
+    return MapAccess(context, *object).lookUp(key);
 }
 
 // Numeric keys are converted to strings. Other non-string keys are rejected.
@@ -595,7 +621,7 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     QString key;
     if (!js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
-    return map.exists() ? map.get(map.resolved(key)) : JS_NULL;
+    return map.exists() ? map.lookUp(key) : JS_NULL;
 }
 
 // $('key'): the value from the first map that contains the key, or ''.
@@ -729,7 +755,12 @@ void storeLiveValues(Host &host, LiveValues after)
     live.swap(host.run()->live);
     for (LiveValue &entry : live) {
         MapAccess map(context, entry.map, entry.section);
-        std::optional<Value> value = mapValueFromScript(host, entry.value);
+        if (!map.isWritable())
+            continue;
+        // The response of a destination is read often and stays in its chain, so it is not shared.
+        const bool staysData = entry.original.get<std::shared_ptr<const Response>>();
+        std::optional<Value> value = staysData ? valueFromScript(host, entry.value)
+                                               : mapValueFromScript(host, entry.value);
         if (!value) {
             JS_FreeValue(context, JS_GetException(context));
             if (Budget::current()->error())

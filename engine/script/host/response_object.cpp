@@ -152,7 +152,7 @@ JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueCon
             return JS_EXCEPTION;
         index = 1;
     } else if (argc == 1 && responseOf(argv[0])) {
-        return newResponseObject(context, *responseOf(argv[0]));
+        return newResponseObject(context, *currentResponseOf(context, argv[0]));
     }
     for (int field = FieldMessage; index < argc && field <= FieldError; ++index, ++field) {
         if (!assignField(context, response, field, argv[index]))
@@ -256,6 +256,15 @@ const Response *responseOf(JSValueConst value)
     const auto *object = static_cast<const ResponseObject *>(
         JS_GetOpaque(value, responseClasses().response));
     return object ? &object->response : nullptr;
+}
+
+const Response *currentResponseOf(JSContext *context, JSValueConst value)
+{
+    // The accessors of a shared Response refresh it. They fail only if the run has to stop anyway.
+    if (responseOf(value)
+        && js::Owned(context, JS_GetPropertyStr(context, value, "status")).isException())
+        JS_FreeValue(context, JS_GetException(context));
+    return responseOf(value);
 }
 
 JSValue newStatusObject(JSContext *context, MessageStatus status)

@@ -20,6 +20,8 @@ JSValue newResponseObject(JSContext *context, const Response &response);
 /// Returns the response that `value` holds, or null if it is not a Response. The pointer is valid
 /// as long as `value`.
 const Response *responseOf(JSValueConst value);
+/// Like responseOf(), but includes the changes that scripts of other realms have made.
+const Response *currentResponseOf(JSContext *context, JSValueConst value);
 
 /// Creates a Status constant. Host keeps one per status so that scripts can compare with `===`.
 JSValue newStatusObject(JSContext *context, MessageStatus status);

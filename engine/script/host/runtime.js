@@ -68,6 +68,10 @@ const builtIns = Object.freeze({
     WeakMap
 });
 
+// Other realms may use the memory of a typed array, so it must never move.
+for (const name of ['resize', 'transfer', 'transferToFixedLength'])
+    delete ArrayBuffer.prototype[name];
+
 // Shared by all runtime files. Each adds its exports for the files loaded after it.
 const kit = {
     native,
@@ -80,6 +84,7 @@ kit.jvm = () => jvm ??= native.part('jvm')(kit);
 kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
 parts.javaCalls(kit);
 parts.javaValues(kit);
+parts.variableMaps(kit);
 parts.rhino(kit);
 parts.apiClasses(kit);
 parts.messageApi(kit);

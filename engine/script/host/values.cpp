@@ -177,7 +177,7 @@ private:
         JSValueConst primitive;
         if (javaBox(value, kind, primitive))
             return convertBox(kind, primitive);
-        if (const Response *response = responseOf(value))
+        if (const Response *response = currentResponseOf(m_context, value))
             return Value(*response);
         if (e4x::isXmlValue(value))
             return Value(e4x::xmlToScriptObject(m_context, value));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/java/java_box.h"
 
-#include "engine/model/value.h"
 #include "engine/script/native_guard.h"
 
 #include <array>
@@ -13,6 +12,9 @@ namespace {
 struct Box
 {
     JSValue primitive; // never an object, so there is nothing for the cycle collector to mark
+    JavaBoxTable *table = nullptr;
+    size_t id = 0;
+    Value value = {};
 };
 
 struct BoxClasses
@@ -34,10 +36,17 @@ const BoxClasses &boxClasses()
     return classes;
 }
 
+Box &boxIn(JSValueConst box)
+{
+    return *static_cast<Box *>(JS_GetOpaque(box, JS_GetClassID(box)));
+}
+
 void finalizeBox(JSRuntime *runtime, JSValue value)
 {
     JSClassID id = 0;
     if (auto *box = static_cast<Box *>(JS_GetAnyOpaque(value, &id))) {
+        if (box->table)
+            box->table->remove(box->id, JS_VALUE_GET_PTR(value));
         JS_FreeValueRT(runtime, box->primitive);
         delete box;
     }
@@ -152,6 +161,36 @@ bool javaBox(JSValueConst value, JavaKind &kind, JSValueConst &primitive)
         return true;
     }
     return false;
+}
+
+JSValue JavaBoxTable::find(JSContext *context, size_t id, const Value &value) const
+{
+    void *const object = m_boxes.value(id);
+    const JSValueConst box = JS_MKPTR(JS_TAG_OBJECT, object);
+    return object && boxIn(box).value.variant() == value.variant() ? JS_DupValue(context, box)
+                                                                   : JS_UNDEFINED;
+}
+
+void JavaBoxTable::add(JSValueConst box, size_t id, const Value &value)
+{
+    Box &added = boxIn(box);
+    if (added.table)
+        return;
+    m_boxes.insert(id, JS_VALUE_GET_PTR(box));
+    added.table = this;
+    added.id = id;
+    added.value = value;
+}
+
+Value JavaBoxTable::valueOf(JSValueConst box)
+{
+    return boxIn(box).value;
+}
+
+void JavaBoxTable::remove(size_t id, const void *box)
+{
+    if (const auto found = m_boxes.constFind(id); found != m_boxes.cend() && *found == box)
+        m_boxes.erase(found);
 }
 
 JSValue javaBoxPrototype(JSContext *context, JavaKind kind)

@@ -6,7 +6,10 @@
 /// its primitive under `==` but not `===`. The methods are defined in java_values.js. Use only on
 /// the thread that holds the runtime.
 
+#include "engine/model/value.h"
 #include "engine/script/host/js.h"
+
+#include <QHash>
 
 namespace millrace {
 
@@ -24,6 +27,28 @@ JSValue newJavaBox(JSContext *context, JavaKind kind, JSValue primitive);
 bool javaBox(JSValueConst value, JavaKind &kind, JSValueConst &primitive);
 /// Returns an owned reference to the prototype for `kind`.
 JSValue javaBoxPrototype(JSContext *context, JavaKind kind);
+
+/// Finds the box that stands for a value of a map, as long as a script holds that box. Rhino's `===`
+/// compares the identity of Java objects, so getting one value twice must give the same box. The
+/// table must outlive its runtime.
+class JavaBoxTable
+{
+public:
+    JavaBoxTable() = default;
+    Q_DISABLE_COPY_MOVE(JavaBoxTable)
+
+    /// Returns the owned box that was added with `id` and `value`, or JS_UNDEFINED.
+    JSValue find(JSContext *context, size_t id, const Value &value) const;
+    /// Adds `box`, unless it has been added before.
+    void add(JSValueConst box, size_t id, const Value &value);
+    /// Returns the value with which `box` was added, or a null Value.
+    static Value valueOf(JSValueConst box);
+    /// Called when a box is destroyed.
+    void remove(size_t id, const void *box);
+
+private:
+    QHash<size_t, void *> m_boxes; ///< The script objects. Not owned.
+};
 
 /// Returns a new java.lang.String with the UTF-8 `text`. The caller owns the value.
 inline JSValue newJavaString(JSContext *context, QByteArrayView text)

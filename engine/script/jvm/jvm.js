@@ -31,16 +31,16 @@ const jvmCopy = (value) => {
     }
     if (name === 'java.io.ByteArrayInputStream')
         return findClass(name)(value.readAllBytes());
-    const [kind, className, ...parts] = kit.sharing().javaRecipe(value, name) ?? [];
+    if (kit.JavaDate.is(value)) {
+        const date = findClass(name)(value.getTime());
+        date.setNanos?.(value.getNanos());
+        return date;
+    }
+    const [kind, className, factory, text] = kit.sharing().javaRecipe(value, name) ?? [];
     const type = kind && findClass(className);
     if (!type || kind === 'javaClass')
         return type ?? undefined;
-    if (kind !== 'javaDate')
-        return parts[0] === null ? type(parts[1]) : type[parts[0]](parts[1]);
-    const date = type(parts[0]);
-    if (parts[1] !== undefined)
-        date.setNanos(parts[1]);
-    return date;
+    return factory === null ? type(text) : type[factory](text);
 };
 const shapeOf = (value) => {
     if (typeof value === 'function')

@@ -10,6 +10,8 @@
 #include "engine/script/script_realm.h"
 #include "engine/script/sharing/realm_visit.h"
 
+#include <bit>
+
 namespace millrace {
 
 namespace {
@@ -35,6 +37,12 @@ std::optional<Value> dataOfExported(const ExportedObject &object)
     return visit ? dataInRealm(object.realm->host(), object.value) : std::nullopt;
 }
 
+bool isXml(const Value &value)
+{
+    const auto *object = value.get<std::shared_ptr<const ScriptObject>>();
+    return object && e4x::isXmlObject(**object);
+}
+
 class SharedValue final : public LiveObject
 {
 public:
@@ -53,6 +61,10 @@ public:
 
     Value currentData() const override
     {
+        if (const auto *state = std::get_if<PortableValue::State>(&m_portable.content))
+            return (*state)->current()->data;
+        if (isXml(m_data))
+            return e4x::currentXmlObject(*m_data.get<std::shared_ptr<const ScriptObject>>());
         const auto *object = std::get_if<PortableValue::Reference>(&m_portable.content);
         if (!object)
             return m_data;
@@ -72,18 +84,56 @@ private:
     const qint64 m_bytes;
 };
 
-// Returns whether `value` needs more than a plain Value. XML and the like work only in their realm.
+// Returns whether `value` needs more than a plain Value.
 bool needsSharing(JSValueConst value)
 {
-    return isLiveInMap(value) && !e4x::isXmlValue(value) && !responseOf(value) && !statusOf(value)
-        && !isMapObject(value);
+    return isLiveInMap(value) && !statusOf(value) && !isMapObject(value);
+}
+
+Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0)
+{
+    return Value(std::shared_ptr<const ScriptObject>(
+        std::make_shared<SharedValue>(std::move(portable), std::move(data), realmBytes)));
+}
+
+// Returns what stands for the identity of the Java object for `value`, or nullopt if `value` is
+// not boxed. A number has none, so the same number under the same key counts as the same object.
+std::optional<size_t> boxIdentity(const Value &value, const QString &key = {})
+{
+    if (const auto *text = value.get<QString>())
+        return text->isEmpty() ? 0 : size_t(text->constData());
+    if (const auto *flag = value.get<bool>())
+        return *flag ? 1 : 2;
+    if (const auto *number = value.get<double>())
+        return qHashMulti(0, key, std::bit_cast<quint64>(*number));
+    if (const std::optional<qint64> integer = integerOfValue(value))
+        return qHashMulti(value.variant().index(), key, *integer);
+    return std::nullopt;
+}
+
+// Converts a value that needs no sharing. A string keeps its identity.
+std::optional<Value> plainFromScript(Host &host, JSValueConst value)
+{
+    ObjectExchange &exchange = ObjectExchange::current();
+    if (JS_IsString(value))
+        return exchange.sharedText(value);
+    JavaKind kind;
+    JSValueConst primitive;
+    if (!javaBox(value, kind, primitive) || kind != JavaKind::String)
+        return valueFromScript(host, value);
+    if (const Value known = JavaBoxTable::valueOf(value); !known.isNull())
+        return known;
+    const std::optional<Value> text = valueFromScript(host, value);
+    if (text)
+        exchange.boxes().add(value, *boxIdentity(*text), *text);
+    return text;
 }
 
 } // namespace
 
 bool checkShareable(Host &host, const QString &key, JSValueConst value)
 {
-    if (!JS_IsSymbol(value) && !needsSharing(value))
+    if (!JS_IsSymbol(value) && (!needsSharing(value) || e4x::isXmlValue(value)))
         return true;
     JSContext *context = host.context();
     const js::Owned refusal(context, ObjectExchange::current().callHelper("refusal", {value}));
@@ -99,7 +149,11 @@ bool checkShareable(Host &host, const QString &key, JSValueConst value)
 std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
 {
     if (!needsSharing(value))
-        return valueFromScript(host, value);
+        return plainFromScript(host, value);
+    if (e4x::isXmlValue(value)) {
+        const std::optional<Value> xml = valueFromScript(host, value);
+        return xml ? std::optional(sharedValue({*xml}, *xml)) : std::nullopt;
+    }
     JSContext *context = host.context();
     ScriptRealm &realm = *RunControl::current()->realm();
     const js::Owned isPlain(context, realm.exchange().callHelper("isPlainValue", {value}));
@@ -112,19 +166,28 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
         return std::nullopt;
     const auto *object = std::get_if<PortableValue::Reference>(&portable->content);
     const bool isForeign = object && (*object)->realm.get() != &realm;
-    std::optional<Value> data = isForeign ? dataOfExported(**object) : valueFromScript(host, value);
+    const bool isProxy = isForeign && !(*object)->memory.data();
+    std::optional<Value> data = isProxy ? dataOfExported(**object) : valueFromScript(host, value);
     if (!data) {
-        if (isForeign)
+        if (isProxy)
             throwInterrupted(context);
         return std::nullopt;
     }
     const qint64 realmBytes = object && !isForeign ? realm.takeRetainedBytes() : 0;
-    return Value(std::shared_ptr<const ScriptObject>(
-        std::make_shared<SharedValue>(std::move(*portable), std::move(*data), realmBytes)));
+    return sharedValue(std::move(*portable), std::move(*data), realmBytes);
 }
 
-JSValue mapValueToScript(Host &host, const Value &value)
+JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
 {
+    if (const std::optional<size_t> id = boxIdentity(value, key)) {
+        JavaBoxTable &boxes = ObjectExchange::current().boxes();
+        js::Owned box(host.context(), boxes.find(host.context(), *id, value));
+        if (JS_IsUndefined(box))
+            box = js::Owned(host.context(), valueToScript(host, value));
+        if (!box.isException())
+            boxes.add(box, *id, value);
+        return box.release();
+    }
     const SharedValue *shared = SharedValue::of(value);
     return shared ? ObjectExchange::current().unpack(shared->portable())
                   : valueToScript(host, value);
@@ -139,6 +202,12 @@ std::optional<Value> sharedMember(Host &host, JSValueConst map, const QString &k
     if (member.isException() || !checkShareable(host, key, member))
         return std::nullopt;
     return needsSharing(member) ? mapValueFromScript(host, member) : data;
+}
+
+bool isCopied(const Value &value)
+{
+    const SharedValue *shared = SharedValue::of(value);
+    return !shared || std::holds_alternative<PortableValue::Recipe>(shared->portable().content);
 }
 
 bool isReference(const Value &value)

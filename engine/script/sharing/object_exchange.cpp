@@ -7,13 +7,49 @@
 #include "engine/script/script_realm.h"
 #include "engine/script/sharing/realm_visit.h"
 
+#include <QScopedValueRollback>
+
+#include <algorithm>
+
 namespace millrace {
 
 struct ObjectExchange::Handle
 {
     ObjectExchange &exchange;
-    PortableValue::Reference object;
+    PortableValue::Reference object; // Either this or `state` is null.
+    PortableValue::State state;
+    SharedState::VersionPointer version = {}; // What the realm's object for `state` reflects.
+    bool isCopying = false; // Between that object and `state`, which uses the object's methods.
+
+    const void *key() const
+    {
+        return object ? static_cast<const void *>(object.get()) : state.get();
+    }
+    static Handle *in(JSContext *context, JSValueConst value)
+    {
+        return static_cast<Handle *>(JS_GetOpaque2(context, value, handleClass()));
+    }
 };
+
+namespace {
+
+// Returns the elements of `value` if it is a typed array.
+std::span<uint8_t> elementsOf(JSContext *context, JSValueConst value)
+{
+    size_t offset = 0, length = 0, size = 0;
+    const js::Owned buffer(context,
+                           JS_GetTypedArrayBuffer(context, value, &offset, &length, nullptr));
+    uint8_t *bytes = buffer.isException() ? nullptr : JS_GetArrayBuffer(context, &size, buffer);
+    if (bytes)
+        return {bytes + offset, length};
+    JS_FreeValue(context, JS_GetException(context));
+    return {};
+}
+
+// The first shape that sharing.js uses for typed arrays.
+constexpr int firstTypedArrayShape = 4;
+
+} // namespace
 
 ExportedObject::~ExportedObject()
 {
@@ -39,7 +75,7 @@ void ObjectExchange::finalizeHandle(JSRuntime *, JSValue value)
 {
     const std::unique_ptr<Handle> handle(static_cast<Handle *>(JS_GetOpaque(value, handleClass())));
     if (handle)
-        handle->exchange.m_handles.erase(handle->object.get());
+        handle->exchange.m_handles.erase(handle->key());
 }
 
 JSValue ObjectExchange::callHelper(const char *name, std::vector<JSValue> arguments)
@@ -83,7 +119,7 @@ std::optional<PortableValue> ObjectExchange::pack(JSValueConst value)
     }
     if (const std::optional<MessageStatus> status = statusOf(value))
         return PortableValue{*status};
-    if (e4x::isXmlValue(value) || responseOf(value)) {
+    if (e4x::isXmlValue(value)) {
         const std::optional<Value> copy = valueFromScript(m_realm.host(), value);
         return copy ? std::optional(PortableValue{*copy}) : std::nullopt;
     }
@@ -99,30 +135,46 @@ std::optional<PortableValue> ObjectExchange::packDescribed(JSValueConst value)
     if (description.isException())
         return std::nullopt;
     if (const auto *handle = static_cast<const Handle *>(JS_GetOpaque(description, handleClass())))
-        return PortableValue{handle->object};
-    if (JS_IsNull(description))
-        return PortableValue{Value(bytesFromScript(context, value).value_or(QByteArray()))};
+        return handle->object ? PortableValue{handle->object} : PortableValue{handle->state};
+    if (JS_IsNull(description)) {
+        const auto state = std::make_shared<SharedState>();
+        const js::Owned handle(context, handleFor(nullptr, state));
+        if (handle.isException()
+            || js::Owned(context, callHelper("share", {handle, value})).isException())
+            return std::nullopt;
+        return PortableValue{state};
+    }
     if (JS_IsNumber(description)) {
         std::weak_ptr<const ExportedObject> &known = m_exports[JS_VALUE_GET_PTR(value)];
         PortableValue::Reference object = known.lock();
         if (!object) {
+            const int shape = JS_VALUE_GET_INT(description.get());
             object = std::make_shared<const ExportedObject>(
-                m_realm.shared_from_this(), value, JS_VALUE_GET_INT(description.get()), java);
+                m_realm.shared_from_this(), value, shape,
+                shape >= firstTypedArrayShape ? elementsOf(context, value) : std::span<uint8_t>(),
+                java);
             JS_DupValue(context, value);
             known = object;
         }
         return PortableValue{object};
     }
-    const js::Owned length(context, JS_GetPropertyStr(context, description, "length"));
+    std::optional<PortableValue::Recipe> recipe = packAll(description);
+    return recipe ? std::optional(PortableValue{std::move(*recipe)}) : std::nullopt;
+}
+
+std::optional<PortableValue::Recipe> ObjectExchange::packAll(JSValueConst array)
+{
+    JSContext *context = m_realm.context();
+    const js::Owned length(context, JS_GetPropertyStr(context, array, "length"));
     PortableValue::Recipe recipe;
     for (int i = 0; i < JS_VALUE_GET_INT(length.get()); ++i) {
         std::optional<PortableValue> part = pack(
-            js::Owned(context, JS_GetPropertyUint32(context, description, uint32_t(i))));
+            js::Owned(context, JS_GetPropertyUint32(context, array, uint32_t(i))));
         if (!part)
             return std::nullopt;
         recipe.push_back(std::move(*part));
     }
-    return PortableValue{std::move(recipe)};
+    return recipe;
 }
 
 JSValue ObjectExchange::unpack(const PortableValue &value)
@@ -133,13 +185,33 @@ JSValue ObjectExchange::unpack(const PortableValue &value)
     if (const auto *recipe = std::get_if<PortableValue::Recipe>(&value.content))
         return applyHelper("rebuild", *recipe);
     if (const auto *copy = std::get_if<Value>(&value.content))
-        return valueToScript(m_realm.host(), *copy);
+        return unpackCopy(*copy);
+    if (const auto *state = std::get_if<PortableValue::State>(&value.content)) {
+        const js::Owned handle(context, handleFor(nullptr, *state));
+        const js::Owned kind(context, unpack((*state)->current()->fields.front()));
+        return handle.isException() || kind.isException()
+            ? JS_EXCEPTION
+            : callHelper("followerOf", {handle, kind});
+    }
     if (const auto *status = std::get_if<MessageStatus>(&value.content))
         return JS_DupValue(context, m_realm.host().status(*status));
     const auto *text = std::get_if<QByteArray>(&value.content);
     const JSValue primitive = text ? js::newUtf8(context, *text) : std::get<JSValue>(value.content);
     return value.box && !JS_IsException(primitive) ? newJavaBox(context, *value.box, primitive)
                                                    : primitive;
+}
+
+JSValue ObjectExchange::unpackCopy(const Value &value)
+{
+    JSContext *context = m_realm.context();
+    js::Owned copy(context, valueToScript(m_realm.host(), value));
+    const auto isCopy = [&](JSValueConst recent) { return JS_StrictEq(context, recent, copy); };
+    if (e4x::isXmlValue(copy) && std::ranges::none_of(m_recentXml, isCopy)) {
+        if (m_recentXml.size() == maxRecent)
+            m_recentXml.erase(m_recentXml.begin());
+        m_recentXml.emplace_back(context, JS_DupValue(context, copy));
+    }
+    return copy.release();
 }
 
 JSValue ObjectExchange::unpackReference(const PortableValue::Reference &object)
@@ -149,34 +221,106 @@ JSValue ObjectExchange::unpackReference(const PortableValue::Reference &object)
         return JS_DupValue(context, object->value);
     if (object->java)
         return m_realm.jvm().proxyOf(object->java);
+    const js::Owned handle(context, handleFor(object, nullptr));
+    return handle.isException()
+        ? JS_EXCEPTION
+        : callHelper("proxyOf", {handle, JS_NewInt32(context, object->shape)});
+}
+
+JSValue ObjectExchange::handleFor(const PortableValue::Reference &object,
+                                  const PortableValue::State &state)
+{
+    JSContext *context = m_realm.context();
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), handleClass())) {
         const JSClassDef definition{"Handle", finalizeHandle, nullptr, nullptr, nullptr};
         if (JS_NewClass(JS_GetRuntime(context), handleClass(), &definition) < 0)
             return JS_ThrowOutOfMemory(context);
         const JSValue prototype = JS_NewObjectProto(context, JS_NULL);
-        JS_SetPropertyStr(context, prototype, "forward",
-                          js::newFunction(context, forward, "forward", 1));
+        const std::pair<const char *, JSCFunction *> methods[] = {
+            {"forward", forward}, {"memory", memory}, {"refresh", refresh}, {"publish", publish}};
+        for (const auto &[name, method] : methods)
+            JS_SetPropertyStr(context, prototype, name, js::newFunction(context, method, name, 1));
         JS_SetClassProto(context, handleClass(), prototype);
     }
-    const auto known = m_handles.find(object.get());
-    const bool isNew = known == m_handles.end();
-    const js::Owned handle(context,
-                           isNew ? JS_NewObjectClass(context, int(handleClass()))
-                                 : JS_DupValue(context, known->second));
+    auto made = std::make_unique<Handle>(Handle{*this, object, state});
+    const void *const key = made->key();
+    if (const auto known = m_handles.find(key); known != m_handles.end())
+        return JS_DupValue(context, known->second);
+    js::Owned handle(context, JS_NewObjectClass(context, int(handleClass())));
     if (handle.isException())
         return JS_EXCEPTION;
-    if (isNew) {
-        JS_SetOpaque(handle, new Handle{*this, object});
-        m_handles.emplace(object.get(), handle.get());
-    }
-    return callHelper("proxyOf", {handle, JS_NewInt32(context, object->shape)});
+    JS_SetOpaque(handle, made.release());
+    m_handles.emplace(key, handle.get());
+    return handle.release();
+}
+
+// handle.memory() returns an ArrayBuffer for the elements of a typed array of another realm. As in
+// Java, nothing synchronizes access to them.
+JSValue ObjectExchange::memory(JSContext *context, JSValueConst self, int, JSValueConst *)
+{
+    const Handle *handle = Handle::in(context, self);
+    if (!handle)
+        return JS_EXCEPTION;
+    auto owner = std::make_unique<PortableValue::Reference>(handle->object);
+    const auto releaseOwner = [](JSRuntime *, void *opaque, void *) {
+        delete static_cast<PortableValue::Reference *>(opaque);
+    };
+    const std::span<uint8_t> elements = handle->object->memory;
+    const JSValue buffer = JS_NewArrayBuffer(context, elements.data(), elements.size(),
+                                             releaseOwner, owner.get(), false);
+    if (!JS_IsException(buffer))
+        std::ignore = owner.release();
+    return buffer;
+}
+
+// handle.refresh(object) gives the object the current state.
+JSValue ObjectExchange::refresh(JSContext *context, JSValueConst self, int, JSValueConst *argv)
+{
+    Handle *handle = Handle::in(context, self);
+    if (!handle)
+        return JS_EXCEPTION;
+    const SharedState::VersionPointer current = handle->state->current();
+    if (handle->isCopying || current == handle->version)
+        return JS_UNDEFINED;
+    const QScopedValueRollback copying(handle->isCopying, true);
+    const js::Owned fields(context, handle->exchange.applyHelper("items", current->fields));
+    if (fields.isException()
+        || js::Owned(context, handle->exchange.callHelper("assign", {argv[0], fields}))
+               .isException())
+        return JS_EXCEPTION;
+    handle->version = current;
+    return JS_UNDEFINED;
+}
+
+// handle.publish(object) makes the object's state the current one. Returns false if another script
+// has changed the state since refresh().
+JSValue ObjectExchange::publish(JSContext *context, JSValueConst self, int, JSValueConst *argv)
+{
+    Handle *handle = Handle::in(context, self);
+    if (!handle)
+        return JS_EXCEPTION;
+    if (handle->isCopying)
+        return JS_TRUE;
+    const QScopedValueRollback copying(handle->isCopying, true);
+    ObjectExchange &exchange = handle->exchange;
+    const js::Owned array(context, exchange.callHelper("fieldsOf", {argv[0]}));
+    const auto fields = array.isException() ? std::nullopt : exchange.packAll(array);
+    const auto data = fields ? valueFromScript(exchange.m_realm.host(), argv[0]) : std::nullopt;
+    if (!data)
+        return JS_EXCEPTION;
+    const auto next = std::make_shared<const SharedState::Version>(
+        SharedState::Version{*fields, *data});
+    if (!handle->state->replace(handle->version, next))
+        return JS_FALSE;
+    handle->version = next;
+    return JS_TRUE;
 }
 
 // handle.forward(calls a user's function, operation, arguments...) runs the operation in the realm
 // that owns the object.
 JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
-    const auto *handle = static_cast<const Handle *>(JS_GetOpaque2(context, self, handleClass()));
+    const auto *handle = Handle::in(context, self);
     if (!handle)
         return JS_EXCEPTION;
     ObjectExchange &local = handle->exchange;
@@ -209,6 +353,31 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
     return RunControl::shouldStop()
         ? throwInterrupted(context)
         : JS_ThrowRangeError(context, "cannot use a shared object: %s", reason.constData());
+}
+
+std::optional<QString> ObjectExchange::sharedText(JSValueConst text)
+{
+    for (const auto &[recent, converted] : m_recentTexts) {
+        if (JS_VALUE_GET_PTR(recent.get()) == JS_VALUE_GET_PTR(text))
+            return converted;
+    }
+    JSContext *context = m_realm.context();
+    const std::optional<Value> value = valueFromScript(m_realm.host(), text);
+    if (!value)
+        return std::nullopt;
+    const QString &converted = *value->get<QString>();
+    if (converted.size() <= longestRecentText) {
+        if (m_recentTexts.size() == maxRecent)
+            m_recentTexts.erase(m_recentTexts.begin(), m_recentTexts.begin() + maxRecent / 2);
+        m_recentTexts.emplace_back(js::Owned(context, JS_DupValue(context, text)), converted);
+    }
+    return converted;
+}
+
+void ObjectExchange::forgetRecent()
+{
+    m_recentTexts.clear();
+    m_recentXml.clear();
 }
 
 void ObjectExchange::release(JSValue value)

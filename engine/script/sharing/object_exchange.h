@@ -8,11 +8,13 @@
 
 #include <mutex>
 #include <optional>
+#include <span>
 #include <unordered_map>
 
 namespace millrace {
 
 class ScriptRealm;
+class SharedState;
 struct JvmObject;
 
 /// Keeps an object, and the realm that made it, alive for maps and other realms. Any thread may
@@ -20,8 +22,8 @@ struct JvmObject;
 struct ExportedObject
 {
     ExportedObject(std::shared_ptr<ScriptRealm> realm, JSValue value, int shape,
-                   std::shared_ptr<const JvmObject> java)
-        : realm(std::move(realm)), value(value), shape(shape), java(std::move(java))
+                   std::span<uint8_t> memory, std::shared_ptr<const JvmObject> java)
+        : realm(std::move(realm)), value(value), shape(shape), memory(memory), java(std::move(java))
     {}
     ~ExportedObject();
     Q_DISABLE_COPY_MOVE(ExportedObject)
@@ -29,6 +31,7 @@ struct ExportedObject
     const std::shared_ptr<ScriptRealm> realm;
     const JSValue value;
     const int shape; ///< Tells sharing.js which kind of proxy to make.
+    const std::span<uint8_t> memory; ///< The elements of a typed array, which any realm may use.
     const std::shared_ptr<const JvmObject> java; ///< If set, other realms use this directly.
 };
 
@@ -38,10 +41,43 @@ struct PortableValue
     using Reference = std::shared_ptr<const ExportedObject>;
     /// The arguments with which sharing.js builds a copy.
     using Recipe = std::vector<PortableValue>;
+    using State = std::shared_ptr<SharedState>;
 
     /// A JSValue has no reference count, and a QByteArray is a string in UTF-8.
-    std::variant<JSValue, QByteArray, MessageStatus, Value, Recipe, Reference> content;
+    std::variant<JSValue, QByteArray, MessageStatus, Value, Recipe, State, Reference> content;
     std::optional<JavaKind> box = {};
+};
+
+/// The state of a date or Response. Native code needs such an object in its own realm, so each
+/// realm has one that follows this state. Thread-safe.
+class SharedState
+{
+public:
+    struct Version
+    {
+        PortableValue::Recipe fields; ///< For sharing.js.
+        Value data; ///< For the engine.
+    };
+    using VersionPointer = std::shared_ptr<const Version>;
+
+    VersionPointer current() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_current;
+    }
+    /// Returns false and changes nothing unless `expected` is the current version.
+    bool replace(const VersionPointer &expected, VersionPointer next)
+    {
+        const std::lock_guard lock(m_mutex);
+        if (m_current != expected)
+            return false;
+        m_current.swap(next);
+        return true;
+    }
+
+private:
+    mutable std::mutex m_mutex;
+    VersionPointer m_current; // guarded by m_mutex
 };
 
 /// Passes values between one realm and the others, where its objects appear as proxies. See
@@ -62,6 +98,13 @@ public:
     /// Calls the function `name` of sharing.js and returns an owned value.
     JSValue callHelper(const char *name, std::vector<JSValue> arguments);
 
+    JavaBoxTable &boxes() { return m_boxes; }
+    /// Converts the script string `text`. Converting it again soon gives a QString that shares its
+    /// data, which stands for the identity of a Java string.
+    std::optional<QString> sharedText(JSValueConst text);
+    /// Frees what has been kept for reuse. Call it before leaving the realm.
+    void forgetRecent();
+
     /// Takes over the reference of an ExportedObject. Thread-safe.
     void release(JSValue value);
     bool hasReleased() const; ///< Thread-safe.
@@ -79,16 +122,27 @@ private:
     static JSClassID handleClass();
     static void finalizeHandle(JSRuntime *, JSValue value);
     static JSValue forward(JSContext *context, JSValueConst, int argc, JSValueConst *argv);
+    static JSValue memory(JSContext *context, JSValueConst self, int, JSValueConst *);
+    static JSValue refresh(JSContext *context, JSValueConst self, int argc, JSValueConst *argv);
+    static JSValue publish(JSContext *context, JSValueConst self, int argc, JSValueConst *argv);
+    JSValue handleFor(const PortableValue::Reference &object, const PortableValue::State &state);
     std::optional<PortableValue> packDescribed(JSValueConst value);
+    std::optional<PortableValue::Recipe> packAll(JSValueConst array);
+    JSValue unpackCopy(const Value &value);
     JSValue unpackReference(const PortableValue::Reference &object);
     JSValue applyHelper(const char *name, const PortableValue::Recipe &arguments);
 
     static constexpr size_t fewProxies = 64;
+    static constexpr size_t maxRecent = 32;
+    static constexpr qsizetype longestRecentText = 256;
 
     ScriptRealm &m_realm;
     std::unordered_map<const void *, std::weak_ptr<const ExportedObject>> m_exports;
     /// The script objects that hold a Handle. Not owned; they remove themselves.
-    std::unordered_map<const ExportedObject *, JSValue> m_handles;
+    std::unordered_map<const void *, JSValue> m_handles;
+    JavaBoxTable m_boxes;
+    std::vector<std::pair<js::Owned, QString>> m_recentTexts;
+    std::vector<js::Owned> m_recentXml; ///< Spares a script that gets XML in a loop rebuilding it.
     size_t m_collectAbove = fewProxies;
     mutable std::mutex m_mutex;
     std::vector<JSValue> m_released; // guarded by m_mutex

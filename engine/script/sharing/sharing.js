@@ -4,9 +4,10 @@
 (function(kit) {
 'use strict';
 
-const {base, javaTag, JavaBytes, JavaDate} = kit;
+const {base, javaTag, JavaBytes, JavaChars, JavaDate} = kit;
+const {Response} = kit.native;
 const {Array, BigInt, Boolean, Date, Error, Map, Number, Object, Proxy, Reflect} = kit.builtIns;
-const {RegExp, String, Symbol, TypeError} = kit.builtIns;
+const {ArrayBuffer, RegExp, Set, String, Symbol, TypeError} = kit.builtIns;
 const {WeakRef, WeakSet, globalThis} = base;
 
 // Symbols, classes and prototypes that every realm has. Passing them by name makes instanceof work.
@@ -43,8 +44,6 @@ const javaRecipe = (value, name) => {
         return ['javaClass', String(value.getName())];
     if (Object.hasOwn(value, javaTag))
         return kit.java().type(name)?.prototype === value ? ['javaPrototype', name] : undefined;
-    if (JavaDate.is(value))
-        return ['javaDate', name, value.getTime(), value.getNanos?.()];
     if (typeof value.ordinal === 'function')
         return ['javaValue', name, 'valueOf', String(value.name())];
     const row = valueClasses.find(([classes]) => classes.test(name));
@@ -64,15 +63,9 @@ const builders = {
     symbol: (key, description) => (key === undefined ? Symbol(description) : Symbol.for(key)),
     bigint: BigInt,
     wrapper: Object,
-    date: (time) => new Date(time),
     regExp: (source, flags) => new RegExp(source, flags),
     javaClass: kit.javaClassOf,
     javaPrototype: (name) => kit.java().type(name).prototype,
-    javaDate(name, time, nanos) {
-        const date = kit.java().use(name)(time);
-        date.setNanos?.(nanos);
-        return date;
-    },
     javaValue: (name, method, text) =>
         (method === null ? kit.java().use(name)(text) : kit.java().use(name)[method](text)),
     items: (...list) => list,
@@ -85,10 +78,99 @@ const builders = {
 const proxies = new WeakSet();
 const handleKey = Symbol('handle');
 const [plainShape, arrayShape, builtInShape, userFunctionShape] = [0, 1, 2, 3];
+// Typed arrays use the memory of the original instead of a proxy. Their shapes follow the others.
+const firstTypedArrayShape = 4;
+const typedArrays = [
+    JavaBytes, JavaChars, ...Object.values(kit.builtIns).filter((type) => type.BYTES_PER_ELEMENT)
+];
+
+// Attaches a handle to an object that is not a proxy, as a private field.
+class Attached extends (function(object) { return object; }) {
+    #handle;
+    constructor(object, handle) {
+        super(object);
+        this.#handle = handle;
+        handle.proxy = new WeakRef(object);
+    }
+    static handleOf(value) {
+        return typeof value === 'object' && value !== null && #handle in value ? value.#handle
+                                                                               : undefined;
+    }
+}
+
+// Dates and Responses are followers of a SharedState. Their fields start with a class name.
+const responseFields = ['status', 'message', 'statusMessage', 'error'];
+const canFollow = (value) =>
+    value instanceof Date || value instanceof Response || JavaDate.is(value);
+const fieldsOf = (value) => {
+    if (value instanceof Response)
+        return ['Response', ...responseFields.map((field) => value[field])];
+    return [value[javaTag] ?? 'Date', value.getTime(), value.getNanos?.()];
+};
+const assign = (value, [name, ...fields]) => {
+    if (name === 'Response') {
+        responseFields.forEach((field, i) => { value[field] = fields[i]; });
+    } else {
+        value.setTime(fields[0]);
+        value.setNanos?.(fields[1]);
+    }
+};
+// Makes a method refresh a follower first. A setter is repeated if another one got in between.
+const following = (method, isSetter) => function(...args) {
+    const handle = Attached.handleOf(this);
+    for (;;) {
+        handle?.refresh(this);
+        const result = Reflect.apply(method, this, args);
+        if (!handle || !isSetter || handle.publish(this))
+            return result;
+    }
+};
+const prepared = new Set([Object.prototype, null]);
+const prepare = (prototype) => {
+    if (prepared.has(prototype))
+        return;
+    prepare(Object.getPrototypeOf(prototype));
+    for (const key of Reflect.ownKeys(prototype).filter((name) => name !== 'constructor')) {
+        const property = Object.getOwnPropertyDescriptor(prototype, key);
+        const isSetter = String(key).startsWith('set');
+        for (const part of ['value', 'get', 'set'].filter((p) => typeof property[p] === 'function'))
+            property[part] = following(property[part], isSetter || part === 'set');
+        Object.defineProperty(prototype, key, property);
+    }
+    prepared.add(prototype);
+    if (prototype !== Date.prototype)
+        return;
+    // new Date(date) calls no method of its argument.
+    base.Date = prototype.constructor = new Proxy(base.Date, {
+        construct(type, args, target) {
+            if (args[0] instanceof Date)
+                Attached.handleOf(args[0])?.refresh(args[0]);
+            return Reflect.construct(type, args, target);
+        }
+    });
+    names.set(base.Date, 'Date');
+    named.set('Date', base.Date);
+};
+const share = (handle, value) => {
+    prepare(Object.getPrototypeOf(value));
+    handle.publish(value);
+    new Attached(value, handle);
+};
+const followerOf = (handle, name) => {
+    let value = handle.proxy?.deref();
+    if (value === undefined) {
+        value = name === 'Response'     ? new Response()
+            : name === 'Date'           ? new Date(0)
+            : name === 'java.util.Date' ? new JavaDate(0)
+                                        : kit.java().use(name)(0);
+        prepare(Object.getPrototypeOf(value));
+        new Attached(value, handle);
+    }
+    handle.refresh(value);
+    return value;
+};
 
 const recipeOf = (value) => {
-    if (value instanceof Date)
-        return ['date', value.getTime()];
     if (value instanceof RegExp)
         return ['regExp', value.source, value.flags];
     if (value instanceof String || value instanceof Number || value instanceof Boolean)
@@ -96,7 +178,8 @@ const recipeOf = (value) => {
     const name = value[javaTag];
     return typeof name === 'string' ? javaRecipe(value, name) : undefined;
 };
-// Returns the handle of a proxy, the recipe for a copy, null for bytes, or else the shape.
+// Returns the handle that a value has, the recipe for a copy, null for a value that needs a
+// SharedState, or else the shape.
 const describe = (value) => {
     if (names.has(value))
         return ['named', names.get(value)];
@@ -108,8 +191,11 @@ const describe = (value) => {
         return value[handleKey];
     if (typeof value === 'function')
         return value.fileName === 'script' ? userFunctionShape : builtInShape;
-    if (value instanceof JavaBytes)
-        return null;
+    if (Attached.handleOf(value) || canFollow(value))
+        return Attached.handleOf(value) ?? null;
+    const type = ArrayBuffer.isView(value) ? typedArrays.findIndex((t) => value instanceof t) : -1;
+    if (type >= 0)
+        return firstTypedArrayShape + type;
     return Recipe.partsOf(value) ?? recipeOf(value)
         ?? (Array.isArray(value) ? arrayShape : plainShape);
 };
@@ -178,7 +264,9 @@ class Forwarder {
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
 const proxyOf = (handle, shape) => {
     let proxy = handle.proxy?.deref();
-    if (proxy === undefined) {
+    if (proxy === undefined && shape >= firstTypedArrayShape) {
+        proxy = new Attached(new typedArrays[shape - firstTypedArrayShape](handle.memory()), handle);
+    } else if (proxy === undefined) {
         const target = shape === plainShape ? {} : shape === arrayShape ? [] : function() {}.bind();
         proxy = new Proxy(target, new Forwarder(handle, shape));
         proxies.add(proxy);
@@ -189,9 +277,8 @@ const proxyOf = (handle, shape) => {
 
 // Whether a map holds the value as plain data without losing its class.
 const isPlainValue = (value) => !proxies.has(value)
-    && (value instanceof JavaBytes || value instanceof Date || value instanceof RegExp
-        || value instanceof String || value instanceof Number || value instanceof Boolean
-        || value[javaTag] === 'java.util.Date');
+    && (value instanceof RegExp || value instanceof String || value instanceof Number
+        || value instanceof Boolean);
 
 const openResources =
     /^java\.(io\.(File(Reader|Writer|(In|Out)putStream)|RandomAccessFile)|lang\.Process)$/;
@@ -214,6 +301,11 @@ return {
     rebuild: (builder, ...parts) => builders[builder](...parts),
     perform,
     proxyOf,
+    items: builders.items,
+    fieldsOf,
+    assign,
+    share,
+    followerOf,
     isPlainValue,
     memberOf: (map, key) => (typeof map.containsKey === 'function' ? map.get(key) : map[key]),
     refusal

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/credential_mask.h"
+#include "engine/model/live_object.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/value_text.h"
 #include "ui/messages/viewer/content_text.h"
@@ -118,9 +119,10 @@ void MapsPage::fill()
             item->setForeground(1, tokens[Token::Text2]);
             QString text = valueText(entry.value());
             // Dates and bytes are displayed in forms in which the mask would recognize nothing.
+            const Value &data = LiveObject::dataOf(entry.value());
             if (m_mask)
-                text = entry->get<DateValue>() || entry->get<QByteArray>() ? masked(text)
-                                                                           : m_mask->hidden(text);
+                text = data.get<DateValue>() || data.get<QByteArray>() ? masked(text)
+                                                                       : m_mask->hidden(text);
             setFullValue(item, 2, text);
         }
         group->setExpanded(true);
