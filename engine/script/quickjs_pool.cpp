@@ -468,24 +468,24 @@ ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id
                                                                      ScriptContext &context)
 {
     using Output = std::optional<Response>;
-    return run<Output>(id, context, ScriptStage::Postprocessor, "postprocessor",
-                       [](ScriptRealm &realm, const CompiledScript *,
-                          JSValueConst functions) -> std::optional<Output> {
-                           const js::Owned result(realm.context(),
-                                                  callFunction(realm, functions, 0));
-                           if (result.isException())
-                               return std::nullopt;
-                           if (isAbsent(result))
-                               return Output();
-                           if (const Response *response = currentResponseOf(realm.context(), result))
-                               return Output(*response);
-                           const std::optional<Value> value = valueFromScript(realm.host(), result);
-                           if (!value)
-                               return std::nullopt;
-                           Response response;
-                           response.message = value->toText().toUtf8();
-                           return Output(response);
-                       });
+    return run<Output>(
+        id, context, ScriptStage::Postprocessor, "postprocessor",
+        [](ScriptRealm &realm, const CompiledScript *,
+           JSValueConst functions) -> std::optional<Output> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            if (result.isException())
+                return std::nullopt;
+            if (isAbsent(result))
+                return Output();
+            if (const Response *response = currentResponseOf(realm.context(), result))
+                return Output(*response);
+            const std::optional<Value> value = valueFromScript(realm.host(), result);
+            if (!value)
+                return std::nullopt;
+            Response response;
+            response.message = value->toText().toUtf8();
+            return Output(response);
+        });
 }
 
 ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptContext &context,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/model/live_object.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -321,7 +322,7 @@ private Q_SLOTS:
         QCOMPARE(text(f.channelMap, "x"), u"<a><b/></a>"_s);
         QCOMPARE(text(f.channelMap, "r"), u"/a+/g"_s);
         QVERIFY(f.channelMap.value(u"resp"_s).response());
-        QVERIFY(f.channelMap.value(u"y"_s).get<QByteArray>());
+        QVERIFY(LiveObject::dataOf(f.channelMap.value(u"y"_s)).get<QByteArray>());
         QCOMPARE(f.returned("return $('y').length + new java.lang.String($('y'));"), u"2ab"_s);
         // The next run finds what they were.
         QCOMPARE(f.returned("return Array.isArray($('a')) + $('o').k + $('d').getTime() + typeof "

@@ -101,6 +101,12 @@ void resetE4xSettings(JSContext *ctx)
     E4xState::of(ctx).reset();
 }
 
+void resetE4xFailure(JSContext *ctx)
+{
+    if (XmlPool &pool = E4xState::of(ctx).pool(); pool.state() != XmlPool::State::Ok)
+        pool.reset();
+}
+
 void addFunctionSources(JSContext *ctx, const FunctionSources &functions)
 {
     FunctionSources &all = E4xState::of(ctx).functions;

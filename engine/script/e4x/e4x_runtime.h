@@ -39,6 +39,9 @@ void installE4x(JSContext *ctx, E4xLimits &limits);
 /// Restores the XML settings and the default namespace. Call it before each run.
 void resetE4xSettings(JSContext *ctx);
 
+/// Makes XML usable again after a stop request or a limit has ended an operation.
+void resetE4xFailure(JSContext *ctx);
+
 /// Registers the original source that toString() of rewritten functions returns until the next
 /// reset.
 void addFunctionSources(JSContext *ctx, const FunctionSources &functions);

@@ -115,7 +115,8 @@ public:
     /// The JavaScript object for this list, which preserves its identity. Not owned.
     void *wrapper = nullptr;
     std::shared_ptr<SharedXmlList> shared; ///< Null for most lists; see shared_xml.h.
-    std::shared_ptr<const SharedXmlItems> sharedItems; ///< The state of `shared` that this reflects.
+    std::shared_ptr<const SharedXmlItems>
+        sharedItems; ///< The state of `shared` that this reflects.
 
 private:
     friend class XmlListRef;

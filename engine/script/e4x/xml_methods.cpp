@@ -85,14 +85,8 @@ JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int a
         refreshXml(target, qstrcmp(method.name, "length") == 0 ? XmlReach::List : XmlReach::Items);
     const XmlRef *node = std::get_if<XmlRef>(&target);
     XmlList *list = node ? nullptr : std::get<XmlListRef>(target).get();
-    XmlMethodCall call{ctx,
-                       state,
-                       method.name,
-                       target,
-                       argc,
-                       argv,
-                       node ? node->get() : list->single(),
-                       list};
+    XmlMethodCall call{
+        ctx, state, method.name, target, argc, argv, node ? node->get() : list->single(), list};
     if (method.needs == XmlMethodNeeds::OneItem && !call.node)
         return throwType(ctx,
                          std::string(method.name) + "() works on one item, not on a list of "

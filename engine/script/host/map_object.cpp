@@ -256,7 +256,8 @@ private:
     // Returns whether another script has put a new value into a global map.
     bool isReplaced(const LiveValue &live) const
     {
-        return m_store.shared && sharedValues().entry(live.key).variant() != live.original.variant();
+        return m_store.shared
+            && sharedValues().entry(live.key).variant() != live.original.variant();
     }
 
     ValueStore &sharedValues() const

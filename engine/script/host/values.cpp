@@ -181,7 +181,7 @@ private:
             return Value(*response);
         if (e4x::isXmlValue(value))
             return Value(e4x::xmlToScriptObject(m_context, value));
-        if (depth >= maxDepth || JS_IsFunction(m_context, value))
+        if (depth >= maxDepth || JS_IsFunction(m_context, value) || statusOf(value))
             return text(value);
         void *const object = JS_VALUE_GET_PTR(value);
         const js::Owned builtIn(m_context, builtInCopy(m_context, value));

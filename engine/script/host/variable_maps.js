@@ -10,9 +10,8 @@ const {remove} = native.mapPrototype;
 
 const holds = (map, key, value) => map.containsKey(key) && same(map.get(key), boxed(value));
 // These methods of HashMap use only the methods that all maps have.
-const ofHashMap = (name) => function(...args) {
-    return kit.java().type('java.util.HashMap').prototype[name].apply(this, args);
-};
+const ofHashMap = (name) => function(
+    ...args) { return kit.java().type('java.util.HashMap').prototype[name].apply(this, args); };
 // The default methods of java.util.Map, which OIE's global maps do not implement.
 const defaultMethods = {
     compute: ofHashMap('compute'),

@@ -28,9 +28,9 @@ bool javaBox(JSValueConst value, JavaKind &kind, JSValueConst &primitive);
 /// Returns an owned reference to the prototype for `kind`.
 JSValue javaBoxPrototype(JSContext *context, JavaKind kind);
 
-/// Finds the box that stands for a value of a map, as long as a script holds that box. Rhino's `===`
-/// compares the identity of Java objects, so getting one value twice must give the same box. The
-/// table must outlive its runtime.
+/// Finds the box that stands for a value of a map, as long as a script holds that box. Rhino's
+/// `===` compares the identity of Java objects, so getting one value twice must give the same box.
+/// The table must outlive its runtime.
 class JavaBoxTable
 {
 public:

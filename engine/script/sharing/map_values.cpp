@@ -5,7 +5,6 @@
 #include "engine/model/live_object.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
-#include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
 #include "engine/script/script_realm.h"
 #include "engine/script/sharing/realm_visit.h"
@@ -84,12 +83,6 @@ private:
     const qint64 m_bytes;
 };
 
-// Returns whether `value` needs more than a plain Value.
-bool needsSharing(JSValueConst value)
-{
-    return isLiveInMap(value) && !statusOf(value) && !isMapObject(value);
-}
-
 Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0)
 {
     return Value(std::shared_ptr<const ScriptObject>(
@@ -133,7 +126,7 @@ std::optional<Value> plainFromScript(Host &host, JSValueConst value)
 
 bool checkShareable(Host &host, const QString &key, JSValueConst value)
 {
-    if (!JS_IsSymbol(value) && (!needsSharing(value) || e4x::isXmlValue(value)))
+    if (!JS_IsSymbol(value) && (!isLiveInMap(value) || e4x::isXmlValue(value)))
         return true;
     JSContext *context = host.context();
     const js::Owned refusal(context, ObjectExchange::current().callHelper("refusal", {value}));
@@ -148,7 +141,7 @@ bool checkShareable(Host &host, const QString &key, JSValueConst value)
 
 std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
 {
-    if (!needsSharing(value))
+    if (!isLiveInMap(value))
         return plainFromScript(host, value);
     if (e4x::isXmlValue(value)) {
         const std::optional<Value> xml = valueFromScript(host, value);
@@ -156,6 +149,10 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
     }
     JSContext *context = host.context();
     ScriptRealm &realm = *RunControl::current()->realm();
+    if (isMapObject(value)) { // It would show the map of whichever run uses it.
+        const js::Owned copy(context, realm.exchange().callHelper("copyOfMap", {value}));
+        return copy.isException() ? std::nullopt : mapValueFromScript(host, copy);
+    }
     const js::Owned isPlain(context, realm.exchange().callHelper("isPlainValue", {value}));
     if (isPlain.isException())
         return std::nullopt;
@@ -201,7 +198,7 @@ std::optional<Value> sharedMember(Host &host, JSValueConst map, const QString &k
     const js::Owned member(context, ObjectExchange::current().callHelper("memberOf", {map, name}));
     if (member.isException() || !checkShareable(host, key, member))
         return std::nullopt;
-    return needsSharing(member) ? mapValueFromScript(host, member) : data;
+    return isLiveInMap(member) ? mapValueFromScript(host, member) : data;
 }
 
 bool isCopied(const Value &value)

@@ -26,6 +26,7 @@ RealmVisit::~RealmVisit()
         return;
     if (m_isFirst)
         m_realm.host().endVisit();
+    e4x::resetE4xFailure(m_realm.context()); // It must not end the scripts that come later.
     m_realm.host().switchScope(m_previous);
     m_realm.leave();
 }

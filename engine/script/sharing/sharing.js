@@ -80,12 +80,12 @@ const handleKey = Symbol('handle');
 const [plainShape, arrayShape, builtInShape, userFunctionShape] = [0, 1, 2, 3];
 // Typed arrays use the memory of the original instead of a proxy. Their shapes follow the others.
 const firstTypedArrayShape = 4;
-const typedArrays = [
-    JavaBytes, JavaChars, ...Object.values(kit.builtIns).filter((type) => type.BYTES_PER_ELEMENT)
-];
+const typedArrays =
+    [JavaBytes, JavaChars, ...Object.values(kit.builtIns).filter((type) => type.BYTES_PER_ELEMENT)];
 
 // Attaches a handle to an object that is not a proxy, as a private field.
-class Attached extends (function(object) { return object; }) {
+class Attached extends (function
+(object) { return object; }) {
     #handle;
     constructor(object, handle) {
         super(object);
@@ -265,7 +265,8 @@ class Forwarder {
 const proxyOf = (handle, shape) => {
     let proxy = handle.proxy?.deref();
     if (proxy === undefined && shape >= firstTypedArrayShape) {
-        proxy = new Attached(new typedArrays[shape - firstTypedArrayShape](handle.memory()), handle);
+        proxy =
+            new Attached(new typedArrays[shape - firstTypedArrayShape](handle.memory()), handle);
     } else if (proxy === undefined) {
         const target = shape === plainShape ? {} : shape === arrayShape ? [] : function() {}.bind();
         proxy = new Proxy(target, new Forwarder(handle, shape));
@@ -276,9 +277,7 @@ const proxyOf = (handle, shape) => {
 };
 
 // Whether a map holds the value as plain data without losing its class.
-const isPlainValue = (value) => !proxies.has(value)
-    && (value instanceof RegExp || value instanceof String || value instanceof Number
-        || value instanceof Boolean);
+const isPlainValue = (value) => !proxies.has(value) && value instanceof RegExp;
 
 const openResources =
     /^java\.(io\.(File(Reader|Writer|(In|Out)putStream)|RandomAccessFile)|lang\.Process)$/;
@@ -307,6 +306,7 @@ return {
     share,
     followerOf,
     isPlainValue,
+    copyOfMap: (map) => kit.java().use('java.util.HashMap')(map),
     memberOf: (map, key) => (typeof map.containsKey === 'function' ? map.get(key) : map[key]),
     refusal
 };
