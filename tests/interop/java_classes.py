@@ -55,7 +55,7 @@ def rhino(box, script):
     file.write_text(script, encoding="utf-8")
     return json.loads(subprocess.run(
         [program("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Dfile.encoding=UTF-8", "-Duser.language=en",
-         "-Duser.country=US", "--add-exports=java.base/sun.util.calendar=ALL-UNNAMED",
+         "-Duser.country=US", *(f"--add-exports=java.base/sun.{name}=ALL-UNNAMED" for name in ("util.calendar", "nio.cs")),
          "-cp", classpath(), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
         stdout=subprocess.PIPE, check=True).stdout)
 
@@ -119,7 +119,7 @@ def outcome(theirs, ours):
     """Classifies a call. A text that starts with ! is an error, and with !! a Java exception."""
     if theirs == ours or (theirs.startswith("!!") and theirs.split(":")[0] == ours.split(":")[0]):
         return "equal"
-    if ours == "missing" or (ours.startswith("!") and re.search(r"is not (supported|known)|cannot be constructed", ours)):
+    if ours == "missing" or (ours.startswith("!") and re.search(r"is not (supported|known)", ours)):
         return "unsupported"
     if not ours.startswith("!"):
         return "different"

@@ -184,7 +184,7 @@ private Q_SLOTS:
              "java.net.URI('http://h.example/p%20x'); return [u.getHost(), u.getPort(), "
              "u.getPath(), u.getQuery(), u.getRef(), i.getPath(), i.getRawPath(), "
              "i.resolve('../y')].join();",
-             "h.example,81,/p,q=1,f,/p x,/p%20x,http://h.example/y"},
+             "h.example,81,/p,q=1,f,/p x,/p%20x,http://h.example/../y"},
             {"wrong URL", "new java.net.URL('nope');",
              "<JavaException: java.net.MalformedURLException: no protocol: nope>"},
             {"wrong URI", "new java.net.URI('bad uri');",

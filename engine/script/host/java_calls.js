@@ -172,8 +172,8 @@ const isRival = ({parameters, rest}, best, args) => {
     if (rest || best.rest || parameters.length !== args.length)
         return false;
     const gains =
-        args.map((value, i) => (typeof value !== 'object' && parameters[i].isExact
-                                        && best.parameters[i].isExact
+        args.map((value, i) => ((typeof value !== 'object' || kindOfJava(value) === 'String')
+                                        && parameters[i].isExact && best.parameters[i].isExact
                                     ? best.parameters[i].cost(value) - parameters[i].cost(value)
                                     : -Infinity));
     return !gains.includes(-Infinity) && gains.some((gain) => gain > 0);
@@ -294,8 +294,15 @@ const declared = (type, table = {}) => {
                 || name.endsWith('_') || Object.hasOwn(methods, name))
                 continue;
             methods[name] = function(...args) {
-                const result = method.apply(this, args);
-                return result === 0 ? 0 : result;
+                try {
+                    const result = method.apply(this, args);
+                    return result === 0 ? 0 : result;
+                } catch (error) {
+                    if (error.javaException?.className
+                        === 'java.lang.UnsupportedOperationException')
+                        refuse(error.javaException.message); // From date_natives.cpp.
+                    throw error;
+                }
             };
         }
     }

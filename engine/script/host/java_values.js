@@ -554,7 +554,15 @@ const mapDefaults =
         },
     },
             {replace: 'any Object? | any Object? Object?', merge: 'any Object any'});
-define(native.mapPrototype, mapDefaults);
+for (const [name, method] of Object.entries(mapDefaults)) {
+    define(native.mapPrototype, {
+        [name](...args) {
+            if (native.isSharedMap(this))
+                throw new TypeError('the global maps have no ' + name);
+            return method.apply(this, args);
+        }
+    });
+}
 
 // A read-only map with engine-defined keys, as returned by message.getConnectorMessages().
 class JavaMap {
@@ -693,12 +701,23 @@ const checkPairs = (value, pattern) => {
         refuse('the pattern matches inside a surrogate pair');
     return value;
 };
+const given = (value) => {
+    if (value === null)
+        throw javaException('java.lang.NullPointerException', null);
+    return value;
+};
+// Encodes `value`, with Java's replacement for half of a surrogate pair.
+const bytesOf = (value, charset) => native.bytes(
+    value.isWellFormed()
+        ? value
+        : value.replace(/\p{Cs}/gu, /^(x-)?UTF[-_]?(16|32)/i.test(charset) ? '\ufffd' : '?'),
+    charset);
 const stringSignatures = {
     'charAt codePointAt repeat': 'int',
     equalsIgnoreCase: 'String?',
     'compareTo compareToIgnoreCase endsWith concat': 'String',
     'contains contentEquals': 'String',
-    startsWith: 'String | String int',
+    startsWith: 'String | String? int',
     'indexOf lastIndexOf': 'String | int | String int | int int',
     substring: 'int | int int',
     subSequence: 'int int',
@@ -707,7 +726,7 @@ const stringSignatures = {
     'replaceAll replaceFirst': 'String String | RegExp any',
     matches: 'String | RegExp',
     split: 'String | String int | RegExp | RegExp int',
-    regionMatches: 'int String int int | boolean int String int int',
+    regionMatches: 'int String? int int | boolean int String? int int',
     getBytes: ' | String',
 };
 const stringMethods = {
@@ -727,7 +746,8 @@ const stringMethods = {
     compareTo(other) { return compareTexts(String(this), other); },
     contains(part) { return String(this).includes(part); },
     startsWith(part, from = 0) {
-        return from >= 0 && from <= String(this).length && String(this).startsWith(part, from);
+        return from >= 0 && from <= String(this).length - given(part).length
+            && String(this).startsWith(part, from);
     },
     endsWith(part) { return String(this).endsWith(part); },
     indexOf(
@@ -807,8 +827,10 @@ const stringMethods = {
     regionMatches(...args) {
         const ignoresCase = typeof args[0] === 'boolean' ? args.shift() : false;
         const [start, other, from, length] = args;
+        if (!ignoresCase)
+            given(other);
         if (start < 0 || from < 0 || start + length > String(this).length
-            || from + length > other.length)
+            || from + length > given(other).length)
             return false;
         const a = String(this).substr(start, length), b = other.substr(from, length);
         return ignoresCase ? foldCase(a) === foldCase(b) : a === b;
@@ -822,7 +844,7 @@ const stringMethods = {
     },
     formatted(...args) { return kit.java().use('java.lang.String').format(this, ...args); },
     get class() { return this.getClass(); },
-    getBytes(charset) { return native.bytes(String(this), charset); },
+    getBytes(charset) { return bytesOf(String(this), charset); },
     getClass() { return javaClassOf('java.lang.String'); },
 };
 const prototypes = native.javaPrototypes;
@@ -903,6 +925,7 @@ Object.assign(kit, {
         lowerChar,
         foldCase,
         inLocale,
+        bytesOf,
         compareTexts
     }),
     digitsOf,

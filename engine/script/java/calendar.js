@@ -315,8 +315,11 @@ class GregorianCalendar {
         } else if (field === HOUR || field === HOUR_OF_DAY) {
             const time =
                 this.#time + (rolled(values[field], maxima[field] + 1) - values[field]) * 3600000;
-            if (String(offsetsAt(this.#zone, time)) !== String(offsetsAt(this.#zone, this.#time)))
-                refuse('the offset of the zone changes on that day');
+            if (time === this.#time)
+                refuse('Java miscounts a whole turn');
+            if ([time, this.#time].some((at) => String(offsetsAt(this.#zone, at))
+                                            !== String(values.slice(ZONE_OFFSET))))
+                refuse('the offset changes on that day');
             this.#setTime(time);
         } else {
             refuse('this field cannot be rolled');

@@ -132,6 +132,7 @@ const linesOf = (text) => {
 };
 class IOUtils {
     static construct = null;
+    static signatures = {toByteArray: 'any | any CharSequence?'};
     static toString(source, charset) {
         if (native.isBytes(source))
             return native.textOfBytes(source, charsetOf(charset));
@@ -403,7 +404,7 @@ class FilenameUtils {
         const wanted =
             extensions.flatMap((item) => (Array.isArray(item) || item instanceof kit.JavaArray
                                               ? Array.from(item, String)
-                                              : String(item ?? '')));
+                                              : java.string(item)));
         return path !== null
             && (wanted.length > 0 ? wanted : ['']).includes(FilenameUtils.getExtension(path));
     }

@@ -327,7 +327,7 @@ define(StringUtils, {
     join(...args) {
         const [first, separator, from, to] = args;
         if (first === null && args.length <= 2)
-            return null;
+            return args.length === 1 ? null : kit.calls.ambiguous(stringUtils + '.join', args);
         if (typeof first !== 'object' || first === null || native.isJava(first) || kit.isXml(first)
             || typeof first[kit.builtIns.Symbol.iterator] !== 'function')
             return args.map((item) => (absent(item) ? '' : javaText(item))).join('');

@@ -8,7 +8,8 @@
 const {native, java, define} = kit;
 const {Array, Number, Object, Set, String} = kit.builtIns;
 const {fail, int} = java;
-const {textOf} = java.part('javaXml');
+const {refuse} = kit.calls;
+const {textOf, Settings, refuseCallback} = java.part('javaXml');
 
 java.throwables({
     'javax.xml.parsers.ParserConfigurationException': 'java.lang.Exception',
@@ -291,10 +292,8 @@ class Document extends Node {
         return new Node(types.DOCUMENT_FRAGMENT, '#document-fragment', this);
     }
     importNode(node, deep) { return copied(node, this, deep); }
-    adoptNode(node) { return copied(node, this, true); }
-    getElementById(id) { return null; }
-    getXmlEncoding() { return null; }
-    setXmlStandalone(on) {}
+    getElementById(id) { return null; } // Only a DTD or schema declares IDs.
+    setXmlStandalone(is) { define(this, {isStandalone_: is.valueOf()}); }
     normalizeDocument() { this.normalize(); }
 }
 
@@ -372,7 +371,7 @@ class DocumentBuilder {
     #settings;
     constructor(settings) { this.#settings = settings; }
     parse(source) {
-        const document = parsed(textOf(source), this.#settings.aware);
+        const document = parsed(this.#settings.features.read(source), this.#settings.aware);
         const strip = (node) => {
             if (this.#settings.comments)
                 node.children.filter((child) => child.type === types.COMMENT)
@@ -388,13 +387,13 @@ class DocumentBuilder {
         return document;
     }
     newDocument() { return define(new Document(), {aware: this.#settings.aware}); }
-    setErrorHandler(handler) {}
-    setEntityResolver(resolver) {}
+    setErrorHandler(handler) { refuseCallback(handler); }
+    setEntityResolver(resolver) { refuseCallback(resolver); }
     isNamespaceAware() { return this.#settings.aware; }
 }
 class DocumentBuilderFactory {
     static construct = null;
-    #settings = {aware: false, comments: false, coalescing: false};
+    #settings = {aware: false, comments: false, coalescing: false, features: new Settings()};
     static newInstance() { return new DocumentBuilderFactory(); }
     newDocumentBuilder() { return new DocumentBuilder({...this.#settings}); }
     setNamespaceAware(aware) { this.#settings.aware = Boolean(aware.valueOf()); }
@@ -402,16 +401,24 @@ class DocumentBuilderFactory {
     setIgnoringComments(ignoring) { this.#settings.comments = Boolean(ignoring.valueOf()); }
     setCoalescing(coalescing) { this.#settings.coalescing = Boolean(coalescing.valueOf()); }
     setValidating(validating) {
-        if (validating)
-            fail(
-                'java.lang.UnsupportedOperationException',
-                'Validation by a DTD is not supported; javax.xml.validation validates by a schema');
+        if (validating.valueOf())
+            refuse('validation by a DTD is not built in');
     }
-    setIgnoringElementContentWhitespace(on) {}
-    setExpandEntityReferences(on) {}
-    setXIncludeAware(on) {}
-    setFeature(name, on) {}
-    setAttribute(name, value) {}
+    // These two matter only with a DTD, so such a document is rejected.
+    setIgnoringElementContentWhitespace(ignores) {
+        if (ignores.valueOf())
+            this.#settings.features.forbidDoctype();
+    }
+    setExpandEntityReferences(expands) {
+        if (!expands.valueOf())
+            this.#settings.features.forbidDoctype();
+    }
+    setXIncludeAware(aware) {
+        if (aware.valueOf())
+            refuse('XInclude is not built in');
+    }
+    setFeature(name, on) { this.#settings.features.set(name, on); }
+    setAttribute(name, value) { this.#settings.features.set(name, value); }
 }
 class DOMSource {
     static implements = ['javax.xml.transform.Source'];
@@ -527,7 +534,8 @@ class XPathFactory {
     static construct = null;
     static newInstance() { return new XPathFactory(); }
     newXPath() { return new XPath(); }
-    setFeature(name, on) {}
+    // An expression can read no files, so every setting that is accepted already holds.
+    setFeature(name, on) { new Settings().set(name, on); }
 }
 
 // The part of JDOM that reads a document, over the same nodes.
@@ -586,9 +594,9 @@ class JdomDocument {
     }
 }
 class SAXBuilder {
-    constructor() {}
+    #settings = new Settings();
     build(source) {
-        const text = textOf(source);
+        const text = this.#settings.read(source);
         try {
             return new JdomDocument(parsed(text, true));
         } catch (error) {
@@ -597,9 +605,8 @@ class SAXBuilder {
                                             : error.message);
         }
     }
-    setFeature(name, on) {}
-    setProperty(name, value) {}
-    setIgnoringElementContentWhitespace(on) {}
+    setFeature(name, on) { this.#settings.set(name, on); }
+    setProperty(name, value) { this.#settings.set(name, value); }
 }
 
 java.interfaces({

@@ -151,6 +151,8 @@ const datePart = (letter, value) => {
 };
 
 const convert = (spec, conversion, value, flags, width, precision) => {
+    if (value === null && !/b/i.test(conversion))
+        return 'null'.slice(0, precision);
     switch (conversion.toLowerCase()) {
     case 'b':
         return String(value === null                        ? false
@@ -158,23 +160,18 @@ const convert = (spec, conversion, value, flags, width, precision) => {
                                                             : true)
             .slice(0, precision);
     case 's': return javaText(value).slice(0, precision);
-    case 'h': return value === null ? 'null' : (hashOf(value) >>> 0).toString(16);
+    case 'h': return (hashOf(value) >>> 0).toString(16);
     case 'c':
-        return value === null                              ? 'null'
-            : kindOfJava(value) === 'Integer'              ? String.fromCodePoint(value)
+        return kindOfJava(value) === 'Integer'             ? String.fromCodePoint(value)
             : value[kit.javaTag] === 'java.lang.Character' ? String(value)
                                                            : wrongType('c', value);
     case 'd':
     case 'x':
-    case 'o': return value === null ? 'null' : whole(conversion.toLowerCase(), value, flags, width);
+    case 'o': return whole(conversion.toLowerCase(), value, flags, width);
     case 'f':
     case 'e':
-    case 'g':
-        return value === null ? 'null'
-                              : real(conversion.toLowerCase(), value, flags, width, precision);
-    default:
-        return fail('java.util.UnknownFormatConversionException',
-                    "Conversion = '" + conversion + "'");
+    case 'g': return real(conversion.toLowerCase(), value, flags, width, precision);
+    default: return kit.calls.refuse('the conversion ' + conversion + ' is not built in');
     }
 };
 
@@ -189,8 +186,9 @@ return (pattern, args) => {
     return String(pattern).replace(
         /%(?:(\d+)\$|(<))?([-#+ 0,(]*)(\d+)?(?:\.(\d+))?([tT])?(.)?/gs,
         (spec, index, previous, flags, width, precision, time, conversion) => {
-            if (conversion === undefined)
-                fail('java.util.UnknownFormatConversionException', "Conversion = '%'");
+            if (conversion === undefined || (!time && !/[aAbBcCdeEfgGhHnosSxX%]/.test(conversion)))
+                fail('java.util.UnknownFormatConversionException',
+                     "Conversion = '" + (conversion ?? '%') + "'");
             if (width === undefined && /[-0]/.test(flags))
                 fail('java.util.MissingFormatWidthException', spec);
             const size = width === undefined ? 0 : int32(width);

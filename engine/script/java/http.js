@@ -4,7 +4,7 @@
 (function(kit) {
 'use strict';
 
-const {native, java, define, call, JavaBytes} = kit;
+const {native, java, define, JavaBytes} = kit;
 const {Array, Date, Number, Object, String} = kit.builtIns;
 const {fail} = java;
 const use = (name) => java.use(name);
@@ -30,6 +30,8 @@ class ContentType {
                                charset === undefined || charset === null ? null : String(charset));
     }
     static parse(text) {
+        if (/;(?!\s*(charset=|$))/i.test(String(text)))
+            kit.calls.refuse('the type has a parameter other than charset');
         const charset = /;\s*charset="?([^";\s]+)/i.exec(String(text));
         return new ContentType(String(text).split(';')[0].trim(), charset ? charset[1] : null);
     }
@@ -79,12 +81,7 @@ class Entity {
     static implements = ['org.apache.http.HttpEntity'];
     static construct = null;
     constructor(bytes, type) {
-        define(this, {
-            content: bytes,
-            type: type === null ? null : String(type),
-            encoding: null,
-            isChunked_: false
-        });
+        define(this, {content: bytes, type: type === null ? null : String(type), encoding: null});
     }
     getContent() { return use('java.io.ByteArrayInputStream')(this.content); }
     getContentLength() { return this.content.length; }
@@ -101,7 +98,6 @@ class Entity {
         return this.encoding === null ? null : new BasicHeader('Content-Encoding', this.encoding);
     }
     setContentEncoding(encoding) { define(this, {encoding: String(encoding)}); }
-    setChunked(on) {}
     isChunked() { return false; }
     isRepeatable() { return true; }
     isStreaming() { return false; }
@@ -122,6 +118,7 @@ class StringEntity extends Entity {
     };
 }
 class ByteArrayEntity extends Entity {
+    static signatures = {new: 'byte[] | byte[] ContentType?'};
     static construct = (bytes, type) =>
         new ByteArrayEntity(java.bytes(bytes), type === undefined ? null : type);
 }
@@ -132,7 +129,11 @@ class EntityUtils {
             fail('java.lang.IllegalArgumentException', 'Entity may not be null');
         return native.textOfBytes(
             java.bytes(entity.content),
-            charsetOf(entity.type, charset === undefined ? 'ISO-8859-1' : String(charset)));
+            charsetOf(
+                entity.type,
+                String(charset
+                       ?? (/^application\/(json|soap\+xml)/i.test(entity.type) ? 'UTF-8'
+                                                                               : 'ISO-8859-1'))));
     }
     static toByteArray(entity) { return new JavaBytes(entity.content); }
     static consume(entity) {}
@@ -181,10 +182,8 @@ const requestClass = (method, takesEntity) => class extends Message {
     setURI(uri) { define(this, {uri: String(uri)}); }
     getEntity() { return this.entity; }
     setEntity(entity) {
-        takesEntity ? define(this, {entity})
-                    : fail('java.lang.UnsupportedOperationException', method + ' takes no entity');
+        takesEntity ? define(this, {entity}) : kit.calls.refuse(method + ' takes no entity');
     }
-    abort() {}
     releaseConnection() {}
     getRequestLine() { return java.text(method + ' ' + this.uri + ' HTTP/1.1'); }
     toString() { return method + ' ' + this.uri + ' HTTP/1.1'; }
@@ -265,9 +264,10 @@ class CloseableHttpClient {
     static implements = ['org.apache.http.client.HttpClient', 'java.lang.AutoCloseable'];
     static construct = null;
     #cookies = new CookieJar();
+    static signatures = {execute: 'object | object function'};
     execute(request, handler) {
         const response = this.#send(request);
-        return handler === undefined ? response : call(handler, 'handleResponse')(response);
+        return handler === undefined ? response : handler(response);
     }
     #send(request) {
         const {uri} = request;

@@ -8,11 +8,23 @@ const {native, java, javaText, JavaBytes, JavaChars, hashOf, compare, call} = ki
 const {Array, Math, Number, String} = kit.builtIns;
 const {fail, int} = java;
 const chunkSize = 65536;
+const {refuse} = kit.calls;
+const checkRange = (length, offset, count) => {
+    if (offset < 0 || count < 0 || offset + count > length)
+        fail('java.lang.IndexOutOfBoundsException',
+             `Range [${offset}, ${offset} + ${count}) out of bounds for length ${length}`);
+};
+const checkSize = (size = 1, least = 1) => {
+    if (size < least)
+        fail('java.lang.IllegalArgumentException', 'The buffer size is too small: ' + size);
+};
+const closed = () => fail('java.io.IOException', 'Stream closed');
 
 java.throwables({
     'java.io.IOException': 'java.lang.Exception',
     'java.io.FileNotFoundException': 'java.io.IOException',
     'java.io.EOFException': 'java.io.IOException',
+    'java.nio.charset.MalformedInputException': 'java.io.IOException',
     'java.io.UnsupportedEncodingException': 'java.io.IOException',
     'java.io.UncheckedIOException': 'java.lang.RuntimeException',
     'java.nio.charset.UnsupportedCharsetException': 'java.lang.IllegalArgumentException',
@@ -32,12 +44,19 @@ class Charset {
     #name;
     constructor(name) { this.#name = name; }
     static make(name) { return new Charset(name); }
+    static signatures = {'forName isSupported': 'String?'};
     static forName(name) {
-        return native.charsetName(String(name)) === null
-            ? fail('java.nio.charset.UnsupportedCharsetException', String(name))
-            : new Charset(native.charsetName(String(name)));
+        return Charset.isSupported(name)
+            ? new Charset(native.charsetName(name))
+            : fail('java.nio.charset.UnsupportedCharsetException', name);
     }
-    static isSupported(name) { return native.charsetName(String(name)) !== null; }
+    static isSupported(name) {
+        if (name === null)
+            fail('java.lang.IllegalArgumentException', 'Null charset name');
+        if (!/^[A-Za-z0-9][\w+:.-]*$/.test(name))
+            fail('java.nio.charset.IllegalCharsetNameException', name);
+        return native.charsetName(name) !== null;
+    }
     static defaultCharset() { return StandardCharsets.UTF_8; }
     name() { return this.#name; }
     displayName() { return this.#name; }
@@ -155,8 +174,6 @@ class File {
         const info = this.#info();
         return info !== null && info[5];
     }
-    setReadable(on) { return this.exists(); }
-    setWritable(on) { return this.exists(); }
     list(filter) {
         const names = native.listFolder(this.#path), accept = accepts(filter);
         return names === null
@@ -180,7 +197,6 @@ class File {
         return this.mkdir();
     }
     delete() { return native.deletePath(this.#path) === 0; }
-    deleteOnExit() {}
     renameTo(other) { return native.renamePath(this.#path, pathOf(other)) === 0; }
     createNewFile() {
         const handle = native.openFile(this.#path, 'new');
@@ -216,6 +232,8 @@ class File {
 
 class InputStream {
     static implements = ['java.lang.AutoCloseable'];
+    static signatures =
+        {read: ' | byte[] | byte[] int int', readNBytes: 'int', skip: 'long', transferTo: 'object'};
     static construct = null;
     #pushed = null;
     // Returns the next chunk, for readers and IOUtils.
@@ -245,8 +263,9 @@ class InputStream {
             return byte;
         }
         const wanted = length === undefined ? buffer.length : int(length);
+        checkRange(buffer.length, offset, wanted);
         if (wanted === 0)
-            return 0;
+            return this instanceof ByteArrayInputStream && this.available() === 0 ? -1 : 0;
         const piece = this.piece(wanted);
         if (piece === null)
             return -1;
@@ -262,7 +281,7 @@ class InputStream {
     }
     readNBytes(count) {
         const pieces = [];
-        let left = int(count);
+        let left = count < 0 ? fail('java.lang.IllegalArgumentException', 'len < 0') : count;
         for (let piece = left > 0 ? this.piece(left) : null; piece !== null;
              piece = left > 0 ? this.piece(left) : null) {
             pieces.push(piece);
@@ -270,7 +289,11 @@ class InputStream {
         }
         return joinedBytes(pieces);
     }
-    skip(count) { return this.readNBytes(count).length; }
+    skip(count) {
+        if (count < 0 && !(this instanceof ByteArrayInputStream))
+            refuse('the stream cannot go back');
+        return this.readNBytes(Math.min(Math.max(0, count), 2 ** 31 - 1)).length;
+    }
     transferTo(out) {
         const bytes = this.readAllBytes();
         out.write(bytes);
@@ -282,12 +305,15 @@ class InputStream {
 }
 class ByteArrayInputStream extends InputStream {
     static construct = (...args) => new ByteArrayInputStream(...args);
+    static signatures = {new: 'byte[] | byte[] int int', mark: 'int'};
     #bytes;
     #at = 0;
     #mark = 0;
     constructor(bytes, offset, length) {
         super();
         const all = java.bytes(bytes);
+        if (offset < 0 || length < 0 || offset > all.length)
+            refuse('the range is outside the array');
         this.#bytes =
             offset === undefined ? all : all.subarray(int(offset), int(offset) + int(length));
         this.take = (limit) => {
@@ -330,18 +356,20 @@ class FileInputStream extends HandleInputStream {
 class OutputStream {
     static implements = ['java.lang.AutoCloseable'];
     static construct = null;
-    write(first, offset, length) {
-        if (java.isNumber(first))
-            return this.put(new JavaBytes([int(first)]));
-        const bytes = java.bytes(first);
-        return this.put(
-            offset === undefined ? bytes : bytes.subarray(int(offset), int(offset) + int(length)));
+    static signatures = {write: 'int | byte[] | byte[] int int'};
+    write(first, offset = 0, length = first.length) {
+        if (typeof first === 'number')
+            return this.put(new JavaBytes([first]));
+        checkRange(first.length, offset, length);
+        return this.put(java.bytes(first).subarray(offset, offset + length));
     }
     flush() {}
     close() {}
 }
 class ByteArrayOutputStream extends OutputStream {
-    static construct = (capacity) => new ByteArrayOutputStream();
+    static construct = (capacity) => (checkSize(capacity, 0), new ByteArrayOutputStream());
+    static signatures =
+        {new: ' | int', toString: ' | CharSequence', writeBytes: 'byte[]', writeTo: 'object'};
     #pieces = [];
     #size = 0;
     constructor() {
@@ -361,6 +389,7 @@ class ByteArrayOutputStream extends OutputStream {
         this.#pieces = [];
         this.#size = 0;
     }
+    writeBytes(bytes) { this.write(bytes); }
     toByteArray() { return new JavaBytes(this.#all()); }
     writeTo(out) { out.write(this.#all()); }
     toString(charset) { return native.textOfBytes(this.#all(), charsetName(charset)); }
@@ -375,6 +404,7 @@ class HandleOutputStream extends OutputStream {
     close() { native.closeHandle(this.#handle); }
 }
 class FileOutputStream extends HandleOutputStream {
+    static signatures = {new: 'String | String boolean'};
     static construct = (file, append) =>
         new FileOutputStream(openFile(pathOf(file), append? 'append': 'write'));
 }
@@ -385,8 +415,10 @@ class FileOutputStream extends HandleOutputStream {
 class Reader {
     static implements = ['java.lang.AutoCloseable'];
     static construct = null;
+    static signatures = {read: ' | char[] | char[] int int', skip: 'long'};
     #pushed = '';
     #ended = false;
+    #isClosed = false;
     static next(reader, limit) {
         if (reader instanceof Reader)
             return reader.text_(limit);
@@ -395,6 +427,8 @@ class Reader {
         return count < 0 ? null : String.fromCharCode(...buffer.subarray(0, count));
     }
     #fill() {
+        if (this.#isClosed)
+            closed();
         while (this.#pushed === '' && !this.#ended) {
             const text = this.takeText(chunkSize);
             if (text === null)
@@ -416,7 +450,8 @@ class Reader {
             const c = this.text_(1);
             return c === null ? -1 : c.charCodeAt(0);
         }
-        const piece = this.text_(length === undefined ? buffer.length : int(length));
+        checkRange(buffer.length, offset, length ?? buffer.length);
+        const piece = (length ?? buffer.length) === 0 ? '' : this.text_(length ?? buffer.length);
         if (piece === null)
             return -1;
         for (let i = 0; i < piece.length; ++i)
@@ -441,14 +476,20 @@ class Reader {
         return line;
     }
     skip(count) {
-        const piece = this.text_(int(count));
-        return piece === null ? 0 : piece.length;
+        if (count < 0)
+            refuse('the reader cannot go back');
+        let left = count;
+        while (left > 0 && this.#fill())
+            left -= this.text_(left).length;
+        return count - left;
     }
-    ready() { return this.#pushed !== '' || !this.#ended; }
-    close() {}
+    ready() { return this.#isClosed ? closed() : this.#pushed !== '' || this.hasInput_(); }
+    hasInput_() { return true; }
+    close() { this.#isClosed = true; }
 }
 class StringReader extends Reader {
     static construct = (text) => new StringReader(text);
+    static signatures = {new: 'String'};
     constructor(text) {
         super();
         let left = String(text);
@@ -461,27 +502,30 @@ class StringReader extends Reader {
 }
 class InputStreamReader extends Reader {
     static construct = (stream, charset) => new InputStreamReader(stream, charset);
+    static signatures = {new: 'object | object CharSequence'};
     #stream;
-    #charset;
     constructor(stream, charset) {
         super();
         this.#stream = stream;
-        this.#charset = charsetName(charset);
-        const decoder = native.newDecoder(this.#charset);
+        const decoder = native.newDecoder(charsetName(charset));
         this.takeText = (limit) => {
             const bytes = InputStream.next(stream, limit);
             const text = native.decodeChunk(decoder, bytes);
             return bytes === null && text === '' ? null : text;
         };
     }
-    getEncoding() { return this.#charset; }
-    close() { this.#stream.close(); }
+    hasInput_() { return this.#stream.available() > 0; }
+    close() {
+        super.close();
+        this.#stream.close();
+    }
 }
 class FileReader extends InputStreamReader {
     static construct = (file, charset) => new FileReader(FileInputStream.construct(file), charset);
 }
 class BufferedReader extends Reader {
-    static construct = (reader) => new BufferedReader(reader);
+    static construct = (reader, size) => (checkSize(size), new BufferedReader(reader));
+    static signatures = {new: 'object | object int'};
     #source;
     constructor(source) {
         super();
@@ -495,69 +539,96 @@ class BufferedReader extends Reader {
             lines.push(java.text(line));
         return kit.javaStream(lines);
     }
-    close() { this.#source.close(); }
+    hasInput_() { return this.#source.ready(); }
+    close() {
+        super.close();
+        this.#source.close();
+    }
 }
 
 class Writer {
     static implements = ['java.lang.AutoCloseable', 'java.io.Writer'];
     static construct = null;
+    static signatures = {
+        write: 'any! | char[] int int | String int int',
+        append: 'CharSequence? | char | CharSequence? int int'
+    };
     write(value, offset, length) {
-        let text = java.isNumber(value)  ? String.fromCharCode(int(value))
-            : value instanceof JavaChars ? String.fromCharCode(...value)
-                                         : String(value);
-        if (length !== undefined)
-            text = text.slice(int(offset), int(offset) + int(length));
-        this.putText(text);
+        if (typeof value === 'number')
+            return this.putText(String.fromCharCode(int(value)));
+        const text = value instanceof JavaChars
+            ? Array.from(value, (code) => String.fromCharCode(code)).join('')
+            : String(value);
+        if (offset === undefined)
+            return this.putText(text);
+        // Java's writers disagree about the exception, and whether there is one.
+        return offset < 0 || length < 0 || offset + length > text.length
+            ? refuse('the range is outside the text')
+            : this.putText(text.substr(offset, length));
     }
-    append(value, start, end) {
-        this.putText(end === undefined ? javaText(value) : javaText(value).slice(start, end));
+    append(value, start = 0, end = javaText(value).length) {
+        this.write(javaText(value), start, end - start);
         return this;
     }
     flush() {}
     close() {}
 }
 class StringWriter extends Writer {
-    static construct = (capacity) => new StringWriter();
-    #pieces = [];
+    static construct = (capacity) => (checkSize(capacity, 0), new StringWriter());
+    static signatures = {new: ' | int'};
+    #buffer = java.use('java.lang.StringBuffer')();
     constructor() {
         super();
-        this.putText = (text) => { this.#pieces.push(text); };
+        this.putText = (text) => { this.#buffer.append(text); };
     }
-    getBuffer() { return java.use('java.lang.StringBuilder')(this.#text()); }
-    #text() {
-        this.#pieces = [this.#pieces.join('')];
-        return this.#pieces[0];
-    }
-    toString() { return this.#text(); }
+    getBuffer() { return this.#buffer; }
+    toString() { return String(this.#buffer); }
 }
 class OutputStreamWriter extends Writer {
     static construct = (stream, charset) => new OutputStreamWriter(stream, charset);
+    static signatures = {new: 'object | object CharSequence'};
     #stream;
+    #charset;
+    #half = ''; // The start of a surrogate pair.
+    #isClosed = false;
     constructor(stream, charset) {
         super();
         this.#stream = stream;
-        let name = charsetName(charset);
+        this.#charset = charsetName(charset);
         this.putText = (text) => {
-            stream.write(native.bytes(text, name));
-            // Only the start of the stream has a byte order mark.
-            if (name === 'UTF-16' && text !== '')
-                name = 'UTF-16BE';
+            const all = this.#half + text;
+            this.#half = /[\ud800-\udbff]/.test(all.slice(-1)) ? all.slice(-1) : '';
+            this.#send(all.slice(0, all.length - this.#half.length));
         };
     }
-    flush() { this.#stream.flush(); }
-    close() { this.#stream.close(); }
+    #send(text) {
+        if (this.#isClosed)
+            closed();
+        if (text === '')
+            return;
+        this.#stream.write(kit.texts.bytesOf(text, this.#charset));
+        // Only the start of the stream has a byte order mark.
+        if (this.#charset === 'UTF-16')
+            this.#charset = 'UTF-16BE';
+    }
+    flush() { return this.#isClosed ? closed() : this.#stream.flush(); }
+    close() {
+        if (!this.#isClosed)
+            this.#send(this.#half);
+        this.#isClosed = true;
+        this.#stream.close();
+    }
 }
 class FileWriter extends OutputStreamWriter {
-    // (file), (file, append), (file, charset), (file, charset, append)
-    static construct = (file, second, third) => {
-        const append = typeof second === 'boolean' || java.isNumber(second) ? second : third;
-        return new FileWriter(
-            FileOutputStream.construct(file, append),
-            java.isString(second) || (second && typeof second === 'object') ? second : undefined);
-    };
+    static signatures = {new: 'String | String boolean | String Charset | String Charset boolean'};
+    static construct = (file, ...rest) =>
+        new FileWriter(FileOutputStream.construct(file, rest.includes(true)),
+                       rest.find((value) => value instanceof Charset));
 }
 class BufferedWriter extends Writer {
-    static construct = (target) => new BufferedWriter(target);
+    static construct = (target, size) => (checkSize(size), new BufferedWriter(target));
+    static signatures = {new: 'object | object int'};
+    #isClosed = false;
     #target;
     #pieces = [];
     #size = 0;
@@ -565,6 +636,8 @@ class BufferedWriter extends Writer {
         super();
         this.#target = target;
         this.putText = (text) => {
+            if (this.#isClosed)
+                closed();
             this.#pieces.push(text);
             this.#size += text.length;
             if (this.#size > chunkSize)
@@ -579,30 +652,56 @@ class BufferedWriter extends Writer {
     }
     newLine() { this.putText('\n'); }
     flush() {
+        this.putText('');
         this.#pass();
         this.#target.flush();
     }
     close() {
-        this.flush();
+        this.#pass();
+        this.#isClosed = true;
         this.#target.close();
     }
 }
-class PrintWriter extends BufferedWriter {
+// Java's hides errors until checkError() is called, which would lose data silently.
+class PrintWriter extends Writer {
+    static signatures = {
+        new: 'any! | object boolean | String CharSequence',
+        print: 'any!',
+        println: ' | any!'
+    };
     static construct = (target, second) => {
         if (target instanceof Writer)
-            return new PrintWriter(target);
-        return new PrintWriter(target instanceof OutputStream
-                                   ? new OutputStreamWriter(target)
-                                   : FileWriter.construct(target, second));
+            return new PrintWriter(target, second === true);
+        const writer = target instanceof OutputStream ? new OutputStreamWriter(target)
+            : java.isString(target) || target instanceof File
+            ? new OutputStreamWriter(FileOutputStream.construct(String(target)),
+                                     charsetName(second))
+            : refuse();
+        return new PrintWriter(new BufferedWriter(writer), second === true);
     };
-    print(value) { this.putText(javaText(value)); }
-    println(value) { this.putText((value === undefined ? '' : javaText(value)) + '\n'); }
+    #target;
+    #flushesLines;
+    constructor(target, flushesLines) {
+        super();
+        this.#target = target;
+        this.#flushesLines = flushesLines;
+        this.putText = (text) => target.write(text);
+    }
+    #line(text) {
+        this.putText(text);
+        if (this.#flushesLines)
+            this.flush();
+    }
+    print(value) { this.putText(String(java.use('java.lang.String').valueOf(value))); }
+    println(value = '') { this.#line(java.use('java.lang.String').valueOf(value) + '\n'); }
     printf(pattern, ...args) {
-        this.putText(String(java.use('java.lang.String').format(pattern, ...args)));
+        this.#line(String(java.use('java.lang.String').format(pattern, ...args)));
         return this;
     }
     format(pattern, ...args) { return this.printf(pattern, ...args); }
     checkError() { return false; }
+    flush() { this.#target.flush(); }
+    close() { this.#target.close(); }
 }
 
 java.interfaces({

@@ -328,7 +328,7 @@ class JavaStringType {
             ' | String | char[] | char[] int int | byte[] | byte[] String | byte[] int | byte[] int int | byte[] int int String | byte[] int int int',
         valueOf: 'any! | char[] int int',
         copyValueOf: 'char[] | char[] int int',
-        join: 'CharSequence Iterable | CharSequence String?...',
+        join: 'CharSequence Iterable! | CharSequence String?...',
         format: 'String any... | object any...',
     };
     static construct = (...args) => newString(...charsetName(args));
@@ -474,6 +474,10 @@ const javaMath = {
     floorMod: exactly(floorMod),
     floorDiv: exactly((a, b) => (a - floorMod(a, b)) / b),
     signum: Math.sign,
+    // The arithmetic operators round correctly, which the C library's pow() does not always do.
+    pow: (x, y) => (y === 2        ? x * x
+                        : y === -1 ? 1 / x
+                                   : x ** y),
     toRadians: (x) => x * (Math.PI / 180),
     toDegrees: (x) => x * (180 / Math.PI),
     addExact: exactly((a, b) => a + b),
@@ -484,14 +488,14 @@ const javaMath = {
 };
 // The trigonometric functions are left out, because the C library's often differ in the last digit.
 const unary = 'abs floor ceil sqrt exp log log10';
-const binary = 'max min pow';
+const binary = 'max min';
 for (const name of (unary + ' ' + binary).split(' '))
     javaMath[name] = Math[name];
 class JavaMath {
     static signatures = {
         random: '',
         [unary + ' round rint signum toRadians toDegrees']: 'double',
-        [binary]: 'double double',
+        [binary + ' pow']: 'double double',
         'floorMod floorDiv addExact subtractExact multiplyExact': 'long long',
         toIntExact: 'long',
     };

@@ -3,9 +3,10 @@
 (function(kit) {
 'use strict';
 
-const {native, java, hashOf, JavaBytes} = kit;
-const {Array, Map, Number, String} = kit.builtIns;
+const {native, java, JavaBytes} = kit;
+const {Array, Number, String} = kit.builtIns;
 const {fail, int} = java;
+const {refuse} = kit.calls;
 const use = (name) => java.use(name);
 
 java.throwables({
@@ -18,19 +19,15 @@ java.throwables({
     'java.net.ProtocolException': 'java.io.IOException',
 });
 
-const encoded = (text, charset, plain) => {
-    const bytes = native.bytes(
-        String(text), charset === undefined || charset === null ? 'UTF-8' : String(charset));
-    return Array
-        .from(bytes,
-              (byte) => {
-                  const c = String.fromCharCode(byte & 0xff);
-                  return plain.test(c)
-                      ? c
-                      : '%' + (byte & 0xff).toString(16).toUpperCase().padStart(2, '0');
-              })
-        .join('');
-};
+// Escapes what `unsafe`, a global pattern, matches.
+const encoded = (text, charset, unsafe) => text.replace(
+    unsafe,
+    (run) => Array
+                 .from(native.bytes(run, charset),
+                       (byte) => '%' + (byte & 0xff).toString(16).toUpperCase().padStart(2, '0'))
+                 .join(''));
+const knownCharset = (name = 'UTF-8') =>
+    native.charsetName(name) ?? fail('java.io.UnsupportedEncodingException', name);
 const decoded = (text, charset, plus) => {
     const pieces = [];
     const source = plus ? String(text).replace(/\+/g, ' ') : String(text);
@@ -48,59 +45,102 @@ const decoded = (text, charset, plus) => {
 };
 class URLEncoder {
     static construct = null;
+    static signatures = {encode: 'String | String CharSequence!'};
     static encode(text, charset) {
-        return encoded(text, charset, /[A-Za-z0-9._*-]| /).replace(/ /g, '+');
+        return encoded(text, knownCharset(charset), /[^\w.* -]+/g).replace(/ /g, '+');
     }
 }
 class URLDecoder {
     static construct = null;
-    static decode(text, charset) { return decoded(text, charset, true); }
+    static signatures = {decode: 'String | String CharSequence!'};
+    static decode(text, charset) { return decoded(text, knownCharset(charset), true); }
 }
 
+const uriForm = /^(?:([^:\/?#]*):)?((?:\/\/([^\/?#]*))?([^?#]*)(?:\?([^#]*))?)(?:#(.*))?$/s;
+const serverForm =
+    /^(?:([^@]*)@)?(\[[\da-f:.]+\]|\d+(?:\.\d+){3}|[a-z\d](?:[a-z\d-]*[a-z\d])?\.?|(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z](?:[a-z\d-]*[a-z\d])?\.?)(?::(\d*))?$/i;
+const uriText = ({scheme, authority, path, query, fragment}) =>
+    (scheme === null ? '' : scheme + ':') + (authority === null ? '' : '//' + authority) + path
+    + (query === null ? '' : '?' + query) + (fragment === null ? '' : '#' + fragment);
+// Removes the dot segments, except those that lead out of the path.
+const withoutDots = (path) => {
+    const names = [];
+    for (const name of path.split('/')) {
+        if (name === '..' && names.length > 0 && names.at(-1) !== '..')
+            names.pop();
+        else if (name !== '.' && name !== '')
+            names.push(name);
+    }
+    const isFolder =
+        names.length > 0 && (names.at(-1) === '..' ? /\/\.?$/ : /(^|\/)\.{0,2}$/).test(path);
+    return (path.startsWith('/') ? '/' : '') + names.join('/') + (isFolder ? '/' : '');
+};
+// Builds the text for the constructors with several parts.
+const joinedUri = (given) => {
+    const [scheme, fragment] = [given[0], given.at(-1)];
+    let [, authority, path, query = null] = given.slice(0, -1);
+    if (given.length === 7) {
+        const [, user, host, port] = given;
+        [path, query] = given.slice(4);
+        authority = host === null
+            ? null
+            : (user === null ? '' : user + '@') + host + (port === -1 ? '' : ':' + port);
+    }
+    if (!/^[a-z]+$/i.test(scheme) || given.some((part) => /%|[^ -~]/.test(part))
+        || (authority !== null && !serverForm.test(authority)) || /[^\w@:.-]/.test(authority)
+        || (path && !path.startsWith('/')) || (given.length === 4 && /[@:]/.test(authority)))
+        refuse('a part has an unusual form');
+    const quoted = (part) => part && encoded(part, 'UTF-8', /[ "#<>\\^`{|}]/g);
+    return uriText({
+        scheme,
+        authority,
+        path: encoded(quoted(path) ?? '', 'UTF-8', /[?[\]]/g),
+        query: quoted(query),
+        fragment: quoted(fragment)
+    });
+};
 class URI {
+    static signatures = {
+        new:
+            'String | String? String? String? String? | String? String? String? String? String? | String? String? String? int String? String? String?',
+        create: 'String',
+        resolve: 'String!',
+    };
     #text;
     #parts;
-    constructor(first, ...rest) {
-        const text = rest.length === 0 ? String(first) : URI.joined([first, ...rest]);
-        const wrong = /[^\x21-\x7e\u00a0-\uffff]|["<>\\^`{|}]|%(?![0-9a-fA-F]{2})/.exec(text);
-        if (wrong || text === '')
-            fail('java.net.URISyntaxException',
-                 text === '' ? 'Expected scheme-specific part'
-                             : 'Illegal character in ' + URI.place(text, wrong.index) + ' at index '
-                         + wrong.index + ': ' + text);
-        const [, scheme, specific, authority, path, query, fragment] =
-            /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?((?:\/\/([^\/?#]*))?([^?#]*)(?:\?([^#]*))?)(?:#(.*))?$/
-                .exec(text);
-        this.#text = text;
-        this.#parts = {scheme, specific, authority, path, query, fragment};
-    }
-    static place(text, index) {
-        return text.slice(0, index).includes('#') ? 'fragment'
-            : text.slice(0, index).includes('?')  ? 'query'
-                                                  : 'path';
-    }
-    // (scheme, user, host, port, path, query, fragment), (scheme, authority, path, query,
-    // fragment), (scheme, host, path, fragment), (scheme, part, fragment)
-    static joined(given) {
-        const quote = (text, plain) =>
-            (text === null || text === undefined ? null : encoded(text, 'UTF-8', plain));
-        const path = /[A-Za-z0-9_.!~*'():@&=+$,;\/-]/, query = /[A-Za-z0-9_.!~*'():@&=+$,;\/?-]/;
-        let [scheme, authority, part, search, fragment] = given;
-        if (given.length === 7) {
-            const [, user, host, port] = given;
-            [part, search, fragment] = given.slice(4);
-            authority = (user === null ? '' : user + '@') + host + (port < 0 ? '' : ':' + port);
-        } else if (given.length === 4) {
-            [, authority, part, fragment] = given;
-            search = null;
-        } else if (given.length === 3) {
-            return scheme + ':' + quote(authority, query)
-                + (part === null ? '' : '#' + quote(part, query));
-        }
-        return (scheme === null ? '' : scheme + ':') + (authority === null ? '' : '//' + authority)
-            + (quote(part, path) || '')
-            + (search === null || search === undefined ? '' : '?' + quote(search, query))
-            + (fragment === null || fragment === undefined ? '' : '#' + quote(fragment, query));
+    constructor(...given) {
+        const text = this.#text = given.length === 1 ? given[0] : joinedUri(given);
+        const wrong = (problem, index) =>
+            fail('java.net.URISyntaxException', problem + ' at index ' + index + ': ' + text);
+        const [, scheme = null, specific, authority, path, query = null, fragment = null] =
+            uriForm.exec(text);
+        const isOpaque = scheme !== null && !specific.startsWith('/');
+        const at = text.search(/[\0- "<>\\^`{|}\x7f-\xa0\p{Z}]|%(?![0-9a-fA-F]{2})|(?<=#.*)#/u);
+        if (at >= 0)
+            wrong('Illegal character in '
+                      + (text.lastIndexOf('#', at - 1) >= 0   ? 'fragment'
+                             : text.lastIndexOf('?', at) >= 0 ? 'query'
+                                                              : 'path'),
+                  at);
+        if (scheme !== null && !/^[a-z][a-z\d+.-]*$/i.test(scheme))
+            wrong('Illegal character in scheme name', 0);
+        if ((scheme !== null && specific === '') || (specific === '//' && fragment === null))
+            wrong(specific === '' ? 'Expected scheme-specific part' : 'Expected authority',
+                  text.length);
+        const [, user = null, host = null, port] = serverForm.exec(authority ?? '') ?? [];
+        if (!isOpaque && /[[\]]/.test(host === null ? authority + path : path))
+            wrong('Illegal character in path', text.search(/[[\]]/));
+        this.#parts = {
+            scheme,
+            specific,
+            authority: authority || null,
+            path: isOpaque ? null : path,
+            query: isOpaque ? null : query,
+            fragment,
+            user,
+            host,
+            port: port ? Number(port) : -1
+        };
     }
     static create(text) {
         try {
@@ -109,116 +149,128 @@ class URI {
             return fail('java.lang.IllegalArgumentException', error.javaException.message);
         }
     }
-    #part(name) { return this.#parts[name] === undefined ? null : this.#parts[name]; }
-    #plain(name) {
-        const part = this.#part(name);
-        return part === null ? null : decoded(part, 'UTF-8', false);
-    }
-    #server() {
-        return /^(?:([^@]*)@)?(\[[^\]]*\]|[^:]*)(?::(\d*))?$/.exec(this.#part('authority') || '') ||
-            [];
-    }
-    getScheme() { return this.#part('scheme'); }
+    #plain(name) { return this.#parts[name] && decoded(this.#parts[name], 'UTF-8', false); }
+    getScheme() { return this.#parts.scheme; }
     getSchemeSpecificPart() { return this.#plain('specific'); }
     getAuthority() { return this.#plain('authority'); }
-    getUserInfo() { return this.#server()[1] || null; }
-    getHost() { return this.#server()[2] || null; }
-    getPort() { return this.#server()[3] ? Number(this.#server()[3]) : -1; }
+    getUserInfo() { return this.#plain('user'); }
+    getHost() { return this.#parts.host; }
+    getPort() { return this.#parts.port; }
     getPath() { return this.#plain('path'); }
-    getRawPath() { return this.#part('path'); }
+    getRawPath() { return this.#parts.path; }
     getQuery() { return this.#plain('query'); }
-    getRawQuery() { return this.#part('query'); }
+    getRawQuery() { return this.#parts.query; }
     getFragment() { return this.#plain('fragment'); }
-    isAbsolute() { return this.#part('scheme') !== null; }
-    toURL() { return new URL(this.#text); }
-    resolve(other) { return new URI(resolved(this.#text, String(other))); }
-    toASCIIString() {
-        return this.#text.replace(/[^\x00-\x7f]+/g, (run) => encoded(run, 'UTF-8', /[]/));
+    isAbsolute() { return this.#parts.scheme !== null; }
+    isOpaque() { return this.#parts.path === null; }
+    toURL() {
+        return this.isAbsolute()
+            ? new URL(this.#text)
+            : fail('java.lang.IllegalArgumentException', 'URI is not absolute');
     }
-    compareTo(other) { return kit.compare(this.#text, String(other)); }
-    equals(other) { return other instanceof URI && other.#text === this.#text; }
-    hashCode() { return hashOf(this.#text); }
+    resolve(text) {
+        const other = URI.create(text), child = other.#parts;
+        const base = {...this.#parts, authority: this.#parts.authority?.replace(/:$/, '') ?? null};
+        if (this.isOpaque() || other.isAbsolute())
+            return other;
+        if (text.startsWith('#'))
+            return new URI(uriText({...base, fragment: child.fragment}));
+        if (child.authority !== null)
+            return new URI(uriText({...child, scheme: base.scheme}));
+        if (base.path === '' && base.authority !== null && /^[^\/]/.test(child.path))
+            refuse('the base has no path');
+        const path = child.path.startsWith('/')
+            ? child.path
+            : withoutDots(base.path.replace(/[^\/]*$/, '') + child.path);
+        return new URI(uriText({...child, scheme: base.scheme, authority: base.authority, path}));
+    }
+    toASCIIString() { return encoded(this.#text.normalize('NFC'), 'UTF-8', /[^\0-\x7f]+/g); }
+    equals(other) {
+        if (!(other instanceof URI) || other.#text === this.#text)
+            return other instanceof URI;
+        const letters = (uri) => uri.#text.toLowerCase().replace(/[:\/]/g, '');
+        return letters(other) === letters(this) && refuse('the texts differ only in form');
+    }
+    hashCode() { return refuse('it depends on the internals of the JDK'); }
     toString() { return this.#text; }
 }
-const resolved = (base, relative) => {
-    if (/^[A-Za-z][A-Za-z0-9+.-]*:/.test(relative))
-        return relative;
-    const [, root, path] =
-        /^([A-Za-z][A-Za-z0-9+.-]*:(?:\/\/[^\/?#]*)?)([^?#]*)/.exec(base) || ['', '', base];
-    if (relative.startsWith('//'))
-        return root.replace(/\/\/.*$/, '') + relative;
-    const joined = relative.startsWith('/') ? relative
-        : relative.startsWith('?') || relative.startsWith('#')
-        ? path + relative
-        : path.replace(/[^\/]*$/, '') + relative;
-    const [, plain, rest] = /^([^?#]*)(.*)$/.exec(joined);
-    const names = [];
-    for (const name of plain.split('/')) {
-        if (name === '..' && names.length > 1)
-            names.pop();
-        else if (name !== '.' && name !== '..')
-            names.push(name);
-    }
-    return root + names.join('/') + (/\/\.\.?$/.test(plain) ? '/' : '') + rest;
-};
 
+const defaultPorts = {
+    __proto__: null,
+    http: 80,
+    https: 443,
+    ftp: 21,
+    file: -1
+};
 class URL {
-    #text;
+    static signatures = {new: 'String? | URL? String?'};
     #parts;
-    constructor(first, second) {
-        const text = second === undefined ? String(first) : resolved(String(first), String(second));
-        const found =
-            /^([A-Za-z][A-Za-z0-9+.-]*):(?:\/\/(?:([^@\/?#]*)@)?(\[[^\]]*\]|[^:\/?#]*)(?::(\d*))?)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/
-                .exec(text);
-        if (!found)
-            fail('java.net.MalformedURLException', 'no protocol: ' + text);
-        if (!/^(https?|file|ftp|jar)$/i.test(found[1]))
-            fail('java.net.MalformedURLException', 'unknown protocol: ' + found[1].toLowerCase());
-        this.#text = text;
-        this.#parts = found;
+    constructor(...given) {
+        const malformed = (problem) => fail('java.net.MalformedURLException', problem);
+        let text = (given.at(-1) ?? malformed(null)).replace(/^[\0- ]+|[\0- ]+$/g, '');
+        if (given.length === 2 && given[0] !== null) {
+            if (!/^(\/?\w[\w.\/-]*(\?[\w=&]*)?|https?:\/\/\w.*)$/.test(text)
+                || /\/\.|[^:]\/\//.test(given[0] + ' ' + text))
+                refuse('the reference has an unusual form');
+            text = text.includes('://') ? text : uriText({
+                ...given[0].#parts,
+                path:
+                    (text.startsWith('/') ? '' : given[0].#parts.path.replace(/[^\/]*$/, '') || '/')
+                    + text,
+                query: null,
+                fragment: null
+            });
+        }
+        const [, name = '', , authority = null, path, query = null, fragment = null] =
+            uriForm.exec(text);
+        const scheme = name.toLowerCase();
+        if (!/^[a-z][a-z\d+.-]*$/.test(scheme))
+            malformed('no protocol: ' + text);
+        if (/^(jar|jrt|jmod|mailto|url)$/.test(scheme) || /@.*@/.test(authority))
+            refuse('the URL has an unusual form');
+        if (!(scheme in defaultPorts))
+            malformed('unknown protocol: ' + scheme);
+        const [, user = null, host, port] =
+            /^(?:([^@]*)@)?(\[[^\]]*\]|[^:]*)(?::(\d*))?$/.exec(authority ?? '')
+            ?? malformed('Invalid port number');
+        this.#parts =
+            {scheme, authority, path, query, fragment, user, host, port: port ? Number(port) : -1};
     }
-    getProtocol() { return this.#parts[1].toLowerCase(); }
-    getUserInfo() { return this.#parts[2] === undefined ? null : this.#parts[2]; }
-    getHost() { return this.#parts[3] || ''; }
-    getPort() { return this.#parts[4] ? Number(this.#parts[4]) : -1; }
-    getDefaultPort() { return {http: 80, https: 443, ftp: 21}[this.#parts[1].toLowerCase()] || -1; }
-    getAuthority() {
-        return (this.#parts[2] ? this.#parts[2] + '@' : '') + (this.#parts[3] || '')
-            + (this.#parts[4] ? ':' + this.#parts[4] : '');
-    }
-    getPath() { return this.#parts[5]; }
-    getQuery() { return this.#parts[6] === undefined ? null : this.#parts[6]; }
-    getRef() { return this.#parts[7] === undefined ? null : this.#parts[7]; }
-    getFile() {
-        return this.#parts[5] + (this.#parts[6] === undefined ? '' : '?' + this.#parts[6]);
-    }
-    toURI() { return new URI(this.#text); }
-    toExternalForm() { return this.#text; }
-    openConnection(proxy) {
-        if (proxy !== undefined)
-            fail('java.lang.UnsupportedOperationException',
-                 'java.net.URL.openConnection(Proxy) is not supported');
-        if (!/^https?$/i.test(this.#parts[1]))
-            fail('java.lang.UnsupportedOperationException',
-                 'Only http and https are supported: ' + this.#text);
-        return new HttpURLConnection(this.#text);
+    getProtocol() { return this.#parts.scheme; }
+    getUserInfo() { return this.#parts.user; }
+    getHost() { return this.#parts.host; }
+    getPort() { return this.#parts.port; }
+    getDefaultPort() { return defaultPorts[this.#parts.scheme]; }
+    getAuthority() { return this.#parts.authority; }
+    getPath() { return this.#parts.path; }
+    getQuery() { return this.#parts.query; }
+    getRef() { return this.#parts.fragment; }
+    getFile() { return uriText({...this.#parts, scheme: null, authority: null, fragment: null}); }
+    toURI() { return new URI(String(this)); }
+    toExternalForm() { return String(this); }
+    openConnection() {
+        return this.#parts.scheme.startsWith('http') ? new HttpURLConnection(String(this))
+                                                     : refuse('the protocol is not http or https');
     }
     openStream() {
-        return /^file$/i.test(this.#parts[1])
-            ? use('java.io.FileInputStream')(decoded(this.#parts[5], 'UTF-8', false))
+        return this.#parts.scheme === 'file'
+            ? use('java.io.FileInputStream')(decoded(this.#parts.path, 'UTF-8', false))
             : this.openConnection().getInputStream();
     }
-    getContent() { return this.openStream(); }
-    sameFile(other) { return this.#text.replace(/#.*/, '') === String(other).replace(/#.*/, ''); }
-    equals(other) { return other instanceof URL && other.#text === this.#text; }
-    hashCode() { return hashOf(this.#text); }
-    toString() { return this.#text; }
+    equals(other) {
+        return other instanceof URL
+            && (String(other) === String(this)
+                || refuse('Java compares the addresses of the hosts'));
+    }
+    hashCode() { return refuse('it depends on the address of the host'); }
+    toString() { return uriText({...this.#parts, authority: this.#parts.authority || null}); }
 }
 
 class HttpURLConnection {
     static construct = null;
     #request;
-    #headers = new Map(); // Maps lowercase names to [name, value].
+    #headers = []; // As [name, value].
+    #fixedLength = null;
     #out = null;
     #answer = null;
     constructor(url) {
@@ -237,24 +289,32 @@ class HttpURLConnection {
         this.#request.method = String(method);
     }
     getRequestMethod() { return this.#request.method; }
+    #named(name) {
+        return this.#headers.findLast(([key]) => key.toLowerCase() === String(name).toLowerCase());
+    }
     setRequestProperty(name, value) {
-        this.#headers.set(String(name).toLowerCase(), [String(name), String(value)]);
+        const old = this.#named(name);
+        this.addRequestProperty(name, value);
+        this.#headers = this.#headers.filter((header) => header !== old);
     }
-    addRequestProperty(name, value) { this.setRequestProperty(name, value); }
-    getRequestProperty(name) {
-        const found = this.#headers.get(String(name).toLowerCase());
-        return found ? found[1] : null;
+    addRequestProperty(name, value) {
+        if (this.#answer !== null)
+            fail('java.lang.IllegalStateException', 'Already connected');
+        this.#headers.push([String(name), String(value ?? '')]);
     }
+    getRequestProperty(name) { return this.#named(name)?.[1] ?? null; }
     setDoOutput(does) { this.#request.doesOutput = Boolean(does.valueOf()); }
-    setDoInput(on) {}
-    setUseCaches(on) {}
+    setDoInput(does) {
+        if (!does.valueOf())
+            refuse('the response is always read');
+    }
+    setUseCaches(uses) {} // As in OIE, there is no cache.
     setInstanceFollowRedirects(follow) {
         this.#request.followsRedirects = Boolean(follow.valueOf());
     }
     setConnectTimeout(millis) { this.#request.connectTimeout = int(millis); }
     setReadTimeout(millis) { this.#request.readTimeout = int(millis); }
-    setFixedLengthStreamingMode(length) {}
-    setChunkedStreamingMode(length) {}
+    setFixedLengthStreamingMode(length) { this.#fixedLength = java.long(length); }
     getURL() { return new URL(this.#request.url); }
     getOutputStream() {
         if (!this.#request.doesOutput)
@@ -267,9 +327,10 @@ class HttpURLConnection {
     connect() {}
     #send() {
         if (this.#answer === null) {
-            const headers =
-                Array.from(this.#headers.values(), ([name, value]) => name + ': ' + value);
-            if (this.#out !== null && !this.#headers.has('content-type'))
+            const headers = this.#headers.map(([name, value]) => name + ': ' + value);
+            if (this.#out !== null && (this.#fixedLength ?? this.#out.size()) !== this.#out.size())
+                fail('java.io.IOException', 'The body does not have the declared length');
+            if (this.#out !== null && !this.#named('Content-Type'))
                 headers.push('Content-Type: application/x-www-form-urlencoded');
             const [lines, body] = native.httpRequest({
                 ...this.#request,
@@ -303,7 +364,7 @@ class HttpURLConnection {
         return map;
     }
     getContentType() { return this.getHeaderField('Content-Type'); }
-    getContentLength() { return this.#send().body.length; }
+    getContentLength() { return Number(this.getHeaderField('Content-Length') ?? -1); }
     getContentEncoding() { return this.getHeaderField('Content-Encoding'); }
     getInputStream() {
         const {code, body} = this.#send();

@@ -6,6 +6,7 @@
 const {native, java, JavaBytes, define, hashOf, compare, iteratorOf} = kit;
 const {Array, Math, Number, String, Symbol} = kit.builtIns;
 const {fail, int} = java;
+const {refuse} = kit.calls;
 const io = (name) => java.use('java.io.' + name);
 
 java.throwables({
@@ -116,20 +117,31 @@ const names = (options) =>
                                   ? Array.from(option)
                                   : [option]))
         .map(String);
-const modeFor = (options) => {
-    const wanted = names(options);
-    return wanted.includes('APPEND')    ? 'append'
-        : wanted.includes('CREATE_NEW') ? 'new'
-        : wanted.length > 0 && !wanted.includes('CREATE')
-        ? (wanted.includes('TRUNCATE_EXISTING') ? 'existing' : 'update')
-        : 'write';
+const knownOptions = (options, known) => {
+    const wanted = names(options), other = wanted.find((name) => !known.includes(name));
+    return other === undefined ? wanted : refuse('it has an option other than ' + known.join(', '));
+};
+// Returns a handle for writing.
+const openWith = (path, options) => {
+    const wanted =
+        knownOptions(options, ['WRITE', 'APPEND', 'TRUNCATE_EXISTING', 'CREATE', 'CREATE_NEW']);
+    const has = (name) => wanted.includes(name);
+    if (has('APPEND') && has('TRUNCATE_EXISTING'))
+        fail('java.lang.IllegalArgumentException', 'APPEND + TRUNCATE_EXISTING not allowed');
+    if (wanted.length > 0 && !has('CREATE') && !has('CREATE_NEW'))
+        Files.size(path); // Throws if the file does not exist.
+    const mode = has('CREATE_NEW')                                             ? 'new'
+        : has('APPEND')                                                        ? 'append'
+        : wanted.length > 0 && !has('TRUNCATE_EXISTING') && Files.exists(path) ? 'update'
+                                                                               : 'write';
+    return checked(native.openFile(textOf(path), mode), textOf(path));
 };
 // Takes the optional leading Charset from the options.
 const charsetOf = (options) =>
     (options.length > 0 && java.isA(options[0], 'java.nio.charset.Charset') ? options.shift()
                                                                             : 'UTF-8');
 const writeTo = (path, bytes, options) => {
-    const handle = checked(native.openFile(textOf(path), modeFor(options)), textOf(path));
+    const handle = openWith(path, options);
     try {
         native.writeHandle(handle, bytes);
     } finally {
@@ -182,6 +194,10 @@ class FileTime {
 }
 class Files {
     static construct = null;
+    static signatures = {
+        walk: 'Path | Path int',
+        createTempFile: 'String? String? | Path String? String?'
+    };
     static info(path) { return native.fileInfo(textOf(path)); }
     static exists(path) { return Files.info(path) !== null; }
     static notExists(path) { return Files.info(path) === null; }
@@ -217,7 +233,11 @@ class Files {
     }
     static readAllBytes(path) { return readAll(path); }
     static readString(path, charset) {
-        return native.textOfBytes(readAll(path), charset === undefined ? 'UTF-8' : String(charset));
+        const bytes = readAll(path), name = String(charset ?? 'UTF-8'),
+              text = native.textOfBytes(bytes, name);
+        if (text.includes('\ufffd') && String(native.bytes(text, name)) !== String(bytes))
+            fail('java.nio.charset.MalformedInputException', 'Input length = 1');
+        return text;
     }
     static readAllLines(path, charset) {
         return java.list(linesOf(String(Files.readString(path, charset))));
@@ -245,7 +265,7 @@ class Files {
         return io('FileInputStream')(textOf(path));
     }
     static newOutputStream(path, ...options) {
-        return io('FileOutputStream')(textOf(path), modeFor(options) === 'append');
+        return new (java.type('java.io.FileOutputStream'))(openWith(path, options));
     }
     static newBufferedReader(path, charset) {
         return io('BufferedReader')(io('InputStreamReader')(Files.newInputStream(path), charset));
@@ -283,21 +303,26 @@ class Files {
         return result === -2 ? false : (checked(result, textOf(path)), true);
     }
     static move(from, to, ...options) {
-        if (!names(options).includes('REPLACE_EXISTING') && Files.exists(to))
+        // An atomic move replaces the target too.
+        if (knownOptions(options, ['REPLACE_EXISTING', 'ATOMIC_MOVE']).length === 0
+            && Files.exists(to))
             checked(-17, textOf(to));
         checked(native.renamePath(textOf(from), textOf(to)), textOf(from));
         return to;
     }
     static copy(from, to, ...options) {
-        if (!(from instanceof Path)) // a stream
-            return writeTo(to, java.use('org.apache.commons.io.IOUtils').toByteArray(from),
-                           names(options).includes('REPLACE_EXISTING') ? [] : ['CREATE_NEW'])
-                .size;
+        const replaces = knownOptions(options, ['REPLACE_EXISTING']).length > 0;
+        if (!(from instanceof Path)) {
+            const bytes = java.use('org.apache.commons.io.IOUtils').toByteArray(from);
+            writeTo(to, bytes, replaces ? [] : ['CREATE_NEW']);
+            return bytes.length;
+        }
         if (!(to instanceof Path))
-            return to.write(readAll(from));
-        checked(
-            native.copyFile(textOf(from), textOf(to), names(options).includes('REPLACE_EXISTING')),
-            Files.exists(from) ? textOf(to) : textOf(from));
+            return Files.newInputStream(from).transferTo(to);
+        // Copying a file onto itself would empty it.
+        if (!Files.exists(from) || !Files.isSameFile(from, to))
+            checked(native.copyFile(textOf(from), textOf(to), replaces),
+                    Files.exists(from) ? textOf(to) : textOf(from));
         return to;
     }
     static list(path) {
@@ -316,7 +341,6 @@ class Files {
         return native.canonicalPath(a.toAbsolutePath().text)
             === native.canonicalPath(b.toAbsolutePath().text);
     }
-    static probeContentType(path) { return null; }
 }
 
 java.enumeration('java.nio.file.StandardOpenOption', [

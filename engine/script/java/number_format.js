@@ -183,6 +183,8 @@ class DecimalFormat {
         const [prefix, suffix] = this.#affixes(isNegative);
         if (!isExact && !Number.isFinite(number))
             return prefix + '\u221e' + suffix;
+        if (!isExact && Math.abs(number) >= 1e22)
+            refuse('Java 17 has its own digits for numbers of this size');
         const magnitude = magnitudeOf(String(isExact ? value : number));
         if (isExact && magnitude.digits !== '')
             magnitude.point += String(settings.multiplier).length - 1;

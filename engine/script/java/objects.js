@@ -12,6 +12,8 @@ class Objects {
     static signatures = {requireNonNull: 'any | any String!'};
     static equals(a, b) { return same(boxed(a), boxed(b)); }
     static hash(...values) {
+        if (values.length === 1 && values[0] === null)
+            return 0; // Rhino passes it as the array.
         return listOf(values.length === 1 && typeof values[0] === 'object' && values[0] !== null
                               && typeof values[0].length === 'number'
                           ? Array.from(values[0])

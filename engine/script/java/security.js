@@ -6,6 +6,7 @@
 const {native, java, JavaBytes} = kit;
 const {Array, String} = kit.builtIns;
 const {fail, int} = java;
+const {refuse, checked} = kit.calls;
 
 java.throwables({
     'java.security.GeneralSecurityException': 'java.lang.Exception',
@@ -22,11 +23,16 @@ class Collected {
     #pieces = java.use('java.io.ByteArrayOutputStream')();
     static piecesOf(collected) { return collected.#pieces; }
     update(first, offset, length) {
-        java.isNumber(first) ? this.#pieces.write(first)
-                             : this.#pieces.write(java.bytes(first), offset, length);
+        if (offset === undefined)
+            return this.#pieces.write(first);
+        return offset < 0 || length < 0 || offset + length > first.length
+            ? refuse('the range is outside the array')
+            : this.#pieces.write(first, offset, length);
     }
     reset() { this.#pieces.reset(); }
 }
+checked('java.security.MessageDigest', Collected.prototype,
+        {update: 'int | byte[] | byte[] int int'});
 const finished = (collected, last) => {
     const pieces = Collected.piecesOf(collected);
     if (last !== undefined)
@@ -36,6 +42,7 @@ const finished = (collected, last) => {
     return all;
 };
 class MessageDigest extends Collected {
+    static signatures = {getInstance: 'String', digest: ' | byte[]', isEqual: 'byte[] byte[]'};
     static construct = null;
     #algorithm;
     constructor(algorithm) {
@@ -52,9 +59,9 @@ class MessageDigest extends Collected {
     digest(last) { return native.digest(this.#algorithm, finished(this, last)); }
     getAlgorithm() { return this.#algorithm; }
     getDigestLength() { return native.digest(this.#algorithm, new JavaBytes(0)).length; }
-    toString() { return this.#algorithm + ' Message Digest'; }
 }
 class Mac extends Collected {
+    static signatures = {getInstance: 'String', init: 'SecretKeySpec', doFinal: ' | byte[]'};
     static construct = null;
     #algorithm;
     #key = null;
@@ -84,6 +91,7 @@ class Mac extends Collected {
     }
 }
 class SecretKeySpec {
+    static signatures = {new: 'byte[] String | byte[] int int String'};
     #bytes;
     #algorithm;
     constructor(bytes, ...rest) { // (bytes, algorithm) or (bytes, offset, length, algorithm)
@@ -104,6 +112,11 @@ class IvParameterSpec {
     getIV() { return new JavaBytes(this.#iv); }
 }
 class Cipher extends Collected {
+    static signatures = {
+        getInstance: 'String',
+        init: 'int SecretKeySpec | int SecretKeySpec IvParameterSpec?',
+        doFinal: ' | byte[]'
+    };
     static construct = null;
     #transformation;
     #encrypts = true;
@@ -118,11 +131,12 @@ class Cipher extends Collected {
             String(transformation).split('/');
         if (!/^(AES|DES|DESede)$/i.test(algorithm) || !/^(ECB|CBC|CTR|CFB|OFB)$/i.test(mode)
             || !/^(PKCS5Padding|NoPadding)$/i.test(padding))
-            fail('java.security.NoSuchAlgorithmException',
-                 'Cannot find any provider supporting ' + transformation);
+            refuse('the transformation is not built in');
         return new Cipher([algorithm, mode, padding].join('/'));
     }
     init(mode, key, parameters) {
+        if (mode !== Cipher.ENCRYPT_MODE && mode !== Cipher.DECRYPT_MODE)
+            refuse('the mode neither encrypts nor decrypts');
         this.#encrypts = int(mode) === Cipher.ENCRYPT_MODE;
         this.#key = key.getEncoded();
         const [algorithm, kind] = this.#transformation.toUpperCase().split('/');
@@ -137,6 +151,7 @@ class Cipher extends Collected {
             fail('java.security.InvalidKeyException', 'Parameters missing');
         this.reset();
     }
+    update(...args) { refuse('pass all data to doFinal()'); }
     getIV() { return this.#iv.length > 0 ? new JavaBytes(this.#iv) : null; }
     getBlockSize() { return /^AES/i.test(this.#transformation) ? 16 : 8; }
     getAlgorithm() { return this.#transformation; }
@@ -153,7 +168,10 @@ class Cipher extends Collected {
 const Random = java.type('java.util.Random');
 class SecureRandom extends Random {
     static construct = (seed) => new SecureRandom();
-    static getInstance(algorithm) { return new SecureRandom(); }
+    static getInstance(algorithm) {
+        return String(algorithm) === 'NativePRNG' ? new SecureRandom()
+                                                  : refuse('the algorithm is not built in');
+    }
     static getInstanceStrong() { return new SecureRandom(); }
     next(bits) {
         return native.randomBytes(4).reduce((sum, byte) => sum << 8 | byte & 0xff, 0) >> 32 - bits

@@ -616,6 +616,8 @@ class Arrays {
         copyOfRange: anyArray(' int int'),
     };
     static asList(...items) {
+        if (items.length === 1)
+            nonNull(items[0]); // Rhino passes a single null as the array.
         return new FixedList(items.length === 1 && items[0] instanceof JavaArray ? items[0]
                                                                                  : itemsOf(items));
     }

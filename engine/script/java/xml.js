@@ -7,6 +7,7 @@
 const {native, java, define} = kit;
 const {Array, String} = kit.builtIns;
 const {fail} = java;
+const {refuse} = kit.calls;
 
 java.throwables({
     'javax.xml.transform.TransformerException': 'java.lang.Exception',
@@ -17,7 +18,7 @@ java.throwables({
 });
 const use = (name) => java.use(name);
 
-const contentOf = (stream) => {
+const contentOf = (stream, encoding) => {
     const bytes = use('org.apache.commons.io.IOUtils').toByteArray(stream);
     const declared = /^\s*<\?xml[^>]*encoding=["']([^"']+)/.exec(
         native.textOfBytes(bytes.slice(0, 200), 'ISO-8859-1'));
@@ -25,30 +26,71 @@ const contentOf = (stream) => {
     const name = start === 0xfeff || start === 0xfffe
         ? 'UTF-16'
         : declared && native.charsetName(declared[1]) || 'UTF-8';
-    return native.textOfBytes(bytes, name);
+    return native.textOfBytes(bytes, encoding ?? name);
 };
-const fileText = (path) =>
-    contentOf(use('java.io.FileInputStream')(String(path).replace(/^file:(\/\/)?/, '')));
+const fileText = (path, encoding) =>
+    contentOf(use('java.io.FileInputStream')(String(path).replace(/^file:(\/\/)?/, '')), encoding);
 // Reads a Source, InputSource, stream, reader or file. Throws an I/O exception on failure.
-const textOf = (source) => {
+const textOf = (source, encoding) => {
     if (source === null || source === undefined)
         fail('java.lang.IllegalArgumentException', 'Source cannot be null');
     if (source instanceof StreamSource || source instanceof InputSource)
-        return source.content === null ? source.systemId === null ? '' : fileText(source.systemId)
-                                       : textOf(source.content);
+        return source.content === null
+            ? source.systemId === null ? '' : fileText(source.systemId, source.encoding_)
+            : textOf(source.content, source.encoding_);
     if (java.isA(source, 'java.io.Reader') || (typeof source.readLine === 'function'))
         return String(use('org.apache.commons.io.IOUtils').toString(source));
     if (java.isA(source, 'java.io.InputStream'))
-        return contentOf(source);
+        return contentOf(source, encoding);
+    if (source[kit.javaTag] === 'java.net.URL')
+        return contentOf(source.openStream());
     if (java.isA(source, 'java.io.File') || java.isA(source, 'java.nio.file.Path')
         || java.isString(source))
         return fileText(source);
     if (java.known('javax.xml.transform.dom.DOMSource')
         && java.isA(source, 'javax.xml.transform.dom.DOMSource'))
         return String(source.text());
-    return fail('java.lang.IllegalArgumentException',
-                'This kind of source is not supported: ' + source);
+    return refuse('this kind of source is not built in');
 };
+const refuseCallback = (callback) => {
+    if (callback !== null)
+        refuse('the parser cannot call back');
+};
+
+// The features and properties of a factory. External entities and DTDs are never read, so the
+// settings that turn them off already hold.
+class Settings {
+    #forbidsDoctype = false;
+    #forbidsIncludes = false;
+    forbidDoctype() { this.#forbidsDoctype = true; }
+    set(name, value) {
+        const setting = String(name).split('/').at(-1) + '=' + value;
+        if (setting === 'disallow-doctype-decl=true')
+            this.forbidDoctype();
+        else if (/^(secure-processing=true|accessExternal(Schema|Stylesheet)=)$/.test(setting))
+            this.#forbidsIncludes = true;
+        else if (
+            !/^((external-(general|parameter)-entities|load-external-dtd)=false|accessExternalDTD=)$/
+                 .test(setting))
+            refuse('this setting is not built in');
+    }
+    // Returns the text of `source` if the settings allow it.
+    read(source) {
+        const text = textOf(source);
+        if (this.#forbidsDoctype && text.includes('<!DOCTYPE'))
+            fail('org.xml.sax.SAXParseException',
+                 'DOCTYPE is disallowed by the settings of the factory');
+        return text;
+    }
+    // Like read(), for a stylesheet or schema.
+    readDefinition(source) {
+        const text = this.read(source);
+        if (this.#forbidsIncludes
+            && /<([\w.-]+:)?(include|import|redefine)\s|\bdocument\s*\(/.test(text))
+            refuse('the settings of the factory forbid reading other files');
+        return text;
+    }
+}
 
 class InputSource {
     constructor(source) {
@@ -60,7 +102,7 @@ class InputSource {
     setCharacterStream(reader) { define(this, {content: reader}); }
     setByteStream(stream) { define(this, {content: stream}); }
     setSystemId(id) { define(this, {systemId: String(id)}); }
-    setEncoding(encoding) {}
+    setEncoding(encoding) { define(this, {encoding_: java.string(encoding)}); }
     getCharacterStream() { return this.content; }
     getByteStream() { return this.content; }
     getSystemId() { return this.systemId; }
@@ -89,18 +131,21 @@ class StreamResult {
     getWriter() { return this.target; }
     getOutputStream() { return this.target; }
 }
-const write = (result, text) => {
+const write = (result, text, encoding) => {
     if (!(result instanceof StreamResult) || result.target === null)
-        return fail('java.lang.IllegalArgumentException',
-                    'This kind of result is not supported: ' + result);
+        return refuse('this kind of result is not built in');
     const {target} = result;
     if (java.isA(target, 'java.io.Writer'))
         return target.write(text);
+    const name = encoding ?? /^<\?xml[^>]*encoding="([^"]+)/.exec(text)?.[1] ?? 'UTF-8';
+    const bytes = native.bytes(text, name);
+    if (native.textOfBytes(bytes, name) !== text)
+        refuse('the result has characters that its encoding lacks');
     if (java.isA(target, 'java.io.OutputStream'))
-        return target.write(native.bytes(text, 'UTF-8'));
+        return target.write(bytes);
     const file = use('java.io.FileOutputStream')(
         java.isString(target) ? String(target).replace(/^file:(\/\/)?/, '') : target);
-    file.write(native.bytes(text, 'UTF-8'));
+    file.write(bytes);
     return file.close();
 };
 
@@ -110,14 +155,27 @@ class Transformer {
     #parameters = new kit.builtIns.Map();
     #properties = new kit.builtIns.Map();
     constructor(stylesheet) { this.#stylesheet = stylesheet; }
-    setParameter(name, value) { this.#parameters.set(String(name), String(value)); }
+    setParameter(name, value) {
+        if (value === null)
+            fail('java.lang.IllegalArgumentException',
+                 "The value of param " + name + " must be a valid Java Object");
+        if (typeof value === 'boolean' || native.kindOfJava(value) === 'Boolean'
+            || typeof value?.getNodeType === 'function')
+            refuse('parameters are passed as text');
+        this.#parameters.set(String(name), String(java.isNumber(value) ? Number(value) : value));
+    }
     getParameter(name) {
         const found = this.#parameters.get(String(name));
         return found === undefined ? null : found;
     }
     clearParameters() { this.#parameters.clear(); }
     setOutputProperty(name, value) {
-        this.#properties.set(String(name).replace(/^\{.*\}/, ''), String(value));
+        const key = String(name).replace(/^\{.*\}/, '');
+        if (!['method', 'indent', 'encoding', 'omit-xml-declaration', 'standalone', 'media-type']
+                 .includes(key)
+            && !['version=1.0', 'indent-amount=4'].includes(key + '=' + value))
+            refuse('this output property is not built in');
+        this.#properties.set(key, String(value));
     }
     getOutputProperty(name) {
         const found = this.#properties.get(String(name));
@@ -127,21 +185,20 @@ class Transformer {
         for (const entry of all.entrySet())
             this.setOutputProperty(entry.getKey(), entry.getValue());
     }
-    setErrorListener(listener) {}
-    setURIResolver(resolver) {
-        fail('java.lang.UnsupportedOperationException',
-             'A URIResolver is not supported; stylesheets read others by their paths');
-    }
+    setErrorListener(listener) { refuseCallback(listener); }
+    setURIResolver(resolver) { refuseCallback(resolver); }
     transform(source, result) {
         const isDocument = source !== null && java.known('javax.xml.transform.dom.DOMSource')
             && java.isA(source, 'javax.xml.transform.dom.DOMSource');
         const properties = new kit.builtIns.Map(this.#properties);
-        if (isDocument && this.#stylesheet === null && !properties.has('standalone'))
+        if (isDocument && this.#stylesheet === null && !properties.has('standalone')
+            && !source.getNode().isStandalone_)
             properties.set('standalone', 'no'); // Matches Java's identity transformer.
         write(result,
               native.transformXml(textOf(source), this.#stylesheet,
                                   Array.from(this.#parameters).flat(),
-                                  Array.from(properties).flat()));
+                                  Array.from(properties).flat()),
+              properties.get('encoding'));
     }
 }
 class Templates {
@@ -153,8 +210,9 @@ class Templates {
 class TransformerFactory {
     static construct = null;
     static newInstance() { return new TransformerFactory(); }
+    #settings = new Settings();
     #checked(source) {
-        const stylesheet = textOf(source);
+        const stylesheet = this.#settings.readDefinition(source);
         native.checkStylesheet(stylesheet);
         return stylesheet;
     }
@@ -162,13 +220,10 @@ class TransformerFactory {
         return new Transformer(source === undefined ? null : this.#checked(source));
     }
     newTemplates(source) { return new Templates(this.#checked(source)); }
-    setAttribute(name, value) {}
-    setFeature(name, on) {}
-    setErrorListener(listener) {}
-    setURIResolver(resolver) {
-        fail('java.lang.UnsupportedOperationException',
-             'A URIResolver is not supported; stylesheets read others by their paths');
-    }
+    setAttribute(name, value) { this.#settings.set(name, value); }
+    setFeature(name, on) { this.#settings.set(name, on); }
+    setErrorListener(listener) { refuseCallback(listener); }
+    setURIResolver(resolver) { refuseCallback(resolver); }
 }
 class OutputKeys {
     static construct = null;
@@ -203,6 +258,7 @@ class XMLConstants {
 
 class SchemaFactory {
     static construct = null;
+    #settings = new Settings();
     static newInstance(language) {
         if (String(language) !== XMLConstants.W3C_XML_SCHEMA_NS_URI)
             fail('java.lang.IllegalArgumentException',
@@ -212,8 +268,7 @@ class SchemaFactory {
     }
     newSchema(source) {
         if (Array.isArray(source) && source.length !== 1)
-            fail('java.lang.UnsupportedOperationException',
-                 'A schema of several sources is not supported: one can include the others');
+            refuse('a schema has one source, which can include the others');
         const one = Array.isArray(source) ? source[0] : source;
         const path = one instanceof StreamSource
             ? (one.systemId
@@ -221,14 +276,15 @@ class SchemaFactory {
                                                                             : null))
             : typeof one.getPath === 'function' ? one.getPath()
                                                 : null;
-        const schema = new Schema(textOf(one), path === null ? null : String(path));
+        const schema =
+            new Schema(this.#settings.readDefinition(one), path === null ? null : String(path));
         schema.check();
         return schema;
     }
-    setErrorHandler(handler) {}
-    setResourceResolver(resolver) {}
-    setFeature(name, on) {}
-    setProperty(name, value) {}
+    setErrorHandler(handler) { refuseCallback(handler); }
+    setResourceResolver(resolver) { refuseCallback(resolver); }
+    setFeature(name, on) { this.#settings.set(name, on); }
+    setProperty(name, value) { this.#settings.set(name, value); }
 }
 class Schema {
     static construct = null;
@@ -247,13 +303,15 @@ class Validator {
     static construct = null;
     #schema;
     #handler = null;
+    #settings = new Settings();
     constructor(schema) { this.#schema = schema; }
     setErrorHandler(handler) { this.#handler = handler; }
     getErrorHandler() { return this.#handler; }
-    setResourceResolver(resolver) {}
-    setFeature(name, on) {}
+    setResourceResolver(resolver) { refuseCallback(resolver); }
+    setFeature(name, on) { this.#settings.set(name, on); }
+    setProperty(name, value) { this.#settings.set(name, value); }
     validate(source) {
-        for (const [line, message, isFatal] of this.#schema.problems(textOf(source))) {
+        for (const [line, message, isFatal] of this.#schema.problems(this.#settings.read(source))) {
             const error = new kit.JavaThrowable('org.xml.sax.SAXParseException', message);
             define(error, {
                 getLineNumber: () => line,
@@ -261,6 +319,8 @@ class Validator {
                 toString: () =>
                     'org.xml.sax.SAXParseException; lineNumber: ' + line + '; ' + message
             });
+            if (isFatal)
+                this.#handler?.fatalError?.(error);
             if (this.#handler === null || isFatal)
                 throw kit.javaExceptionOf(error);
             this.#handler.error(error);
@@ -271,7 +331,6 @@ class Validator {
 java.interfaces({
     'org.xml.sax.ErrorHandler': {},
     'javax.xml.transform.URIResolver': {method: 'resolve'},
-    'org.xml.sax.EntityResolver': {method: 'resolveEntity'},
     'javax.xml.transform.Source': {isInstance: (value) => value instanceof StreamSource},
     'javax.xml.transform.Result': {isInstance: (value) => value instanceof StreamResult}
 });
@@ -288,5 +347,5 @@ java.define({
     'javax.xml.validation.Schema': Schema,
     'javax.xml.validation.Validator': Validator,
 });
-return {textOf};
+return {textOf, Settings, refuseCallback};
 })

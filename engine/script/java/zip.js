@@ -7,6 +7,8 @@
 const {native, java, JavaBytes, define} = kit;
 const {DataView, Date, Math, Number, String} = kit.builtIns;
 const {fail, int} = java;
+const {refuse} = kit.calls;
+const deflated = 8;
 const InputStream = java.type('java.io.InputStream'),
       ByteArrayInputStream = java.type('java.io.ByteArrayInputStream');
 const OutputStream = java.type('java.io.OutputStream');
@@ -24,10 +26,13 @@ const allOf = (stream) => {
 };
 const checksum = (start, update) => class {
     #value = start;
-    update(bytes, offset, length) {
-        const all = java.isNumber(bytes) ? new JavaBytes([int(bytes)]) : java.bytes(bytes);
+    static signatures = {update: 'int | byte[] | byte[] int int'};
+    update(bytes, offset = 0, length = bytes.length) {
+        if (offset < 0 || length < 0 || offset + length > bytes.length)
+            fail('java.lang.ArrayIndexOutOfBoundsException', null);
         this.#value =
-            update(offset === undefined ? all : all.slice(int(offset), int(offset) + int(length)),
+            update(typeof bytes === 'number' ? new JavaBytes([bytes])
+                                             : java.bytes(bytes).slice(offset, offset + length),
                    this.#value);
     }
     getValue() { return this.#value; }
@@ -43,7 +48,13 @@ class GZIPInputStream extends InputStream {
         if (all.length < 2 || (all[0] & 0xff) !== 0x1f || (all[1] & 0xff) !== 0x8b)
             fail(all.length === 0 ? 'java.io.EOFException' : 'java.util.zip.ZipException',
                  all.length === 0 ? null : 'Not in GZIP format');
-        const inflated = new ByteArrayInputStream(native.inflate(all, 0, 'gzip')[0]);
+        const members = java.use('java.io.ByteArrayOutputStream')();
+        for (let at = 0; all[at] === 0x1f && (all[at + 1] & 0xff) === 0x8b;) {
+            const [content, used] = native.inflate(all, at, 'gzip');
+            members.write(content);
+            at += used;
+        }
+        const inflated = new ByteArrayInputStream(members.toByteArray());
         this.take = (limit) => inflated.take(limit);
     }
     close() { this.#source.close(); }
@@ -56,7 +67,9 @@ class GZIPOutputStream extends OutputStream {
     constructor(target) {
         super();
         this.#target = target;
-        this.put = (bytes) => this.#pieces.write(bytes);
+        this.put = (bytes) =>
+            (this.#finished ? fail('java.io.IOException', 'write beyond end of stream')
+                            : this.#pieces.write(bytes));
     }
     finish() {
         if (!this.#finished)
@@ -69,7 +82,13 @@ class GZIPOutputStream extends OutputStream {
     }
 }
 
+const checkMethod = (method) => {
+    if (int(method) !== deflated)
+        refuse('entries are always deflated');
+};
 class ZipEntry {
+    static STORED = 0;
+    static DEFLATED = deflated;
     #time = Date.now();
     constructor(name) { define(this, {entryName: String(name), sizes: [-1, -1, -1]}); }
     getName() { return this.entryName; }
@@ -80,8 +99,7 @@ class ZipEntry {
     setSize(size) { this.sizes[0] = Number(size); }
     getTime() { return this.#time; }
     setTime(time) { this.#time = Number(time); }
-    setMethod(method) {}
-    setComment(comment) {}
+    setMethod(method) { checkMethod(method); }
     toString() { return this.entryName; }
 }
 const view = (bytes) => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -106,9 +124,8 @@ class ZipInputStream extends InputStream {
               method = data.getUint16(this.#at + 8, true);
         const nameLength = data.getUint16(this.#at + 26, true),
               start = this.#at + 30 + nameLength + data.getUint16(this.#at + 28, true);
-        const entry = new ZipEntry(
-            native.textOfBytes(this.#all.slice(this.#at + 30, this.#at + 30 + nameLength),
-                               flags & 0x800 ? 'UTF-8' : 'UTF-8'));
+        const entry = new ZipEntry(native.textOfBytes(
+            this.#all.slice(this.#at + 30, this.#at + 30 + nameLength), 'UTF-8'));
         if (flags & 1)
             fail('java.util.zip.ZipException', 'encrypted ZIP entry not supported');
         let content, used = data.getUint32(this.#at + 18, true);
@@ -118,13 +135,22 @@ class ZipInputStream extends InputStream {
             content = this.#all.slice(start, start + used);
         else
             fail('java.util.zip.ZipException', 'unsupported compression method ' + method);
+        const [time, date] = [10, 12].map((at) => data.getUint16(this.#at + at, true));
+        entry.setTime(new Date(1980 + (date >> 9), (date >> 5 & 15) - 1, date & 31, time >> 11,
+                               time >> 5 & 63, 2 * (time & 31))
+                          .getTime());
+        const crcAt = this.#at + 14;
         this.#at = start + used;
         if (flags & 8) // A data descriptor follows, with an optional signature.
             this.#at +=
                 this.#at + 16 <= this.#all.length && data.getUint32(this.#at, true) === 0x08074b50
                 ? 16
                 : 12;
-        entry.setSize(content.length);
+        const crc = native.crc32(content, 0);
+        if (this.#at > this.#all.length
+            || crc !== data.getUint32(flags & 8 ? this.#at - 12 : crcAt, true))
+            fail('java.util.zip.ZipException', 'invalid entry CRC');
+        entry.sizes.splice(0, 3, content.length, used, crc);
         this.#entry = new ByteArrayInputStream(content);
         return entry;
     }
@@ -159,11 +185,11 @@ class ZipOutputStream extends OutputStream {
             (this.#pieces === null ? fail('java.util.zip.ZipException', 'no current ZIP entry')
                                    : this.#pieces.write(bytes));
     }
-    setLevel(level) {}
-    setMethod(method) {}
-    setComment(comment) {}
+    setMethod(method) { checkMethod(method); }
     putNextEntry(entry) {
         this.closeEntry();
+        if (this.#central.some(([, name]) => native.textOfBytes(name) === entry.entryName))
+            fail('java.util.zip.ZipException', 'duplicate entry: ' + entry.entryName);
         this.#entry = entry;
         this.#pieces = java.use('java.io.ByteArrayOutputStream')();
     }

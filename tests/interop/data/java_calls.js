@@ -8,6 +8,9 @@ function has(value, method) {
     }
 }
 
+// The in-memory stream or writer behind the writer that was made last.
+var sink;
+
 // Iterators and streams are consumed only if they are the result of the call.
 function describe(value, isResult) {
     if (value === null || value === undefined || typeof value === 'boolean')
@@ -29,6 +32,19 @@ function describe(value, isResult) {
             items.push(describe(value.next()));
         return 'iterator ' + items.join('|');
     }
+    if (has(value, 'read')) {
+        while ((i = value.read()) >= 0)
+            items.push(i);
+        return 'input ' + items.join('|');
+    }
+    if (has(value, 'flush') && has(value, 'append') && !has(value, 'getBuffer')) {
+        value.close();
+        return 'writer ' + describe(has(sink, 'toByteArray') ? sink.toByteArray() : sink);
+    }
+    if (has(value, 'getDigestLength'))
+        return 'digest ' + describe(value.digest());
+    if (has(value, 'update') && has(value, 'getValue'))
+        return 'checksum ' + value.getValue();
     if (has(value, 'anyMatch'))
         return isResult ? 'stream ' + describe(value.toArray()) : 'stream';
     // These print their internals in Java, so their behavior is described instead.
