@@ -139,6 +139,18 @@ private Q_SLOTS:
                  expected + u" is not supported by the built-in Java classes"_s + advice);
     }
 
+    void suggestsTheJvmForAMissingMethod()
+    {
+        ScriptFixture f;
+        const auto suggests = [&](const char *script) {
+            return f.returned(script).endsWith(u"set the channel's Java setting to JVM.>");
+        };
+        QVERIFY(suggests("java.lang.Math.IEEEremainder(1, 2);"));
+        QVERIFY(suggests("var list = new java.util.ArrayList(); list.spliterator();"));
+        QVERIFY(!suggests("var list = []; list.spliterator();"));
+        QVERIFY(!suggests("new java.util.ArrayList(); JSON.spliterator();"));
+    }
+
     void namesTheReason()
     {
         ScriptFixture f;
