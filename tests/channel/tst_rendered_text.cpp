@@ -111,6 +111,8 @@ private Q_SLOTS:
             {"http://h/?key=a&sig=b&monkey=c", "http://h/?key=********&sig=********&monkey=c"},
             {"http://h/?signature=a&client-assertion=b",
              "http://h/?signature=********&client-assertion=********"},
+            {"jdbc:db2://h/d:password=p;user=u;", "jdbc:db2://h/d:password=********;user=u;"},
+            {"jdbc:teradata://h/USER=u,PASSWORD=p", "jdbc:teradata://h/USER=u,PASSWORD=********"},
             {"u:p@h", "********@h"},
             {"", ""},
         };
