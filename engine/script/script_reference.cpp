@@ -407,8 +407,8 @@ const std::vector<Group> &groups()
              {"DatabaseConnection", "(address, properties)", everywhere,
               "A connection to a database."},
              {"MirthCachedRowSet", "", everywhere,
-              "The class of query results, which are read-only."},
-             {"DatabaseConnectionFactory", "", everywhere, "Connections to SQLite and PostgreSQL."},
+              "The class of query results. Changing one does not change the database."},
+             {"DatabaseConnectionFactory", "", everywhere, "Connections to databases."},
              {"DatabaseConnectionFactory.createDatabaseConnection", "(driver, url, user, password)",
               everywhere,
               "By a JDBC URL. The connection has executeCachedQuery, executeUpdate, "

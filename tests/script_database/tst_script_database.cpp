@@ -8,6 +8,8 @@
 #include "tests/script/script_fixture.h"
 #include "tests/support/test_main.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 
 #include <future>
@@ -75,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(insert(), u"done"_s);
         QCOMPARE(first.get(), u"done"_s);
         QCOMPARE(reader.returned("var r = $g('db').executeCachedQuery('SELECT SUM(a) FROM t'); "
-                                 "r.next(); return r.getInt(1);"),
+                                 "r.next(); return r.getDouble(1);"),
                  u"2450"_s);
     }
 
@@ -124,7 +126,26 @@ private Q_SLOTS:
                  u"JavaException: java.sql.SQLException: Invalid cursor position"_s);
         QCOMPARE(returned("var r = db.executeCachedQuery('SELECT 1 AS a'); r.next(); try { "
                           "r.getInt('b'); } catch (e) { return String(e); }"),
-                 u"JavaException: java.sql.SQLException: Invalid column name"_s);
+                 u"JavaException: java.sql.SQLException: Column Not Found"_s);
+    }
+
+    void rowSetsMatchOie()
+    {
+        const auto read = [](const char *name) {
+            QFile file(QLatin1String(MILLRACE_TEST_DATA "/script_database/data/")
+                       + QLatin1String(name));
+            return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        };
+        const QStringList lines = QString::fromUtf8(read("row_set.txt")).split(u'\n').mid(1);
+        QVERIFY(lines.size() > 100);
+        QJsonArray probes;
+        for (qsizetype i = 0; i + 1 < lines.size(); i += 2)
+            probes << QJsonArray{lines[i], lines[i + 1].mid(4)};
+        const QString differences = returned(read("row_set.js") + "return "
+                                             + QJsonDocument(probes).toJson(QJsonDocument::Compact)
+                                             + ".filter((p) => probe(p[0]) !== p[1]).map((p) => p "
+                                               "+ ' but ' + probe(p[0])).join('\\n');");
+        QVERIFY2(differences.isEmpty(), qPrintable(differences));
     }
 
     // java.sql, on a fresh database as `c`.
@@ -196,6 +217,51 @@ private Q_SLOTS:
             "try { c.createStatement().executeQuery('SELECT nope'); } catch (e) { return "
             "e.javaException instanceof java.sql.SQLException && String(e).indexOf('nope') > 0; }",
             "true");
+        row("dates and times",
+            "var r = c.createStatement().executeQuery(\"SELECT '2026-01-02 03:04:05.5', "
+            "'03:04:05', '2026-01-02', '2026-01-02T03:04:05+01'\"); r.next();"
+            "var tokyo = "
+            "java.util.Calendar.getInstance(java.util.TimeZone.getTimeZone('Asia/Tokyo'));"
+            "return [r.getTimestamp(1), r.getTime(2), r.getTimestamp(3), "
+            "r.getTimestamp(4).getTime(), r.getTimestamp(1, tokyo).getTime()].join();",
+            "2026-01-02 03:04:05.5,03:04:05,2026-01-02 00:00:00.0,1767319445000,1767290645500");
+        row("large objects",
+            "var r = c.createStatement().executeQuery(\"SELECT x'414243', 'text'\"); r.next(); var "
+            "b = r.getBlob(1), t = r.getClob(2);"
+            "return [b.length(), b.getBytes(2, 5).join(' '), b.getBinaryStream().read(), "
+            "t.getSubString(1, t.length()), t.getCharacterStream().read()].join();",
+            "3,66 67,65,text,116");
+        row("date without time",
+            "var p = c.prepareStatement('SELECT time(?), ?'), t = "
+            "java.sql.Timestamp.valueOf('2026-01-02 03:04:05').getTime();"
+            "p.setDate(1, new java.sql.Date(t)); p.setTime(2, new java.util.Date(t)); var r = "
+            "p.executeQuery(); r.next(); return r.getString(1) + ',' + r.getString(2);",
+            "00:00:00,03:04:05");
+        row("unset parameter",
+            "var p = c.prepareStatement('SELECT ?, ?'); p.setInt(2, 1); try { p.executeQuery(); } "
+            "catch (e) { return e.javaException.getMessage(); }",
+            "No value specified for parameter 1");
+        row("timeout",
+            "var s = c.createStatement(), before = c.isValid(60); s.setQueryTimeout(1);"
+            "try { s.executeQuery('WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n) "
+            "SELECT max(i) FROM n'); }"
+            "catch (e) { return [before, /timed out/.test(e), c.isValid(0)].join(); }",
+            "true,true,false");
+        row("refused arguments",
+            "var R = java.sql.ResultSet, M = java.sql.DriverManager; "
+            "c.createStatement(R.TYPE_SCROLL_INSENSITIVE, R.CONCUR_READ_ONLY);"
+            "return [() => c.createStatement(R.TYPE_FORWARD_ONLY, R.CONCUR_UPDATABLE), () => "
+            "c.prepareStatement('SELECT 1', ['id']),"
+            "() => c.prepareStatement('SELECT 1', R.TYPE_SCROLL_SENSITIVE, R.CONCUR_READ_ONLY), () "
+            "=> c.createStatement().executeUpdate('SELECT 1', [1]),"
+            "() => c.prepareStatement('SELECT ?').setObject(1, 'a', java.sql.Types.ARRAY), () => "
+            "M.setLoginTimeout(5), () => M.registerDriver({}),"
+            "() => M.getConnection('jdbc:sqlite:', 'ann'), () => "
+            "c.createStatement().executeQuery('SELECT 1').deleteRow(),"
+            "() => c.createStatement().executeQuery('SELECT 1').getMetaData().getColumnType(1)"
+            "].filter((call) => { try { call(); } catch (e) { return !/is not supported/.test(e); "
+            "} return true; }).join();",
+            "");
         row("closed", "var before = c.isClosed(); c.close(); return before + ',' + c.isClosed();",
             "false,true");
         row("driver",

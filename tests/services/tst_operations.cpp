@@ -529,7 +529,7 @@ void tst_Operations::userApiIsComplete()
                           u"unsupported: ContextFactory.getClassLoader "
                           "ContextFactory.getIsolatedClassLoader DICOMUtil.byteArrayToDicomObject "
                           "DICOMUtil.convertDICOM DICOMUtil.convertDICOMToByteArray "
-                          "DICOMUtil.dicomObjectToByteArray and 162 of MirthCachedRowSet"_s,
+                          "DICOMUtil.dicomObjectToByteArray and 90 of MirthCachedRowSet"_s,
                           u"529 methods"_s}));
 }
 

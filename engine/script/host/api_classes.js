@@ -86,14 +86,7 @@ const packages = {
         HTTPUtil: {statics: 'parseHeaders:1 httpBodyToXml:2'},
         HashUtil: {statics: 'generate:1,2,3'},
         ImmutableResponse: {new: [1]},
-        MirthCachedRowSet: {
-            methods: `next previous first last absolute:1 relative:1 beforeFirst afterLast
-                isBeforeFirst isAfterLast isFirst isLast getRow size close wasNull findColumn:1
-                getMetaData toCollection:!0,1 getObject:1,!2 getString:1 getNString:1 getBoolean:1
-                getByte:1 getShort:1 getInt:1 getLong:1 getFloat:1 getDouble:1 getBigDecimal:1,!2
-                getBytes:1 getDate:1,!2 getTime:1,!2 getTimestamp:1,!2 getBinaryStream:1
-                getCharacterStream:1`,
-        },
+        MirthCachedRowSet: {new: [0]}, // row_set.js generates its methods.
         NCPDPUtil: {statics: 'formatNCPDPNumber:2'},
         RawMessage: {
             new: [1, 2, 3],

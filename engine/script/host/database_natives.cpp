@@ -9,6 +9,8 @@
 #include "engine/script/script_array.h"
 #include "engine/script/sharing/run_control.h"
 
+#include <QDeadlineTimer>
+
 namespace millrace {
 
 namespace {
@@ -17,11 +19,19 @@ namespace {
 class Connection
 {
 public:
-    explicit Connection(std::unique_ptr<ScriptDatabase> database) : m_database(std::move(database))
-    {}
+    Result<void> open(ScriptDatabases &databases, const ScriptDatabases::Address &address)
+    {
+        auto opened = databases.connect(
+            address, [this] { return RunControl::shouldStop() || m_deadline.hasExpired(); });
+        if (!opened)
+            return opened.error();
+        m_database = std::move(*opened);
+        return {};
+    }
 
+    // A timeout of 0 means none. Exceeding it closes the connection, like any interruption.
     template<typename Work>
-    std::invoke_result_t<Work, ScriptDatabase &> use(Work work)
+    std::invoke_result_t<Work, ScriptDatabase &> use(Work work, std::chrono::seconds timeout = {})
     {
         const RealmLoan loan;
         std::unique_lock lock(m_mutex, std::defer_lock);
@@ -30,12 +40,18 @@ public:
             if (RunControl::shouldStop())
                 return Error{ErrorCode::Stopped, u"The wait for the connection was interrupted"_s};
         }
-        return work(*m_database);
+        m_deadline = timeout.count() > 0 ? QDeadlineTimer(timeout)
+                                         : QDeadlineTimer(QDeadlineTimer::Forever);
+        auto result = work(*m_database);
+        if (!result && result.error().code == ErrorCode::Stopped && m_deadline.hasExpired())
+            return Error{ErrorCode::Io, u"The statement timed out, so the connection was closed"_s};
+        return result;
     }
 
 private:
     std::timed_mutex m_mutex;
-    const std::unique_ptr<ScriptDatabase> m_database;
+    QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
+    std::unique_ptr<ScriptDatabase> m_database;
 };
 
 JSClassID connectionClass()
@@ -62,12 +78,21 @@ JSValue sqlException(JSContext *context, const Error &error)
     return throwJava(context, "java.sql.SQLException", error.message);
 }
 
-// An SQL statement and its optional parameters.
+std::chrono::seconds timeoutOf(JSContext *context, JSValueConst value)
+{
+    int32_t seconds = 0;
+    if (JS_IsNumber(value))
+        JS_ToInt32(context, &seconds, value);
+    return std::chrono::seconds(seconds);
+}
+
+// An SQL statement with its optional parameters and timeout.
 struct Statement
 {
     Connection *database = nullptr;
     QString text;
     ValueList parameters;
+    std::chrono::seconds timeout{};
 };
 std::optional<Statement> statement(JSContext *context, JSValueConst self, int argc,
                                    JSValueConst *argv)
@@ -76,6 +101,8 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
     result.database = databaseOf(context, self);
     if (!result.database || argc < 1 || !js::toQString(context, argv[0], result.text))
         return std::nullopt;
+    if (argc > 2)
+        result.timeout = timeoutOf(context, argv[2]);
     if (argc < 2 || JS_IsUndefined(argv[1]) || JS_IsNull(argv[1]))
         return result;
     const std::optional<Value> list = valueFromScript(Host::of(context), argv[1]);
@@ -129,7 +156,7 @@ JSValue query(JSContext *context, JSValueConst self, int argc, JSValueConst *arg
     if (!s)
         return JS_EXCEPTION;
     const auto rows = s->database->use(
-        [&](ScriptDatabase &d) { return d.query(s->text, s->parameters); });
+        [&](ScriptDatabase &d) { return d.query(s->text, s->parameters); }, s->timeout);
     return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
 }
 
@@ -139,7 +166,7 @@ JSValue update(JSContext *context, JSValueConst self, int argc, JSValueConst *ar
     if (!s)
         return JS_EXCEPTION;
     const auto changed = s->database->use(
-        [&](ScriptDatabase &d) { return d.update(s->text, s->parameters); });
+        [&](ScriptDatabase &d) { return d.update(s->text, s->parameters); }, s->timeout);
     return changed ? JS_NewInt32(context, *changed) : sqlException(context, changed.error());
 }
 
@@ -149,8 +176,19 @@ JSValue insertedKeys(JSContext *context, JSValueConst self, int argc, JSValueCon
     if (!s)
         return JS_EXCEPTION;
     const auto rows = s->database->use(
-        [&](ScriptDatabase &d) { return d.insertedKeys(s->text, s->parameters); });
+        [&](ScriptDatabase &d) { return d.insertedKeys(s->text, s->parameters); }, s->timeout);
     return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
+}
+
+JSValue isValid(JSContext *context, JSValueConst self, int, JSValueConst *argv)
+{
+    Connection *database = databaseOf(context, self);
+    if (!database)
+        return JS_EXCEPTION;
+    const auto count = database->use([](ScriptDatabase &d) { return d.update(u"SELECT 1"_s, {}); },
+                                     timeoutOf(context, argv[0]));
+    // A database that rejects the statement has answered, too.
+    return JS_NewBool(context, count || count.error().code == ErrorCode::Invalid);
 }
 
 JSValue done(JSContext *context, const Result<void> &result)
@@ -214,13 +252,15 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
-    Result<std::unique_ptr<ScriptDatabase>> database = withRealmLent(
-        [&] { return databases->connect(address, RunControl::shouldStop); });
-    if (!database)
-        return sqlException(context, database.error());
+    address.jvm = Host::of(context).environment().jvm;
+    auto connection = std::make_unique<Connection>();
+    const Result<void> opened = withRealmLent(
+        [&] { return connection->open(*databases, address); });
+    if (!opened)
+        return sqlException(context, opened.error());
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (!JS_IsException(object))
-        JS_SetOpaque(object, new Connection(std::move(database).value()));
+        JS_SetOpaque(object, connection.release());
     return object;
 }
 
@@ -238,6 +278,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
                {{"query", query, 2},
                 {"update", update, 2},
                 {"insertedKeys", insertedKeys, 2},
+                {"isValid", isValid, 1},
                 {"setAutoCommit", setAutoCommit, 1},
                 {"commit", commit, 0},
                 {"rollback", rollback, 0},

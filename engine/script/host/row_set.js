@@ -1,145 +1,478 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Query results as a javax.sql.rowset.CachedRowSet. Loaded on the first query.
+// Query results: a read-only java.sql.ResultSet, and OIE's MirthCachedRowSet, whose rows can be
+// changed in memory. Loaded on the first query.
 (function(kit) {
 'use strict';
 
-const {native, api, javaException, JavaDate, JavaMap} = kit;
-const {Array, Date, Math, Number, Object, String, TypeError} = kit.builtIns;
-const {javaString, kindOfJava, javaNumberText} = native;
+const {native, api, define, javaException, JavaDate, JavaMap} = kit;
+const {Array, BigInt, Date, Map, Math, Number, Object, String, Symbol, TypeError} = kit.builtIns;
+const {javaString, javaInteger, javaLong, javaDouble, kindOfJava, javaNumberText} = native;
+const {int, long, isNumber, cannotConvert} = kit.calls;
 
 const fail = (message) => { throw javaException('java.sql.SQLException', message); };
-const numberOf = (value) => (value === null                             ? 0
-                                 : typeof value.valueOf() === 'boolean' ? Number(value.valueOf())
-                                                                        : Number(value.valueOf()));
-const wholeOf = (value) => Math.trunc(numberOf(value));
-const dateOf = (value) => {
-    if (value === null || JavaDate.is(value))
-        return value;
-    const time = Date.parse(String(value).replace(' ', 'T'));
-    return Number.isNaN(time) ? fail('No date: ' + value) : new JavaDate(time);
+const mismatch = () => fail('Data Type Mismatch');
+const javaClass = (name) => kit.java().use(name);
+
+// Conversions of values that are not null. Those that return undefined have failed.
+
+const textOf = (value) =>
+    (kindOfJava(value) === 'Double' ? javaNumberText(value.valueOf()) : String(value));
+const bytesOf = (value) => (native.isBytes(value) ? value : native.bytes(textOf(value)));
+const isBoolean = (value) => typeof value.valueOf() === 'boolean';
+const decimalPattern = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
+const realOf = (value) => {
+    const text = textOf(value).trim();
+    return decimalPattern.test(text) || /^[+-]?(Infinity|NaN)$/.test(text) ? Number(text)
+                                                                           : undefined;
+};
+// Drivers drop a fraction, but a cached row set refuses it.
+const wholeOf = (bits) => (value, isCached) => {
+    let text = textOf(value).trim();
+    if (!isCached)
+        text = isBoolean(value)       ? String(Number(value.valueOf()))
+            : /^[+-]?\d+$/.test(text) ? text
+                                      : Math.trunc(realOf(value)).toFixed();
+    if (!/^[+-]?\d+$/.test(text))
+        return undefined;
+    const number = BigInt(text.replace('+', '')), limit = 1n << BigInt(bits - 1);
+    return number >= -limit && number < limit ? Number(text) + 0 : undefined;
+};
+const booleanOf = (value, isCached) => {
+    if (isBoolean(value))
+        return value.valueOf();
+    if (realOf(value) !== undefined)
+        return realOf(value) !== 0;
+    const word = isCached ? null : /^(?:(t|true|y|yes|on)|f|false|n|no|off)$/i.exec(textOf(value));
+    return word ? word[1] !== undefined : undefined;
+};
+const decimalOf = (value) => (decimalPattern.test(textOf(value).trim())
+                                  ? javaClass('java.math.BigDecimal')(textOf(value).trim())
+                                  : undefined);
+// Dates and times arrive as text, and are local unless they have an offset.
+const timePattern =
+    /^(\d{4}-\d\d-\d\d)?(?:[ T]?(\d\d:\d\d(?::\d\d)?)(\.\d{1,3})?\d* ?(?:(Z)|([+-]\d\d):?(\d\d)?)?)?$/;
+const millisecondsOf = (value) => {
+    if (JavaDate.is(value))
+        return value.getTime();
+    const [all, day = '1970-01-01', clock = '00:00', fraction = '', utc = '', hours, minutes] =
+        timePattern.exec(textOf(value)) ?? [];
+    const zone = hours ? `${hours}:${minutes ?? '00'}` : utc;
+    return all ? Date.parse(`${day}T${clock}${fraction && fraction.padEnd(4, '0')}${zone}`) : NaN;
+};
+class Time extends JavaDate {
+    toString() { return javaString(native.formatDate('HH:mm:ss', this.getTime())); }
+    getClass() { return kit.javaClassOf('java.sql.Time'); }
+    [Symbol.toPrimitive](hint) {
+        return hint === 'number' ? this.getTime() : String(this.toString());
+    }
+}
+Object.freeze(Time.prototype);
+// `fields` are those of java.util.Calendar that are copied if the script passes a calendar.
+const temporal = (create, fields) => (value, isCached, calendar) => {
+    const time = millisecondsOf(value);
+    if (Number.isNaN(time))
+        return undefined;
+    if (calendar === undefined)
+        return create(time);
+    const local = javaClass('java.util.Calendar').getInstance();
+    local.setTimeInMillis(time);
+    // OIE would keep the calendar's other fields, which usually hold the current time.
+    const target = calendar.clone();
+    target.clear();
+    for (const field of fields)
+        target.set(field, local.get(field));
+    return create(target.getTimeInMillis());
+};
+const dayFields = [1, 2, 5], clockFields = [11, 12, 13, 14];
+const byteStream = (bytes) => javaClass('java.io.ByteArrayInputStream')(bytes);
+const asciiStream = (value) => byteStream(native.bytes(textOf(value), 'US-ASCII'));
+const reader = (value) =>
+    (native.isBytes(value) ? javaClass('java.io.InputStreamReader')(byteStream(value))
+                           : javaClass('java.io.StringReader')(textOf(value)));
+// A Blob or a Clob, in which positions start at 1.
+const largeObject = (type, content, slice, streams) => {
+    const part = (position, length) => {
+        const from = long(position) - 1;
+        if (from < 0 || from > content.length || int(length) < 0)
+            fail('Invalid position or length');
+        return content.slice(from, from + int(length));
+    };
+    return Object.freeze(api.checkedMethods(
+        'java.sql.' + type, `length free ${slice}:2 ${Object.keys(streams).join(' ')}`, {
+            ...streams,
+            length: () => content.length,
+            free() {},
+            getBytes: (position, length) => new kit.JavaBytes(part(position, length)),
+            getSubString: (position, length) => javaString(part(position, length)),
+        }));
 };
 
-const javaObject = (className, value) => (value === null ? null : kit.java().use(className)(value));
-const sqlDate = (className, value) => javaObject(className, dateOf(value)?.getTime() ?? null);
+// The getters by type, each with its conversion and its result for NULL.
+const getters = {
+    Object: [(value) => value],
+    String: [(value) => javaString(textOf(value))],
+    NString: [(value) => javaString(textOf(value))],
+    Boolean: [booleanOf, false],
+    Byte: [wholeOf(8), 0],
+    Short: [wholeOf(16), 0],
+    Int: [wholeOf(32), 0],
+    Long: [wholeOf(64), 0],
+    Float: [(value) => realOf(value) && Math.fround(realOf(value)), 0],
+    Double: [realOf, 0],
+    BigDecimal: [(value, isCached, scale) =>
+                     (scale === undefined ? decimalOf(value) : decimalOf(value)?.setScale(scale))],
+    Date: [temporal((time) => javaClass('java.sql.Date')(time), dayFields)],
+    Time: [temporal((time) => new Time(time), clockFields)],
+    Timestamp:
+        [temporal((time) => javaClass('java.sql.Timestamp')(time), [...dayFields, ...clockFields])],
+    Bytes:
+        [(value, isCached) => (isCached && !native.isBytes(value) ? mismatch() : bytesOf(value))],
+    BinaryStream: [(value, isCached) => byteStream(getters.Bytes[0](value, isCached))],
+    AsciiStream: [(value) => (native.isBytes(value) ? mismatch() : asciiStream(value))],
+    CharacterStream: [reader],
+    Blob:
+        [(value) => (native.isBytes(value) ? largeObject('Blob', value, 'getBytes',
+                                                         {getBinaryStream: () => byteStream(value)})
+                                           : mismatch())],
+    Clob: [(value) => (kindOfJava(value) === 'String'
+                           ? largeObject('Clob', String(value), 'getSubString', {
+                                 getCharacterStream: () => reader(value),
+                                 getAsciiStream: () => asciiStream(value)
+                             })
+                           : mismatch())],
+};
 
-class RowSet {
-    #columns;
-    #rows;
-    #at = -1; // The current row: -1 before the first, the row count after the last.
-    #wasNull = false;
-    constructor([columns, rows]) {
-        this.#columns = columns;
-        this.#rows = rows;
+// The update methods by type, each with the conversion of its argument. `kind` is that of the
+// values which the column already has; the drivers do not report the declared type.
+const number = (convert) => (value, kind) => {
+    const given = convert(value);
+    if (given === null || kind === undefined)
+        return given;
+    if (kind === 'String')
+        return javaString(textOf(given));
+    if (kind === 'Double')
+        return javaDouble(realOf(given));
+    const whole = ['Integer', 'Long'].includes(kind) ? wholeOf(64)(given, true) : undefined;
+    return whole === undefined  ? mismatch()
+        : whole === (whole | 0) ? javaInteger(whole)
+                                : javaLong(whole);
+};
+const ranged = (name, limit) =>
+    number((value) => (int(value) >= -limit && int(value) < limit ? javaInteger(int(value))
+                                                                  : cannotConvert(value, name)));
+const date = (value, kind) =>
+    (value !== null && !JavaDate.is(value) ? cannotConvert(value, 'a date')
+         : (kind ?? 'String') === 'String' ? value
+                                           : mismatch());
+const bytes = (value, kind) =>
+    ((kind ?? 'bytes') !== 'bytes'                 ? mismatch()
+         : value === null || native.isBytes(value) ? value
+                                                   : new kit.JavaBytes(value));
+const readUnits = (source, length) => Array.from({length: int(length)}, () => {
+    const unit = Number(source.read());
+    return unit < 0 ? fail('The stream is shorter than the given length') : unit;
+});
+const streamText = (source, kind, length) =>
+    javaString(readUnits(source, length).map((unit) => String.fromCharCode(unit)).join(''));
+const updaters = {
+    Null: () => null,
+    Object: (value) => kit.boxed(value),
+    String: (value) => kit.text(value),
+    Boolean: (value, kind) => (!isBoolean(value) ? cannotConvert(value, 'boolean')
+                                   : (kind ?? 'Boolean') === 'Boolean' ? kit.boxed(value)
+                                                                       : mismatch()),
+    Byte: ranged('byte', 2 ** 7),
+    Short: ranged('short', 2 ** 15),
+    Int: ranged('int', 2 ** 31),
+    Long: number((value) => javaLong(long(value))),
+    Float: number((value) => javaDouble(Number(value))),
+    Double: number((value) => javaDouble(Number(value))),
+    BigDecimal: number((value) => (value === null ? null : decimalOf(value) ?? mismatch())),
+    Date: date,
+    Time: date,
+    Timestamp: date,
+    Bytes: bytes,
+    BinaryStream: (source, kind, length) => bytes(readUnits(source, length), kind),
+    AsciiStream: streamText,
+    CharacterStream: streamText,
+};
+
+// `changes` has the values that replace the original ones, by column index.
+const newRow = (original) =>
+    ({original, changes: null, isUpdated: false, isInserted: false, isDeleted: false});
+const cellOf = (row, index) =>
+    (row.changes?.has(index) ? row.changes.get(index) : row.original[index]);
+const cellsOf = (row) => row.original.map((value, index) => cellOf(row, index));
+const discardChanges = (row) => Object.assign(row, {changes: null, isUpdated: false});
+
+// The rows of a result and a position in them. Scripts do not see it.
+class Cursor {
+    at = -1; // The current row: -1 before the first, the row count after the last.
+    insertion = null; // The insert row, while that is the current one.
+    hasDeleted = false; // If false, no row needs to be skipped.
+    wasNull = false;
+    isClosed = false;
+    settings = {};
+    constructor(columns, rows, isCached) { Object.assign(this, {columns, rows, isCached}); }
+    isVisible(row) { return !row.isDeleted || this.settings.ShowDeleted === true; }
+    isOnRow() { return !this.insertion && this.at >= 0 && this.at < this.rows.length; }
+    row() { return this.isOnRow() ? this.rows[this.at] : fail('Invalid cursor position'); }
+    // Returns the position that is `count` visible rows away from `from`.
+    after(from, count) {
+        let at = from;
+        for (let left = Math.abs(count); left > 0;) {
+            at += Math.sign(count);
+            if (at < 0 || at >= this.rows.length)
+                return at < 0 ? -1 : this.rows.length;
+            left -= this.isVisible(this.rows[at]) ? 1 : 0;
+        }
+        return at;
     }
-    #moveTo(index) {
-        this.#at = Math.max(-1, Math.min(index, this.#rows.length));
-        return this.#at >= 0 && this.#at < this.#rows.length;
+    move(from, count) {
+        if (this.insertion)
+            fail('Invalid cursor position');
+        this.at = this.after(from, count);
+        return this.isOnRow();
     }
-    next() { return this.#moveTo(this.#at + 1); }
-    previous() { return this.#moveTo(this.#at - 1); }
-    first() { return this.#moveTo(0); }
-    last() { return this.#moveTo(this.#rows.length - 1); }
-    absolute(row) { return this.#moveTo(row > 0 ? row - 1 : this.#rows.length + Number(row)); }
-    relative(rows) { return this.#moveTo(this.#at + Number(rows)); }
-    beforeFirst() { this.#at = -1; }
-    afterLast() { this.#at = this.#rows.length; }
-    isBeforeFirst() { return this.#rows.length > 0 && this.#at < 0; }
-    isAfterLast() { return this.#rows.length > 0 && this.#at >= this.#rows.length; }
-    isFirst() { return this.#rows.length > 0 && this.#at === 0; }
-    isLast() { return this.#rows.length > 0 && this.#at === this.#rows.length - 1; }
-    getRow() { return this.#at >= 0 && this.#at < this.#rows.length ? this.#at + 1 : 0; }
-    size() { return this.#rows.length; }
-    close() {}
-    wasNull() { return this.#wasNull; }
-    findColumn(column) {
-        if (typeof column === 'number' ||
-            ['Integer', 'Long', 'Double'].includes(kindOfJava(column))) {
-            const number = Number(column.valueOf());
-            return number >= 1 && number <= this.#columns.length ? number
-                                                                 : fail('Invalid column index');
+    indexOf(column) {
+        if (isNumber(column)) {
+            return int(column) >= 1 && int(column) <= this.columns.length
+                ? int(column) - 1
+                : fail('Invalid column index');
         }
         const name = String(column).toLowerCase();
-        const index = this.#columns.findIndex((candidate) => candidate.toLowerCase() === name);
-        return index < 0 ? fail('Invalid column name') : index + 1;
+        const index = this.columns.findIndex((candidate) => candidate.toLowerCase() === name);
+        return index < 0 ? fail('Column Not Found') : index;
     }
-    getObject(column) {
-        const index = this.findColumn(column) - 1;
-        if (this.getRow() === 0)
-            fail('Invalid cursor position');
-        const value = this.#rows[this.#at][index];
-        this.#wasNull = value === null;
-        return value;
+    read(column) {
+        const value = cellOf(this.insertion ?? this.row(), this.indexOf(column));
+        this.wasNull = value === null;
+        return value === undefined ? fail('No value has been inserted') : value;
     }
-    getString(column) {
-        const value = this.getObject(column);
-        return value === null
-            ? null
-            : javaString(kindOfJava(value) === 'Double' ? javaNumberText(value.valueOf())
-                                                        : String(value));
-    }
-    getNString(column) { return this.getString(column); }
-    getByte(column) { return wholeOf(this.getObject(column)); }
-    getInt(column) { return wholeOf(this.getObject(column)); }
-    getLong(column) { return wholeOf(this.getObject(column)); }
-    getShort(column) { return wholeOf(this.getObject(column)); }
-    getDouble(column) { return numberOf(this.getObject(column)); }
-    getFloat(column) { return numberOf(this.getObject(column)); }
-    getBigDecimal(column) { return javaObject('java.math.BigDecimal', this.getString(column)); }
-    getBoolean(column) {
-        const value = this.getObject(column);
-        return value !== null &&
-            ['true', 't', '1', 'y', 'yes'].includes(String(value).toLowerCase());
-    }
-    getDate(column) { return sqlDate('java.sql.Date', this.getObject(column)); }
-    getTime(column) { return dateOf(this.getObject(column)); }
-    getTimestamp(column) { return sqlDate('java.sql.Timestamp', this.getObject(column)); }
-    getBytes(column) {
-        const value = this.getObject(column);
-        return value === null || native.isBytes(value) ? value : native.bytes(String(value));
-    }
-    getBinaryStream(column) {
-        return javaObject('java.io.ByteArrayInputStream', this.getBytes(column));
-    }
-    getCharacterStream(column) {
-        return javaObject('java.io.StringReader', this.getString(column));
-    }
-    toCollection(column) {
-        const index = this.findColumn(column) - 1;
-        return kit.listOf(this.#rows.map((row) => row[index]));
-    }
-    getMetaData() {
-        const columns = this.#columns;
-        const nameOf = (index) =>
-            (index >= 1 && index <= columns.length ? javaString(columns[index - 1])
-                                                   : fail('Invalid column index'));
-        return Object.freeze(
-            {getColumnCount: () => columns.length, getColumnName: nameOf, getColumnLabel: nameOf});
+    write(column, convert) {
+        const index = this.indexOf(column), row = this.insertion ?? this.row();
+        const sample = this.rows.find((each) => each.original[index] !== null)?.original[index];
+        const kind = sample && (native.isBytes(sample) ? 'bytes' : kindOfJava(sample) || undefined);
+        (row.changes ??= new Map()).set(index, convert(kind));
     }
 }
-// A result is a read-only copy, so the methods that change or reload it are not supported.
-const valueTypes =
-    `Array AsciiStream BigDecimal BinaryStream Blob Boolean Byte Bytes CharacterStream
-    Clob Date Double Float Int Long NCharacterStream NClob NString Object Ref RowId SQLXML Short
-    String Time Timestamp`;
-const settings = `Command Concurrency DataSourceName EscapeProcessing FetchDirection FetchSize
-    KeyColumns MaxFieldSize MaxRows OriginalRow PageSize Password QueryTimeout ShowDeleted
-    SyncProvider TableName TransactionIsolation Type TypeMap URL Url Username`;
-const otherMethods = `${valueTypes.replace(/\w+/g, 'get$& set$& update$&')}
-    ${settings.replace(/\w+/g, 'get$& set$&')} acceptChanges addRowSetListener cancelRowUpdates
-    clearParameters clearWarnings columnUpdated commit createCopy createCopyNoConstraints
-    createCopySchema createShared deleteRow execute getCursorName getHoldability
-    getMatchColumnIndexes getMatchColumnNames getOriginal getRowSetWarnings getStatement
-    getUnicodeStream getWarnings insertRow isClosed isReadOnly isWrapperFor moveToCurrentRow
-    moveToInsertRow nextPage populate previousPage refreshRow release removeRowSetListener
-    restoreOriginal rollback rowDeleted rowInserted rowSetPopulated rowUpdated setMatchColumn
-    setMetaData setNull setReadOnly undoDelete undoInsert undoUpdate unsetMatchColumn unwrap
-    updateNull updateRow`;
-for (const name of otherMethods.split(/\s+/).filter((each) => !(each in RowSet.prototype))) {
-    const target = 'com.mirth.connect.server.userutil.MirthCachedRowSet.' + name;
-    kit.define(RowSet.prototype, {[name]: (...args) => api.unsupported(target, args)});
+
+const metaDataOf = (columns) => {
+    const nameOf = (index) => javaString(columns[int(index) - 1] ?? fail('Invalid column index'));
+    return Object.freeze(define(
+        api.checkedMethods(
+            'java.sql.ResultSetMetaData',
+            `getColumnCount getColumnName:1 getColumnLabel:1 !getColumnType
+            !getColumnTypeName !getColumnClassName !getColumnDisplaySize !getPrecision !getScale
+            !getTableName !getSchemaName !getCatalogName !isNullable !isAutoIncrement
+            !isCaseSensitive !isCurrency !isSearchable !isSigned !isReadOnly !isWritable
+            !isDefinitelyWritable`,
+            {getColumnCount: () => columns.length, getColumnName: nameOf, getColumnLabel: nameOf}),
+        {columnCount: columns.length}));
+};
+// Reads the remaining rows of any result set, including one of the JVM.
+const readAll = (result) => {
+    const metaData = result.getMetaData();
+    const columns = Array.from({length: metaData.getColumnCount()},
+                               (_, i) => String(metaData.getColumnLabel(i + 1)));
+    const rows = [];
+    while (result.next())
+        rows.push(columns.map((_, i) => result.getObject(i + 1)));
+    return [columns, rows];
+};
+
+// The methods take the cursor as their first argument.
+const reading = {
+    next: (c) =>
+        (c.isCached && c.at >= c.rows.length ? fail('Invalid cursor position') : c.move(c.at, 1)),
+    previous: (c) => c.move(c.at, -1),
+    first: (c) => c.rows.length > 0 && c.move(-1, 1),
+    last: (c) => c.rows.length > 0 && c.move(c.rows.length, -1),
+    absolute: (c, row) =>
+        (c.isCached && int(row) === 0 ? fail('absolute : Invalid cursor position')
+                                      : c.move(int(row) < 0 ? c.rows.length : -1, int(row))),
+    relative: (c, count) =>
+        (c.isCached && !c.isOnRow() ? fail('relative : Invalid cursor operation')
+                                    : c.move(c.at, int(count))),
+    beforeFirst(c) { c.move(-1, 0); },
+    afterLast(c) { c.move(c.rows.length || c.at, 0); },
+    isBeforeFirst: (c) => !c.insertion && c.rows.length > 0 && c.at < 0,
+    isAfterLast: (c) => !c.insertion && c.rows.length > 0 && c.at >= c.rows.length,
+    isFirst: (c) => c.isOnRow() && c.at === c.after(-1, 1),
+    isLast: (c) => c.isOnRow() && c.at === c.after(c.rows.length, -1),
+    getRow: (c) => (!c.isOnRow() || !c.isVisible(c.row()) ? 0
+                        : c.hasDeleted ? c.rows.slice(0, c.at + 1).filter(c.isVisible, c).length
+                                       : c.at + 1),
+    size: (c) => c.rows.length,
+    close(c) { c.isClosed = true; },
+    isClosed: (c) => c.isClosed,
+    wasNull: (c) => c.wasNull,
+    findColumn: (c, label) => c.indexOf(String(label)) + 1,
+    getMetaData: (c) => metaDataOf(c.columns),
+    getWarnings: () => null,
+    clearWarnings() {},
+    getFetchDirection: () => 1000,
+    getFetchSize: (c) => c.settings.FetchSize ?? 0,
+    // JDBC defines this as a hint, and all rows have been fetched.
+    setFetchSize(
+        c, rows) { c.settings.FetchSize = int(rows) < 0 ? fail('Invalid fetch size') : int(rows); },
+    getType: () => 1004,
+    getConcurrency: (c) => (c.isCached ? 1008 : 1007),
+};
+for (const [type, [convert, ifNull = null]] of Object.entries(getters)) {
+    reading['get' + type] = (c, column, option) => {
+        const value = c.read(column);
+        return value === null ? ifNull
+                              : convert(value, c.isCached, option)
+                ?? fail(`get${type} failed on the value in column ${c.indexOf(column) + 1}`);
+    };
 }
-kit.define(RowSet.prototype, {get metaData() { return this.getMetaData(); }});
-Object.freeze(api.checkMethods('MirthCachedRowSet', RowSet.prototype));
+
+const rowSetOf = (c, rows, at = -1) => {
+    const made = new RowSet();
+    Object.assign(cursorOf(made),
+                  {columns: c.columns, rows, at, hasDeleted: true, settings: {...c.settings}});
+    return made;
+};
+const copyOf = (c) => rowSetOf(
+    c, c.rows.map((row) => ({...row, changes: row.changes && new Map(row.changes)})), c.at);
+const clear = (c) => { Object.assign(c, {rows: [], at: -1, insertion: null}); };
+const changing = {
+    close: clear,
+    release: clear,
+    populate(c, result) {
+        const [columns, rows] = readAll(result ?? fail('Invalid ResultSet object supplied'));
+        Object.assign(c, {columns, rows: rows.map(newRow), at: -1, insertion: null});
+    },
+    toCollection: (c, column) =>
+        kit.listOf(c.rows.filter(c.isVisible, c)
+                       .map((row) => (column === undefined ? kit.listOf(cellsOf(row))
+                                                           : cellOf(row, c.indexOf(column))))),
+    createCopy: copyOf,
+    createCopyNoConstraints: copyOf,
+    createCopySchema: (c) => rowSetOf(c, []),
+    createShared: (c) => rowSetOf(c, c.rows, c.at),
+    getOriginal: (c) => rowSetOf(c, c.rows.map((row) => newRow(row.original))),
+    getOriginalRow: (c) => rowSetOf(c, [newRow(c.row().original)]),
+    setOriginalRow(c) {
+        const row = c.row();
+        if (row.isUpdated)
+            Object.assign(row, {original: cellsOf(row), changes: null, isUpdated: false});
+        row.isInserted = false;
+        if (row.isDeleted)
+            c.rows.splice(c.at, 1);
+    },
+    restoreOriginal(c) {
+        Object.assign(c, {rows: c.rows.filter((row) => !row.isInserted), at: -1, insertion: null});
+        for (const row of c.rows)
+            (row.isUpdated ? discardChanges(row) : row).isDeleted = false;
+    },
+    rowUpdated: (c) => c.row().isUpdated,
+    rowInserted: (c) => c.row().isInserted,
+    rowDeleted: (c) => c.row().isDeleted,
+    columnUpdated: (c, column) => c.row().changes?.has(c.indexOf(column)) ?? false,
+    updateRow(c) { c.row().isUpdated = c.row().changes !== null; },
+    refreshRow(c) { discardChanges(c.row()); },
+    cancelRowUpdates(c) {
+        if (c.row().isUpdated)
+            discardChanges(c.row());
+    },
+    deleteRow(c) { c.row().isDeleted = c.hasDeleted = true; },
+    undoDelete(c) {
+        if (c.settings.ShowDeleted)
+            c.row().isDeleted = false;
+    },
+    moveToInsertRow(c) { c.insertion = newRow(c.columns.map(() => undefined)); },
+    moveToCurrentRow(c) { c.insertion = null; },
+    // The new row follows the current one.
+    insertRow(c) {
+        const values = cellsOf(c.insertion ?? fail('Failed on insert row'));
+        c.rows.splice(c.at + 1, 0,
+                      {...newRow(values.map((value) => value ?? null)), isInserted: true});
+    },
+    undoInsert(c) {
+        if (!c.row().isInserted)
+            fail('Illegal operation on non-inserted row');
+        c.rows.splice(c.at, 1);
+    },
+    // As in OIE, this accepts only an inserted row.
+    undoUpdate(c) {
+        c.insertion = null;
+        changing.undoInsert(c);
+    },
+    getShowDeleted: (c) => c.settings.ShowDeleted ?? false,
+    setShowDeleted(c, isOn) { c.settings.ShowDeleted = updaters.Boolean(isOn).valueOf(); },
+    isReadOnly: (c) => c.settings.ReadOnly ?? true,
+    setReadOnly(c, isOn) { c.settings.ReadOnly = updaters.Boolean(isOn).valueOf(); },
+    getTableName: (c) => c.settings.TableName ?? null,
+    setTableName(
+        c, name) { c.settings.TableName = kit.text(name) ?? fail('Table name cannot be null'); },
+};
+for (const [type, convert] of Object.entries(updaters)) {
+    changing['update' + type] = (c, column, value, length) =>
+        c.write(column, (kind) => convert(value, kind, length));
+}
+// The settings for a connection of its own, which a row set never has.
+const fixedSettings = [
+    ['Command DataSourceName KeyColumns Password Statement TypeMap Url Username', null],
+    ['MaxFieldSize MaxRows PageSize QueryTimeout', 0],
+    ['TransactionIsolation', 2],
+    ['EscapeProcessing', true],
+];
+for (const [names, value] of fixedSettings) {
+    for (const name of names.split(' '))
+        changing['get' + name] = () => value;
+}
+
+class ResultSet {
+    #cursor;
+    constructor([columns, rows] = [[], []]) {
+        this.#cursor = new Cursor(columns, rows.map(newRow), new.target === RowSet);
+    }
+    get metaData() { return this.getMetaData(); }
+    static cursorOf(result) { return result.#cursor; }
+}
+const {cursorOf} = ResultSet;
+delete ResultSet.cursorOf;
+class RowSet extends ResultSet {}
+const addMethods = (type, className, list, methods) => {
+    const bound = Object.entries(methods).map(
+        ([name, method]) => [name, function(...args) { return method(cursorOf(this), ...args); }]);
+    const checked = api.checkedMethods(className, list, Object.fromEntries(bound));
+    Object.freeze(define(type.prototype, checked));
+};
+const suffixed = (names, suffix) => names.replace(/\w+/g, '$&' + suffix);
+const unsupported = (names) => names.replace(/\w+/g, '!$&');
+const readingList = `next previous first last absolute:1 relative:1 beforeFirst afterLast
+    isBeforeFirst isAfterLast isFirst isLast getRow size close isClosed wasNull findColumn:1
+    getMetaData getWarnings clearWarnings getFetchDirection getFetchSize setFetchSize:1 getType
+    getConcurrency ${Object.keys(getters).map((type) => `get${type}:1`).join(' ')}
+    getObject:1,!2 ${suffixed('getBigDecimal getDate getTime getTimestamp', ':1,2')}`;
+const changingList = `${Object.keys(changing).join(' ')} populate:1,!2 toCollection:0,1
+    ${Object.keys(updaters).map((type) => `update${type}:2`).join(' ')} updateObject:2,!3
+    ${suffixed('updateNull columnUpdated setShowDeleted setReadOnly setTableName', ':1')}
+    ${suffixed('updateAsciiStream updateBinaryStream updateCharacterStream', ':!2,3')}`;
+// These types cannot occur in a result.
+const otherTypes = 'Array NCharacterStream NClob Ref RowId SQLXML';
+const unsupportedList = unsupported(`${otherTypes.replace(/\w+/g, 'get$& update$&')} getURL
+    getUnicodeStream updateBlob updateClob updateNString getCursorName getHoldability isWrapperFor
+    unwrap setFetchDirection`);
+// These prepare or run a command, write rows back or notify listeners.
+const connectedList =
+    unsupported(`${
+                `${otherTypes} ${Object.keys(getters).join(' ')} Null URL Command
+    Concurrency DataSourceName EscapeProcessing KeyColumns MatchColumn MaxFieldSize MaxRows MetaData
+    PageSize Password QueryTimeout SyncProvider TransactionIsolation Type TypeMap Url
+    Username`.replace(/\w+/g,
+                      'set$&')} acceptChanges addRowSetListener clearParameters commit execute
+    getMatchColumnIndexes getMatchColumnNames getRowSetWarnings getSyncProvider nextPage previousPage
+    removeRowSetListener rollback rowSetPopulated unsetMatchColumn`);
+addMethods(RowSet, 'com.mirth.connect.server.userutil.MirthCachedRowSet',
+           `${readingList} ${changingList} ${unsupportedList} ${connectedList} !isClosed`,
+           {...reading, ...changing});
+addMethods(ResultSet, 'java.sql.ResultSet',
+           `${unsupported(Object.keys(changing).join(' '))} ${readingList} ${unsupportedList}`,
+           reading);
 
 // Returns the rows of a Database Reader's script, each as alternating names and values.
 const flatRows = (result) => {
@@ -148,12 +481,10 @@ const flatRows = (result) => {
     const rows = [];
     const add = (pairs) =>
         rows.push(pairs.flatMap(([name, value]) => [String(name).toLowerCase(), value ?? null]));
-    if (result instanceof RowSet) {
-        const columns = result.getMetaData();
-        const labels =
-            Array.from({length: columns.getColumnCount()}, (_, i) => columns.getColumnLabel(i + 1));
-        while (result.next())
-            add(labels.map((label, i) => [label, result.getObject(i + 1)]));
+    if (typeof result?.getMetaData === 'function') {
+        const [labels, values] = readAll(result);
+        for (const row of values)
+            add(labels.map((label, i) => [label, row[i]]));
     } else if (Array.isArray(result)) {
         for (const map of result) {
             if (map?.isJavaMap === true)
@@ -176,5 +507,5 @@ class ResultMap extends JavaMap {
 }
 Object.freeze(ResultMap.prototype);
 
-return {RowSet, MirthCachedRowSet: RowSet, ResultMap, flatRows};
+return {ResultSet, RowSet, MirthCachedRowSet: RowSet, ResultMap, flatRows};
 })

@@ -7,7 +7,7 @@
 const {native, java, JavaDate, javaException} = kit;
 const {javaInteger, javaLong, javaBoolean} = native;
 const {Array, Date, Number, Object, RegExp, String, Symbol} = kit.builtIns;
-const {fail, int} = java;
+const {fail, int, unsupported} = java;
 const sqlError = (message) => { throw javaException('java.sql.SQLException', message); };
 
 java.throwables({'java.sql.SQLException': 'java.lang.Exception'});
@@ -44,13 +44,22 @@ const Types = {
     TIMESTAMP_WITH_TIMEZONE: 2014
 };
 
-// Conversions for typed parameters. Other types are passed unchanged.
+// Conversions for typed parameters.
 const text = (value) => String(value);
+const format = (pattern, date) => native.formatDate(pattern, date.getTime());
 const converters = new kit.builtIns.Map([
     [[Types.TINYINT, Types.SMALLINT, Types.INTEGER], (value) => javaInteger(int(value))],
     [[Types.BIGINT], (value) => javaLong(java.long(value))],
     [[Types.FLOAT, Types.REAL, Types.DOUBLE], Number],
     [[Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.CLOB], text],
+    [
+        [Types.DATE],
+        (value) => (JavaDate.is(value) ? SqlDate.valueOf(format('yyyy-MM-dd', value)) : value)
+    ],
+    [[Types.TIME], (value) => (JavaDate.is(value) ? format('HH:mm:ss', value) : value)],
+    [[Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB], java.bytes],
+    // The database converts these.
+    [[Types.NUMERIC, Types.DECIMAL, Types.TIMESTAMP, Types.OTHER, undefined], (value) => value],
     [
         [Types.BIT, Types.BOOLEAN],
         (value) => javaBoolean(typeof value === 'string' || java.isString(value)
@@ -65,8 +74,21 @@ const asType = (value, type) => {
     if (value instanceof PGobject)
         return value.getValue();
     const convert = converters.get(type === undefined ? undefined : int(type));
-    return convert ? convert(value) : value;
+    return convert ? convert(value)
+                   : unsupported('java.sql.PreparedStatement.setObject', [0, value, type]);
 };
+const notNegative = (value, name) =>
+    (int(value) < 0 ? sqlError(`The ${name} must not be negative`) : int(value));
+// Only RETURN_GENERATED_KEYS and NO_GENERATED_KEYS are supported, not a list of columns.
+const wantsKeys = (method, sql, keys) => {
+    if (keys !== undefined && !(java.isNumber(keys) && [1, 2].includes(int(keys))))
+        unsupported(method, [sql, keys]);
+    return keys !== undefined && int(keys) === 1;
+};
+// A result is a scrollable copy, which cannot see or make changes.
+const isCopy = (type, concurrency) => java.isNumber(type) && java.isNumber(concurrency) &&
+    [ResultSet.TYPE_FORWARD_ONLY, ResultSet.TYPE_SCROLL_INSENSITIVE].includes(int(type))
+    && int(concurrency) === ResultSet.CONCUR_READ_ONLY;
 
 const returnsRows = new RegExp(
     '^(?:\\s|--[^\\n]*\\n|/\\*[^]*?\\*/|\\()*(?:select|with|values|pragma|explain|show|table)\\b',
@@ -83,18 +105,22 @@ class Statement {
     #generated = null;
     #count = -1;
     #batch = [];
+    #maxRows = 0;
+    #fetchSize = 0;
+    #timeout = 0;
     constructor(connection, keys) {
         this.#connection = connection;
         this.#keys = keys;
     }
     query_(sql, parameters) {
-        return new (kit.rowSet().RowSet)(this.#connection.query(String(sql), parameters));
+        const [columns, rows] = this.#connection.query(String(sql), parameters, this.#timeout);
+        return new (kit.rowSet().ResultSet)([columns, rows.slice(0, this.#maxRows || undefined)]);
     }
     update_(sql, parameters, keys) {
         if (!keys && !this.#keys)
-            return this.#connection.update(String(sql), parameters);
-        this.#generated =
-            new (kit.rowSet().RowSet)(this.#connection.insertedKeys(String(sql), parameters));
+            return this.#connection.update(String(sql), parameters, this.#timeout);
+        this.#generated = new (kit.rowSet().ResultSet)(
+            this.#connection.insertedKeys(String(sql), parameters, this.#timeout));
         return this.#generated.size();
     }
     execute_(sql, parameters) {
@@ -105,7 +131,9 @@ class Statement {
     }
     addBatch_(sql, parameters) { this.#batch.push([sql, parameters]); }
     executeQuery(sql) { return this.query_(sql, []); }
-    executeUpdate(sql, keys) { return this.update_(sql, [], Number(keys) === 1); }
+    executeUpdate(sql, keys) {
+        return this.update_(sql, [], wantsKeys('java.sql.Statement.executeUpdate', sql, keys));
+    }
     execute(sql) { return this.execute_(sql, []); }
     addBatch(sql) { this.addBatch_(sql, []); }
     clearBatch() { this.#batch = []; }
@@ -125,9 +153,13 @@ class Statement {
     getGeneratedKeys() {
         return this.#generated || sqlError('The statement was not made with RETURN_GENERATED_KEYS');
     }
-    setQueryTimeout(seconds) {}
-    setFetchSize(rows) {}
-    setMaxRows(rows) {}
+    setQueryTimeout(seconds) { this.#timeout = notNegative(seconds, 'timeout'); }
+    getQueryTimeout() { return this.#timeout; }
+    // JDBC defines this as a hint. It does not change the result.
+    setFetchSize(rows) { this.#fetchSize = int(rows); }
+    getFetchSize() { return this.#fetchSize; }
+    setMaxRows(rows) { this.#maxRows = notNegative(rows, 'row limit'); }
+    getMaxRows() { return this.#maxRows; }
     close() {}
 }
 
@@ -143,9 +175,12 @@ class PreparedStatement extends Statement {
         const at = int(index);
         if (at < 1)
             sqlError('The parameter index is out of range: ' + at);
-        while (this.#parameters.length < at)
-            this.#parameters.push(null);
         this.#parameters[at - 1] = asType(value, type);
+    }
+    #values() {
+        const missing = this.#parameters.findIndex((value) => value === undefined);
+        return missing < 0 ? Array.from(this.#parameters)
+                           : sqlError('No value specified for parameter ' + (missing + 1));
     }
     setString(index, value) { this.#set(index, value, Types.VARCHAR); }
     setInt(index, value) { this.#set(index, value, Types.INTEGER); }
@@ -157,15 +192,15 @@ class PreparedStatement extends Statement {
     setBoolean(index, value) { this.#set(index, value, Types.BOOLEAN); }
     setNull(index, type) { this.#set(index, null); }
     setObject(index, value, type) { this.#set(index, value, type); }
-    setDate(index, value) { this.#set(index, value); }
-    setTime(index, value) { this.#set(index, value); }
+    setDate(index, value) { this.#set(index, value, Types.DATE); }
+    setTime(index, value) { this.#set(index, value, Types.TIME); }
     setTimestamp(index, value) { this.#set(index, value); }
-    setBytes(index, value) { this.#set(index, isNothing(value) ? null : java.bytes(value)); }
+    setBytes(index, value) { this.#set(index, value, Types.BINARY); }
     clearParameters() { this.#parameters = []; }
-    executeQuery() { return this.query_(this.#sql, this.#parameters); }
-    executeUpdate() { return this.update_(this.#sql, this.#parameters, false); }
-    execute() { return this.execute_(this.#sql, this.#parameters); }
-    addBatch() { this.addBatch_(this.#sql, Array.from(this.#parameters)); }
+    executeQuery() { return this.query_(this.#sql, this.#values()); }
+    executeUpdate() { return this.update_(this.#sql, this.#values(), false); }
+    execute() { return this.execute_(this.#sql, this.#values()); }
+    addBatch() { this.addBatch_(this.#sql, this.#values()); }
 }
 
 class Connection {
@@ -179,9 +214,18 @@ class Connection {
     #autoCommit = true;
     #closed = false;
     constructor(connection) { this.#connection = connection; }
-    createStatement() { return new Statement(this.#connection, false); }
-    prepareStatement(sql, keys) {
-        return new PreparedStatement(this.#connection, sql, Number(keys) === 1);
+    createStatement(...options) {
+        if (options.length > 0 && !(options.length === 2 && isCopy(...options)))
+            unsupported('java.sql.Connection.createStatement', options);
+        return new Statement(this.#connection, false);
+    }
+    // (sql), (sql, keys), (sql, type, concurrency)
+    prepareStatement(sql, option, concurrency) {
+        const method = 'java.sql.Connection.prepareStatement';
+        if (concurrency !== undefined && !isCopy(option, concurrency))
+            unsupported(method, [sql, option, concurrency]);
+        return new PreparedStatement(this.#connection, sql,
+                                     concurrency === undefined && wantsKeys(method, sql, option));
     }
     setAutoCommit(on) {
         this.#autoCommit = Boolean(on.valueOf());
@@ -191,19 +235,24 @@ class Connection {
     commit() { this.#connection.commit(); }
     rollback() { this.#connection.rollback(); }
     isClosed() { return this.#closed; }
-    isValid(seconds) { return !this.#closed; }
+    isValid(seconds) { return this.#connection.isValid(notNegative(seconds, 'timeout')); }
     close() {
         this.#closed = true;
         this.#connection.close();
     }
 }
 
+class BuiltInDriver {}
+
 const DriverManager = class {
     static construct = null;
     // (url), (url, user, password), (url, properties)
     static getConnection(url, user, password) {
         const plain = (value) => (isNothing(value) ? '' : String(value));
-        if (!isNothing(user) && typeof user.entrySet === 'function') {
+        const hasProperties = !isNothing(user) && typeof user.entrySet === 'function';
+        if (hasProperties ? arguments.length > 2 : arguments.length === 2 && !isNothing(user))
+            unsupported('java.sql.DriverManager.getConnection', arguments);
+        if (hasProperties) {
             const pairs = Array.from(user.entrySet(),
                                      (entry) => [plain(entry.getKey()), plain(entry.getValue())]);
             const of = (key) => (pairs.find(([name]) => name === key) || ['', ''])[1];
@@ -214,8 +263,15 @@ const DriverManager = class {
         return new Connection(
             native.connectDatabase('', plain(url), plain(user), plain(password), []));
     }
-    static registerDriver(driver) {}
-    static setLoginTimeout(seconds) {}
+    static registerDriver(driver) {
+        if (!(driver instanceof BuiltInDriver))
+            unsupported('java.sql.DriverManager.registerDriver', [driver]);
+    }
+    // The URL's properties can set a timeout.
+    static setLoginTimeout(seconds) {
+        if (int(seconds) !== 0)
+            unsupported('java.sql.DriverManager.setLoginTimeout', [seconds]);
+    }
 };
 
 // "2026-01-02 03:04:05.5", in the local time zone.
@@ -252,7 +308,7 @@ class SqlDate extends JavaDate {
 }
 class ResultSet {
     static construct = null;
-    static isInstance = (value) => value instanceof kit.rowSet().RowSet;
+    static isInstance = (value) => value instanceof kit.rowSet().ResultSet;
     static TYPE_FORWARD_ONLY = 1003;
     static TYPE_SCROLL_INSENSITIVE = 1004;
     static TYPE_SCROLL_SENSITIVE = 1005;
@@ -280,16 +336,22 @@ java.define({
     'java.sql.Timestamp': Timestamp,
     'java.sql.Date': SqlDate,
     // Placeholders for Class.forName() and registerDriver(); the drivers are built in.
-    'com.microsoft.sqlserver.jdbc.SQLServerDriver': class {},
-    'com.mysql.cj.jdbc.Driver': class {},
-    'com.mysql.jdbc.Driver': class {},
-    'net.sourceforge.jtds.jdbc.Driver': class {},
-    'oracle.jdbc.OracleDriver': class {},
-    'oracle.jdbc.driver.OracleDriver': class {},
-    'org.mariadb.jdbc.Driver': class {},
-    'org.postgresql.Driver': class {},
-    'org.sqlite.JDBC': class {},
-    'org.postgresql.util.PGobject': PGobject,
+    'com.microsoft.sqlserver.jdbc.SQLServerDriver':
+        class extends BuiltInDriver{},
+                      'com.mysql.cj.jdbc.Driver':
+                          class extends BuiltInDriver{}, 'com.mysql.jdbc.Driver': class extends
+        BuiltInDriver{},
+        'net.sourceforge.jtds.jdbc.Driver': class extends BuiltInDriver{},
+                                                          'oracle.jdbc.OracleDriver': class extends
+            BuiltInDriver{},
+            'oracle.jdbc.driver.OracleDriver':
+                class extends BuiltInDriver{},
+                              'org.mariadb.jdbc.Driver': class extends BuiltInDriver{},
+                                                                       'org.postgresql.Driver':
+                                                                           class extends
+                BuiltInDriver{},
+                'org.sqlite.JDBC': class extends BuiltInDriver{},
+                                                 'org.postgresql.util.PGobject': PGobject,
 });
 return {Connection};
 })
