@@ -2339,8 +2339,8 @@
         <translation>Treiber</translation>
     </message>
     <message>
-        <source>The JDBC driver that OIE uses. Millrace selects its own by the URL.</source>
-        <translation>Der JDBC-Treiber, den OIE verwendet. Millrace wählt seinen eigenen anhand der URL.</translation>
+        <source>The class of the JDBC driver. For most databases, the URL selects a built-in driver instead.</source>
+        <translation>Die Klasse des JDBC-Treibers. Für die meisten Datenbanken wählt die URL stattdessen einen integrierten Treiber.</translation>
     </message>
     <message>
         <source>The JDBC URL, such as jdbc:postgresql://host:5432/name.</source>

@@ -21,10 +21,12 @@ millrace_add_module(millrace_external_db
     DEPENDS
         millrace_db
     PRIVATE_DEPENDS
+        millrace_jvm
         PkgConfig::libmariadb
         PkgConfig::odbc
     SOURCES
         external/external_database.cpp
+        external/jdbc_driver.cpp
         external/mysql_driver.cpp
         external/odbc_connection_string.cpp
         external/odbc_driver.cpp
@@ -33,3 +35,4 @@ millrace_add_module(millrace_external_db
         external/sql_text.cpp
         external/sqlite_driver.cpp
 )
+millrace_embed_java(millrace_external_db jdbcJavaClasses external/JdbcSession.java)

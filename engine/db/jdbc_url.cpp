@@ -307,7 +307,21 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
     return Error{ErrorCode::Invalid,
                  u"No suitable driver for %1%2. The URL must start with jdbc: and one of "
                  "sqlite, postgresql, mysql, mariadb, sqlserver, jtds:sqlserver, oracle or "
-                 "odbc"_s.arg(url.section(QLatin1Char(':'), 0, 1), driver)};
+                 "odbc"_s.arg(scheme(url), driver)};
+}
+
+bool JdbcUrl::needsJdbcDriver(const QString &url)
+{
+    // A JDBC driver would ignore a misspelled security property that these refuse.
+    static const QRegularExpression complete(u"^jdbc:(sqlite|postgresql|mysql|mariadb|odbc):"_s);
+    static const QRegularExpression wellFormed(uR"(^jdbc:[\w.+-]+:)"_s);
+    return wellFormed.match(url).hasMatch() && !complete.match(url).hasMatch() && !parse(url, {});
+}
+
+QString JdbcUrl::scheme(const QString &url)
+{
+    static const QRegularExpression start(uR"(^(?:jdbc:)?[\w.+-]*)"_s);
+    return start.match(url).captured();
 }
 
 Result<void> JdbcUrl::apply(const QString &name, const QString &value)

@@ -27,6 +27,11 @@ struct JdbcUrl
     /// Parses `url`. Fails with Invalid if the driver or a property is unsupported, or a PostgreSQL
     /// URL names no database. `driverClass` is used only in the error message and may be empty.
     static Result<JdbcUrl> parse(const QString &url, const QString &driverClass);
+    /// Returns whether only a JDBC driver on the JVM can open `url`: its database has no built-in
+    /// driver, or it is a URL of SQL Server or Oracle that cannot be translated for ODBC.
+    static bool needsJdbcDriver(const QString &url);
+    /// Returns the start of `url`, such as "jdbc:h2", which has no credentials.
+    static QString scheme(const QString &url);
     /// Sets a connection property. Fails with Invalid, naming it, if it is unsupported, malformed
     /// or contradicts an earlier value.
     Result<void> apply(const QString &name, const QString &value);

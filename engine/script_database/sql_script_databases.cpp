@@ -2,15 +2,19 @@
 #include "engine/script_database/sql_script_databases.h"
 
 #include "engine/base/literals.h"
-#include "engine/db/external/external_database.h"
+#include "engine/db/external/jdbc_driver.h"
+#include "engine/model/credentials.h"
 #include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>
 #include <QFile>
+#include <QRegularExpression>
+#include <QUrl>
 #include <QVariant>
 
 #include <sys/mman.h>
 
+#include <algorithm>
 #include <limits>
 #include <list>
 
@@ -216,9 +220,8 @@ private:
     Commit m_commit = Commit::Each;
 };
 
-Result<std::unique_ptr<ScriptDatabase>> openScriptDatabase(JdbcUrl url,
-                                                           const ScriptDatabases::Address &address,
-                                                           const std::stop_token &abandoned)
+OpenedDatabase openBuiltIn(JdbcUrl url, const ScriptDatabases::Address &address,
+                           const std::stop_token &abandoned)
 {
     // The drivers read certificates and keys only by path. These files exist only in memory.
     std::list<QFile> files;
@@ -232,22 +235,15 @@ Result<std::unique_ptr<ScriptDatabase>> openScriptDatabase(JdbcUrl url,
         if (const auto applied = url.apply(name, u"/proc/self/fd/%1"_s.arg(descriptor)); !applied)
             return applied.error();
     }
-    auto database = ExternalDatabase::open(
+    return ExternalDatabase::open(
         url, address.fileFilter ? address.fileFilter : address.access.fileFilter(), abandoned);
-    if (!database)
-        return database.error();
-    return std::unique_ptr<ScriptDatabase>(
-        std::make_unique<SqlScriptDatabase>(std::move(*database), address));
 }
 
-} // namespace
-
-Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
-    const Address &address, std::function<bool()> isCanceled)
+Result<JdbcUrl> builtInUrl(const ScriptDatabases::Address &address)
 {
     Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
     if (!url)
-        return url.error();
+        return url;
     for (const auto &[name, value] : address.properties) {
         if (const Result<void> applied = url->apply(name, value); !applied)
             return applied.error();
@@ -258,8 +254,107 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
         url->password = address.password;
     if (const Result<void> restricted = restrictCredentials(*url, address.access); !restricted)
         return restricted.error();
-    const auto openReal = [target = *url, address](const std::stop_token &abandoned) {
-        return openScriptDatabase(target, address, abandoned);
+    return url;
+}
+
+// Returns what maskedUrl() hides, in the forms in which a driver may quote it.
+QStringList secretsOfUrl(const QString &url)
+{
+    static const QRegularExpression userName(u"^[^:/]*[:/]"_s);
+    QStringList pieces =
+        QString::fromUtf8(maskedUrl(url.toUtf8())).split(QLatin1String(credentialMask));
+    for (QString &piece : pieces)
+        piece = QRegularExpression::escape(piece);
+    const QRegularExpression form(QRegularExpression::anchoredPattern(pieces.join(u"(.*?)"_s)),
+                                  QRegularExpression::DotMatchesEverythingOption);
+    QStringList secrets;
+    for (const QString &secret : form.match(url).capturedTexts().mid(1))
+        secrets << secret << QString(secret).remove(userName)
+                << QUrl::fromPercentEncoding(secret.toUtf8());
+    return secrets;
+}
+
+OpenedDatabase openJdbc(const ScriptDatabases::Address &address, const std::stop_token &abandoned)
+{
+    // A driver is Java code, and those of embedded databases run more of it on request.
+    if (address.access.isSandboxed())
+        return fileRefused(u"JDBC drivers"_s);
+    if (!address.files.empty())
+        return Error{ErrorCode::Invalid, u"Certificates cannot be passed to a JDBC driver"_s};
+    // OIE's placeholder for no selection is not a class name.
+    JdbcTarget target{*address.jvm, address.driver.contains(u' ') ? QString() : address.driver,
+                      address.url, address.properties, secretsOfUrl(address.url)};
+    if (!address.user.isEmpty())
+        target.properties.emplace_back(u"user"_s, address.user);
+    if (!address.user.isEmpty() || !address.password.isEmpty())
+        target.properties.emplace_back(u"password"_s, address.password);
+    for (const auto &[name, value] : target.properties) {
+        if (isCredentialName(name.toUtf8()))
+            target.secrets << value;
+    }
+    // One secret may be a part of another.
+    std::ranges::sort(target.secrets, std::greater(), &QString::size);
+    return openJdbcDatabase(target, abandoned);
+}
+
+// Another vendor's driver may take the URL of a database that also has a built-in one.
+bool isOtherDriver(const QString &className)
+{
+    static const QRegularExpression other(
+        uR"(^(?!org\.(sqlite|postgresql|mariadb)\.|com\.(mysql|microsoft\.sqlserver)\.)"
+        R"(|net\.sourceforge\.jtds\.|oracle\.jdbc\.|sun\.jdbc\.)\w+\.)"_s);
+    return other.match(className).hasMatch();
+}
+
+// Chooses between the built-in and the JDBC drivers. See docs/connectors/database.md.
+OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
+                            const std::stop_token &abandoned)
+{
+    const auto isMissing = [](const OpenedDatabase &database) {
+        return !database && database.error().code == ErrorCode::NotFound;
+    };
+    const auto withAdvice = [](const Error &error, const QString &advice) {
+        return Error{error.code,
+                     error.message + (error.message.endsWith(u'.') ? u" "_s : u". "_s) + advice};
+    };
+    const Result<JdbcUrl> url = builtInUrl(address);
+    const Result<JdbcUrl> plain = JdbcUrl::parse(address.url, {});
+    const bool usesOdbc = plain
+        && (plain->driver == JdbcUrl::Driver::SqlServer
+            || plain->driver == JdbcUrl::Driver::Oracle);
+    const bool needsJdbc = JdbcUrl::needsJdbcDriver(address.url) || (usesOdbc && !url);
+    if (address.jvm && (needsJdbc || isOtherDriver(address.driver))) {
+        if (OpenedDatabase database = openJdbc(address, abandoned);
+            needsJdbc || !isMissing(database))
+            return database;
+    }
+    OpenedDatabase builtIn = url ? openBuiltIn(*url, address, abandoned)
+                                 : OpenedDatabase(url.error());
+    if (!needsJdbc && !(usesOdbc && isMissing(builtIn)))
+        return builtIn;
+    if (!address.jvm) {
+        return withAdvice(builtIn.error(),
+                          u"To use a JDBC driver, add its JAR file to one of the channel's "
+                          "Resources and set the channel's Java setting to JVM."_s);
+    }
+    OpenedDatabase database = openJdbc(address, abandoned);
+    if (isMissing(database))
+        return withAdvice(database.error(), builtIn.error().message);
+    return database;
+}
+
+} // namespace
+
+Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
+    const Address &address, std::function<bool()> isCanceled)
+{
+    const auto openReal =
+        [address](const std::stop_token &abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
+        OpenedDatabase opened = openDatabase(address, abandoned);
+        if (!opened)
+            return opened.error();
+        return std::unique_ptr<ScriptDatabase>(
+            std::make_unique<SqlScriptDatabase>(std::move(*opened), address));
     };
     auto database = std::make_unique<CancelableDatabase>(std::move(isCanceled));
     if (const auto opened = database->open(openReal); !opened)

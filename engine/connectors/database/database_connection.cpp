@@ -141,9 +141,14 @@ bool DatabaseConnection::isAlive()
 {
     if (!m_database || m_untilStale.hasExpired())
         return false;
+    if (!m_untilCheck.hasExpired())
+        return true;
     const bool isOracle = m_address.url.startsWith("jdbc:oracle:"_L1);
-    return !m_untilCheck.hasExpired()
-        || m_database->update(isOracle ? u"SELECT 1 FROM DUAL"_s : u"SELECT 1"_s, {}).ok();
+    const Result<int> answer = m_database->update(
+        isOracle ? u"SELECT 1 FROM DUAL"_s : u"SELECT 1"_s, {});
+    // No query suits every database. Through JDBC, only a working connection rejects one.
+    return answer
+        || (answer.error().code == ErrorCode::Invalid && JdbcUrl::needsJdbcDriver(m_address.url));
 }
 
 } // namespace millrace

@@ -116,8 +116,8 @@ std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
         {.key = "driver",
          .defaultValue = noDriver,
          .label = SpecText::tr("Driver"),
-         .help = SpecText::tr(
-             "The JDBC driver that OIE uses. Millrace selects its own by the URL."),
+         .help = SpecText::tr("The class of the JDBC driver. For most databases, the URL selects a "
+                              "built-in driver instead."),
          .choices = drivers},
         {.key = "url",
          .defaultValue = "",
