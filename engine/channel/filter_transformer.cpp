@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/xml/original_value.h"
 
 #include <algorithm>
 
@@ -120,7 +121,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
     }
     // Raw messages have no serialized form.
     if (m_inbound->serializationKind() != SerializationKind::Raw)
-        message.transformed = Content{*serialized,
+        message.transformed = Content{withoutOriginalValues(*serialized),
                                       serializationKindName(m_inbound->serializationKind())};
 
     const FilterTransformerInput input = inputFor(std::move(*serialized));
@@ -136,7 +137,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
         return Verdict::Failed;
     }
     // Store the transformed content even if the message was filtered.
-    message.transformed = Content{outcome.value->message,
+    message.transformed = Content{withoutOriginalValues(outcome.value->message),
                                   serializationKindName(m_outbound->serializationKind())};
     if (!outcome.value->accepted)
         return Verdict::Rejected;
@@ -173,7 +174,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(serializerError(*m_inbound, serialized.error()));
     if (m_inbound->serializationKind() != SerializationKind::Raw)
         message.responseTransformed = Content{
-            *serialized, serializationKindName(m_inbound->serializationKind())};
+            withoutOriginalValues(*serialized),
+            serializationKindName(m_inbound->serializationKind())};
 
     FilterTransformerInput input = inputFor(std::move(*serialized));
     QString statusText;
@@ -187,7 +189,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(text, outcome.failure->location);
     }
 
-    message.responseTransformed = Content{outcome.value->message,
+    message.responseTransformed = Content{withoutOriginalValues(outcome.value->message),
                                           serializationKindName(m_outbound->serializationKind())};
     allowForGrowth(input, *outcome.value);
     auto encoded = m_outbound->deserialize(outcome.value->message);

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
+#include "engine/xml/original_value.h"
 
 #include <QDateTime>
 
@@ -74,7 +75,7 @@ Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataTy
     if ((*type)->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
     auto xml = (*type)->serialize(message);
-    return xml ? Result<std::optional<QByteArray>>(std::optional(std::move(*xml)))
+    return xml ? Result<std::optional<QByteArray>>(std::optional(withoutOriginalValues(*xml)))
                : Result<std::optional<QByteArray>>(xml.error());
 }
 

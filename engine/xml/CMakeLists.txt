@@ -7,6 +7,7 @@ millrace_add_module(millrace_xml
         PkgConfig::libxml2
     SOURCES
         libxml.cpp
+        original_value.cpp
         xml_element.cpp
         xml_encoding.cpp
         xml_escaping.cpp

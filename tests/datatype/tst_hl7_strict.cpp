@@ -83,7 +83,8 @@ private Q_SLOTS:
         addRow("second patient", header("ADT^A01") + "PID|1\rPV1|1\rPID|2\rNK1|2\r", "</PID><NK1 ");
         addRow("empty segment", header("ADT^A01") + "PV1|\r", "<PV1/>");
         addRow("empty repetition", header() + "PID|||~1\r", "<PID.3></PID.3><PID.3><CX.1>1<");
-        addRow("surplus of a primitive", header() + "PID|1^x\r", "<PID.1 er7=\"1^x\">1</PID.1>");
+        addRow("surplus of a primitive", header() + "PID|1^x\r",
+               "<PID.1 millrace-er7=\"1^x\">1</PID.1>");
         addRow("surplus of a composite", header() + "OBR||||a^^^^^^^h\r", "<CE.8>h</CE.8>");
         addRow("escapes", header() + "NTE|||a\\F\\\\E\\b \\.br\\ \\X0A\\  \\X000d\\\r",
                "<NTE.3>a|\\b <escape V=\".br\"/> \\X0A\\  &#13;</NTE.3>");
@@ -112,8 +113,8 @@ private Q_SLOTS:
         row("sorts segments", "<PV1/><PID/><ZPI/><EVN/>", "\rEVN|\rPID|\rZPI|\rPV1|\r");
         row("text of a composite", "<PID><PID.3>a^b</PID.3></PID>", "\rPID|||a\\S\\b\r");
         row("line breaks", "<PID><PID.1>\n a\n b </PID.1></PID>", "\rPID|a b\r");
-        row("changed value", "<PID><PID.1 er7='1^x'>2</PID.1></PID>", "\rPID|2\r");
-        row("forged original", "<PID><PID.1 er7='1^x|y'>1</PID.1></PID>", "\rPID|1\r");
+        row("changed value", "<PID><PID.1 millrace-er7='1^x'>2</PID.1></PID>", "\rPID|2\r");
+        row("forged original", "<PID><PID.1 millrace-er7='1^x|y'>1</PID.1></PID>", "\rPID|1\r");
         row("forged command", "<PID><PID.1><escape V='.a|b'/></PID.1></PID>",
             "\rPID|\\E\\.a\\F\\b\\E\\\r");
         row("required segment", "<ADT_A01.INSURANCE><IN2/></ADT_A01.INSURANCE>", "\rIN1|\rIN2|\r");

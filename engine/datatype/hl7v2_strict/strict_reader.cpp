@@ -6,6 +6,7 @@
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/hl7v2_strict/strict_value.h"
 #include "engine/datatype/xml_text_writer.h"
+#include "engine/xml/original_value.h"
 #include "engine/xml/xml_escaping.h"
 
 namespace millrace {

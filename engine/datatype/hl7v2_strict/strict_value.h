@@ -17,9 +17,6 @@ struct Hl7TextRun
 };
 using Hl7Text = std::vector<Hl7TextRun>;
 
-/// The attribute that holds the ER7 form of a value if its text does not convey all of it.
-inline constexpr QByteArrayView originalValueAttribute = "er7";
-
 /// The attribute of a segment that arrived out of order and is to stay after its predecessor.
 inline constexpr QByteArrayView misplacedAttribute = "misplaced";
 

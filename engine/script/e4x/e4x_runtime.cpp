@@ -148,7 +148,7 @@ QByteArray xmlToText(JSContext *ctx, JSValueConst value)
     if (XmlList *list = listOf(value))
         text = listMarkup(*list, E4xState::of(ctx).settings);
     else if (const XmlNode *node = nodeOf(value))
-        appendMarkup(*node, text);
+        appendCompleteMarkup(*node, text);
     return bytes(text);
 }
 

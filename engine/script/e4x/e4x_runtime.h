@@ -60,7 +60,8 @@ JSValue xmlFromText(JSContext *ctx, QByteArrayView utf8);
 
 /// Returns whether `value` is XML or an XMLList.
 bool isXmlValue(JSValueConst value);
-/// Returns toXMLString() as UTF-8, or an empty array if `value` is not XML.
+/// Returns toXMLString() as UTF-8, or an empty array if `value` is not XML. Unlike in a script, a
+/// single node has its original values.
 QByteArray xmlToText(JSContext *ctx, JSValueConst value);
 /// Returns toString() as UTF-8, or an empty array if `value` is not XML.
 QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value);

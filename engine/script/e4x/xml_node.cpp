@@ -90,6 +90,8 @@ void XmlNode::setText(std::string text)
     m_pool.uncount(heapBytes(m_text));
     m_text = std::move(text);
     m_pool.count(heapBytes(m_text));
+    if (m_parent && !isAttribute())
+        m_parent->m_originalValue = {};
 }
 
 XmlNode *XmlNode::root()
@@ -148,6 +150,7 @@ void XmlNode::insert(XmlNode *child, XmlNode *before)
 {
     assert(isElement() && !child->m_parent && (!before || before->m_parent == this));
     noteChange();
+    m_originalValue = {};
     child->m_parent = this;
     child->m_next = before;
     child->m_previous = before ? before->m_previous : m_lastChild;
@@ -169,6 +172,7 @@ void XmlNode::unlink()
     } else {
         (m_previous ? m_previous->m_next : m_parent->m_firstChild) = m_next;
         (m_next ? m_next->m_previous : m_parent->m_lastChild) = m_previous;
+        m_parent->m_originalValue = {};
     }
     m_parent = m_previous = m_next = nullptr;
 }
@@ -197,6 +201,7 @@ void XmlNode::remove()
 
 void XmlNode::removeChildren()
 {
+    m_originalValue = {};
     while (m_firstChild)
         m_firstChild->remove();
 }
@@ -381,6 +386,7 @@ XmlNode *XmlPool::copy(const XmlNode &node)
     for (const XmlNode *child = node.m_firstChild; child && m_state == State::Ok;
          child = child->m_next)
         result->insert(copy(*child), nullptr);
+    result->m_originalValue = node.m_originalValue;
     return result;
 }
 

@@ -123,6 +123,11 @@ public:
     const std::string &text() const { return m_text; } ///< Empty for elements.
     void setText(std::string text);
 
+    /// Returns the element's originalValueAttribute, or null. It is not among the attributes, and
+    /// any change to the element's content discards it.
+    const XmlSymbolRef &originalValue() const { return m_originalValue; }
+    void setOriginalValue(XmlSymbolRef value) { m_originalValue = std::move(value); }
+
     XmlPool &pool() const { return m_pool; }
     XmlNode *parent() const { return m_parent; }
     XmlNode *previous() const { return m_previous; }
@@ -183,6 +188,7 @@ private:
     XmlNode *m_firstAttribute = nullptr;
     XmlName m_name;
     std::string m_text;
+    XmlSymbolRef m_originalValue;
     std::unique_ptr<std::vector<XmlNamespace>> m_declarations;
     uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
     uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.

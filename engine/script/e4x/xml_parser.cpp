@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/text/byte_order_mark.h"
+#include "engine/xml/original_value.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <algorithm>
@@ -33,6 +34,7 @@ private:
         std::string_view name;
         size_t outerScopeSize;
         XmlSymbolRef outerDefaultUri; // Set only if the element has attributes.
+        XmlSymbolRef originalValue = {}; // Applied after the content has been added.
     };
 
     bool process(Token token);
@@ -238,6 +240,10 @@ bool TreeBuilder::addAttributes(XmlNode &element)
         if (!decode(attribute.value, XmlContent::Attribute)
             || (raw.hasColon() && !resolvePrefix(raw, name)))
             return false;
+        if (QByteArrayView(attribute.name) == originalValueAttribute) {
+            m_open.back().originalValue = m_pool.intern(m_decoded);
+            continue;
+        }
         if (!raw.prefix.empty() && element.attribute(name))
             return fail("the attribute " + std::string(raw.qualified)
                         + " appears twice, with another prefix");
@@ -281,6 +287,8 @@ bool TreeBuilder::checkEndTag()
 inline void TreeBuilder::closeElement()
 {
     OpenElement &open = m_open.back();
+    if (open.originalValue)
+        open.node->setOriginalValue(std::move(open.originalValue));
     if (m_scope.size() != open.outerScopeSize) {
         m_scope.resize(open.outerScopeSize);
         m_defaultUri = std::move(open.outerDefaultUri);

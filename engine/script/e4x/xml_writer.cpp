@@ -2,6 +2,7 @@
 #include "engine/script/e4x/xml_writer.h"
 
 #include "engine/base/budget.h"
+#include "engine/xml/original_value.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <algorithm>
@@ -77,8 +78,11 @@ private:
 class Writer
 {
 public:
-    Writer(XmlPool &pool, std::string &out, std::optional<int> indent)
-        : m_pool(pool), m_out(out), m_indent(indent)
+    enum class OriginalValues { Omit, Write };
+
+    Writer(XmlPool &pool, std::string &out, std::optional<int> indent,
+           OriginalValues originalValues = OriginalValues::Omit)
+        : m_pool(pool), m_out(out), m_indent(indent), m_originalValues(originalValues)
     {}
     void write(const XmlNode &node);
 
@@ -115,6 +119,7 @@ private:
     XmlPool &m_pool;
     Sink m_out;
     const std::optional<int> m_indent; // Unset for single-line output.
+    const OriginalValues m_originalValues;
     std::vector<XmlNamespace> m_scope; // Outermost first.
     std::vector<Open> m_open;
 };
@@ -197,6 +202,13 @@ void Writer::writeAttributes(const XmlNode &element, const std::vector<XmlNamesp
     for (const XmlNode *attribute = element.firstAttribute(); attribute;
          attribute = attribute->next())
         writeAttribute(*attribute);
+    if (element.originalValue() && m_originalValues == OriginalValues::Write) {
+        m_out.push_back(' ');
+        m_out.append(originalValueAttribute.data(), originalValueAttribute.size());
+        m_out.append("=\"");
+        attributeEscaper.append(m_out, element.originalValue().text());
+        m_out.push_back('"');
+    }
 }
 
 // Determines the element's prefix and adds a declaration if the prefix is not in scope.
@@ -346,6 +358,11 @@ void appendMarkup(const XmlNode &node, std::string &out, const XmlSettings &sett
     const bool isPretty = settings.rules == XmlLayoutRules::Standard && settings.prettyPrinting;
     Writer(node.pool(), out, isPretty ? std::optional(settings.prettyIndent) : std::nullopt)
         .write(node);
+}
+
+void appendCompleteMarkup(const XmlNode &node, std::string &out)
+{
+    Writer(node.pool(), out, {}, Writer::OriginalValues::Write).write(node);
 }
 
 bool hasSimpleContent(const XmlNode &node)

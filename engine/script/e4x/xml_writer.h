@@ -18,6 +18,8 @@ namespace millrace::e4x {
 void appendMarkup(const XmlNode &node, std::string &out);
 /// Like the above, but indents if `settings` select the standard rules and pretty printing.
 void appendMarkup(const XmlNode &node, std::string &out, const XmlSettings &settings);
+/// Like the first overload, but includes the original values, so the text is not for scripts.
+void appendCompleteMarkup(const XmlNode &node, std::string &out);
 
 /// Appends the text of a node with simple content, or else its markup (ECMA-357 10.1.1).
 void appendPlainText(const XmlNode &node, std::string &out);
