@@ -5,6 +5,7 @@
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/text/java_double.h"
 #include "engine/text/json_text.h"
 
 #include <QDateTime>
@@ -26,30 +27,6 @@ struct Overloaded : Handlers...
 };
 template<typename... Handlers>
 Overloaded(Handlers...) -> Overloaded<Handlers...>;
-
-// Java's Double.toString for the values maps hold: at least one decimal, "1.0E21" from 10^7 on.
-QString javaDouble(double v)
-{
-    if (std::isnan(v))
-        return u"NaN"_s;
-    if (std::isinf(v))
-        return v > 0 ? u"Infinity"_s : u"-Infinity"_s;
-    if (v == 0)
-        return std::signbit(v) ? u"-0.0"_s : u"0.0"_s;
-    const double magnitude = std::fabs(v);
-    if (magnitude < 1e-3 || magnitude >= 1e7) {
-        QString digits = QString::number(v, 'e', QLocale::FloatingPointShortest); // "1.2345e+21"
-        const qsizetype e = digits.indexOf(QLatin1Char('e'));
-        QString mantissa = digits.left(e);
-        if (!mantissa.contains(QLatin1Char('.')))
-            mantissa += QLatin1String(".0");
-        return mantissa + QLatin1Char('E') + QString::number(digits.mid(e + 1).toInt());
-    }
-    QString text = QString::number(v, 'f', QLocale::FloatingPointShortest);
-    if (!text.contains(QLatin1Char('.')))
-        text += QLatin1String(".0");
-    return text;
-}
 
 QString dateText(DateValue date)
 {
@@ -104,7 +81,7 @@ void appendTagged(QByteArray &out, const Value &value)
                 if (std::isfinite(v))
                     appendJsonNumber(out, v);
                 else
-                    text(tagNumber, javaDouble(v).toLatin1());
+                    text(tagNumber, javaDoubleText(v).toLatin1());
             },
             [&](const QString &v) { appendJsonString(out, QStringView(v)); },
             [&](const QByteArray &v) { text(tagBytes, v.toBase64()); },
@@ -266,7 +243,7 @@ QString Value::toText() const
             [](bool v) { return v ? u"true"_s : u"false"_s; },
             [](qint32 v) { return QString::number(v); },
             [](qint64 v) { return QString::number(v); },
-            [](double v) { return javaDouble(v); },
+            [](double v) { return javaDoubleText(v); },
             [](const QString &v) { return v; },
             [](const QByteArray &v) { return QString::fromLatin1(v.toBase64()); },
             [](DateValue v) { return dateText(v); },
@@ -357,7 +334,7 @@ QJsonValue valueToPlainJson(const Value &value)
         return members;
     }
     if (const auto *number = value.get<double>(); number && !std::isfinite(*number))
-        return javaDouble(*number);
+        return javaDoubleText(*number);
     return toScriptJson(value);
 }
 

@@ -12,6 +12,7 @@ millrace_add_module(millrace_text
         deflate.cpp
         java_calendar.cpp
         java_date_format.cpp
+        java_double.cpp
         java_locale.cpp
         java_regex.cpp
         java_time_zone.cpp

@@ -3,12 +3,15 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/text/java_double.h"
 #include "engine/text/json_tree.h"
 #include "engine/xml/xml_escaping.h"
 #include "engine/xml/xml_json.h"
 #include "engine/xml/xml_pretty_print.h"
 
 #include <QRegularExpression>
+
+#include <libxml/HTMLparser.h>
 
 namespace millrace {
 
@@ -17,7 +20,18 @@ namespace {
 Result<QByteArray> xmlUtilEncode(const QByteArray &text, const QList<bool> &)
 {
     static constexpr XmlEscaper escaper("&<>\"'", XmlEscaper::Range::NonPrintableAscii);
-    return escaper.escaped(text);
+    return escaper.escaped(text).replace("&#9;", "\t").replace("&#127;", "\x7f");
+}
+
+// Appends the character of an HTML 4 entity such as "&nbsp;". Returns false if there is none.
+bool appendHtmlEntity(std::string &out, const QByteArray &reference)
+{
+    const QByteArray name = reference.sliced(1).chopped(1);
+    const htmlEntityDesc *entity = htmlEntityLookup(
+        reinterpret_cast<const xmlChar *>(name.constData()));
+    if (entity)
+        out = QString(QChar(entity->value)).toStdString();
+    return entity;
 }
 
 // OIE expects a single entity and returns an empty string for plain text. Unknown entities stay.
@@ -25,6 +39,12 @@ Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
 {
     if (!text.contains('&'))
         return QByteArray();
+    static const QRegularExpression unterminated(uR"(\A&#?\w+\z)"_s);
+    if (text.size() < 16 && unterminated.match(QString::fromLatin1(text)).hasMatch()) {
+        const QByteArray entity = text + ';';
+        const QByteArray decoded = *xmlUtilDecode(entity, {});
+        return decoded == entity ? text : decoded;
+    }
     // Adjacent numeric references are decoded together, because they may be a surrogate pair.
     static const QRegularExpression references(uR"((?:&#\w+;)++|&\w+;)"_s);
     QByteArray result;
@@ -33,7 +53,8 @@ Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
         Budget::spend(1);
         std::string decoded;
         if (appendDecodedXml(decoded, match.captured().toLatin1().replace("&#X", "&#x"),
-                             XmlContent::Text))
+                             XmlContent::Text)
+            && !appendHtmlEntity(decoded, match.captured().toLatin1()))
             continue;
         result += text.sliced(copied, match.capturedStart() - copied);
         result += QByteArrayView(decoded);
@@ -76,10 +97,20 @@ Result<QByteArray> jsonUtilEscape(const QByteArray &text, const QList<bool> &)
     return result;
 }
 
+void formatNumbers(JsonNode &node)
+{
+    node.scalar = withJavaNumberFormat(node.scalar);
+    std::ranges::for_each(node.children, formatNumbers);
+}
+
 // As in OIE, malformed input is returned unchanged.
 Result<QByteArray> jsonUtilPrettyPrint(const QByteArray &json, const QList<bool> &)
 {
-    const Result<JsonNode> tree = parseJson(json);
+    if (QByteArrayView(json).trimmed().isEmpty())
+        return QByteArray("null");
+    Result<JsonNode> tree = parseJson(json);
+    if (tree)
+        formatNumbers(*tree);
     const Result<QByteArray> result = tree ? writeJson(*tree, JsonLayout::Spaces) : tree.error();
     return result ? *result : json;
 }
@@ -105,10 +136,12 @@ XmlJsonUtilMethod findXmlJsonUtilMethod(QByteArrayView name, qsizetype flagCount
         {"XmlUtil.encode", 0, 0, xmlUtilEncode},
         {"XmlUtil.prettyPrint", 0, 0, xmlUtilPrettyPrint},
         {"XmlUtil.toJson", 0, 1, xmlUtilToJson},
-        {"XmlUtil.toJson", 4, 6, xmlUtilToJson},
+        {"XmlUtil.toJson", 4, 4, xmlUtilToJson},
+        {"XmlUtil.toJson", 6, 6, xmlUtilToJson},
         {"JsonUtil.escape", 0, 0, jsonUtilEscape},
         {"JsonUtil.prettyPrint", 0, 0, jsonUtilPrettyPrint},
-        {"JsonUtil.toXml", 0, 2, jsonUtilToXml},
+        {"JsonUtil.toXml", 0, 0, jsonUtilToXml},
+        {"JsonUtil.toXml", 2, 2, jsonUtilToXml},
     };
     for (const Overloads &entry : table) {
         if (name == entry.name && flagCount >= entry.minFlags && flagCount <= entry.maxFlags)
