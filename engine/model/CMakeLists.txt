@@ -25,6 +25,7 @@ millrace_add_module(millrace_model
         property_tree.cpp
         property_values.cpp
         response.cpp
+        response_xml.cpp
         script_elements.cpp
         script_text.cpp
         setting_schema.cpp

@@ -86,6 +86,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         script_reference.cpp
         shared_map.cpp
         sharing/map_values.cpp
+        sharing/method_call.cpp
         sharing/object_exchange.cpp
         sharing/realm_gate.cpp
         sharing/realm_visit.cpp

@@ -3,6 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/template/template_string_methods.h"
+#include "engine/template/template_tools.h"
+
+#include <QDateTime>
+#include <QTimeZone>
 
 #include <cmath>
 
@@ -271,11 +275,35 @@ TemplateCall callNumber(const TemplateValue &number, const QByteArray &method,
     return {};
 }
 
+// Implements the getters of java.util.Date.
+std::optional<qint32> dateField(TemplateDate date, const QByteArray &getter)
+{
+    static constexpr struct
+    {
+        QByteArrayView getter;
+        qint32 field;
+        qint32 offset;
+    } getters[] = {{"getYear", 1, 1900}, {"getMonth", 2, 0},  {"getDate", 5, 0},
+                   {"getDay", 7, 1},     {"getHours", 11, 0}, {"getMinutes", 12, 0},
+                   {"getSeconds", 13, 0}};
+    for (const auto &row : getters) {
+        if (row.getter == getter)
+            return *calendarField(date.time, row.field) - row.offset;
+    }
+    return std::nullopt;
+}
+
 TemplateCall callDate(TemplateDate date, const QByteArray &method,
                       const TemplateArguments &arguments)
 {
     if (arguments.empty() && (method == "getTime" || method == "getTimeInMillis"))
         return Done::done(date.time);
+    if (const auto field = dateField(date, method); field && arguments.empty())
+        return Done::done(*field);
+    if (arguments.empty() && method == "toInstant") {
+        const QDateTime time = QDateTime::fromMSecsSinceEpoch(date.time, QTimeZone::utc());
+        return Done::done(time.toString(date.time % 1000 == 0 ? Qt::ISODate : Qt::ISODateWithMs));
+    }
     const TemplateDate *other = arguments.size() == 1 ? arguments[0].get<TemplateDate>() : nullptr;
     if (!other)
         return {};
@@ -322,7 +350,11 @@ TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method
     }
     if (TemplateMap *map = receiver.map())
         return callMap(*map, method, arguments);
-    return receiver.object()->call(method, arguments);
+    const TemplateCall call = receiver.object()->call(method, arguments);
+    const TemplateValue data = receiver.object()->data();
+    return call.outcome == TemplateCall::Outcome::NoSuchMethod && !data.isNull()
+        ? callByClass(data, method, arguments)
+        : call;
 }
 
 } // namespace

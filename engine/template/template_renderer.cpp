@@ -476,6 +476,8 @@ std::optional<TemplateValue> TemplateRenderer::finished(TemplateCall call, const
 {
     if (call.outcome == TemplateCall::Outcome::Failed)
         fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
+    if (call.outcome == TemplateCall::Outcome::Unsupported)
+        exceed(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
     if (call.outcome != TemplateCall::Outcome::Done)
         return std::nullopt;
     if (const auto *text = call.value.get<QByteArray>()) {

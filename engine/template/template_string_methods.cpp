@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <span>
 
 namespace millrace {
 
@@ -198,6 +199,51 @@ TemplateCall replace(const QString &text, const TemplateArguments &arguments)
     return done(QString(text).replace(sought, put));
 }
 
+TemplateCall codePointAt(const QString &text, const TemplateArguments &arguments)
+{
+    const std::optional<qint32> at = intAt(arguments, 0);
+    if (!at)
+        return {};
+    return *at >= 0 && *at < text.size() ? done(qint32(text.mid(*at, 2).toUcs4().front()))
+                                         : stringIndexOutOfBounds(text, *at);
+}
+
+TemplateCall join(const QString &, const TemplateArguments &arguments)
+{
+    const TemplateList *list = arguments.size() == 2 ? arguments[1].list() : nullptr;
+    const QByteArray separator = arguments[0].text();
+    QByteArrayList parts;
+    qint64 length = 0;
+    for (const TemplateValue &item :
+         list ? std::span(list->items) : std::span(arguments).subspan(1)) {
+        parts += item.text();
+        length += parts.last().size() + separator.size();
+        Budget::charge(parts.last().size() + separator.size());
+        if (length > maxLength)
+            return tooLarge();
+    }
+    return done(parts.join(separator));
+}
+
+TemplateCall stripLeading(const QString &text, const TemplateArguments &)
+{
+    return done(text.sliced(std::ranges::find_if_not(text, [](QChar c) { return c.isSpace(); })
+                            - text.begin()));
+}
+
+TemplateCall stripTrailing(const QString &text, const TemplateArguments &)
+{
+    QStringView kept = text;
+    while (!kept.isEmpty() && kept.back().isSpace())
+        kept.chop(1);
+    return done(kept.toString());
+}
+
+TemplateCall formatInScript(const QString &, const TemplateArguments &)
+{
+    return TemplateCall::unsupported(u"not supported in templates; format the value in a script"_s);
+}
+
 struct Method
 {
     const char *name;
@@ -242,6 +288,14 @@ constexpr Method methods[] = {
     {"matches", 1, 1, matches},
     {"split", 1, 2, split},
     {"repeat", 1, 1, repeat},
+    {"stripLeading", 0, 0, stripLeading},
+    {"stripTrailing", 0, 0, stripTrailing},
+    {"subSequence", 2, 2, substring},
+    {"codePointAt", 1, 1, codePointAt},
+    {"valueOf", 1, 1, [](Text, Arguments a) { return done(a[0].text()); }},
+    {"join", 2, SIZE_MAX, join},
+    {"format", 1, SIZE_MAX, formatInScript},
+    {"formatted", 0, SIZE_MAX, formatInScript},
 };
 
 } // namespace

@@ -8,6 +8,7 @@
 
 #include <QDateTime>
 
+#include <algorithm>
 #include <utility>
 
 namespace millrace {
@@ -19,24 +20,77 @@ Timestamp now()
     return QDateTime::currentMSecsSinceEpoch();
 }
 
-// Resolves the named formats of Velocity's DateTool.
+// A named format of Velocity's DateTool.
+struct DateStyle
+{
+    QByteArrayView name;
+    const char *date;
+    const char *separator;
+    const char *time;
+};
+
+const DateStyle *dateStyleNamed(QByteArrayView name)
+{
+    static constexpr DateStyle styles[] = {
+        {"default", "MMM d, yyyy", ", ", "h:mm:ss a"},
+        {"medium", "MMM d, yyyy", ", ", "h:mm:ss a"},
+        {"short", "M/d/yy", ", ", "h:mm a"},
+        {"long", "MMMM d, yyyy", " 'at' ", "h:mm:ss a z"},
+        {"full", "EEEE, MMMM d, yyyy", " 'at' ", "h:mm:ss a zzzz"},
+        {"iso", "yyyy-MM-dd", "'T'", "HH:mm:ss"},
+        {"iso_tz", "yyyy-MM-dd", "'T'", "HH:mm:ssXXX"},
+        {"intl", "yyyy-MM-dd", " ", "HH:mm:ss"},
+        {"intl_tz", "yyyy-MM-dd", " ", "HH:mm:ss z"},
+    };
+    const auto found = std::ranges::find(styles, name, &DateStyle::name);
+    return found == std::end(styles) ? nullptr : found;
+}
+
+QByteArray patternOfStyles(const DateStyle &date, const DateStyle &time)
+{
+    return QByteArray(date.date) + date.separator + time.time;
+}
+
+// Resolves names such as "short" and "iso_date".
 QByteArray patternNamed(const QByteArray &name)
 {
-    static const std::pair<QByteArrayView, QByteArrayView> patterns[] = {
-        {"default", "MMM d, yyyy, h:mm:ss a"},
-        {"medium", "MMM d, yyyy, h:mm:ss a"},
-        {"short", "M/d/yy, h:mm a"},
-        {"long", "MMMM d, yyyy 'at' h:mm:ss a z"},
-        {"full", "EEEE, MMMM d, yyyy 'at' h:mm:ss a zzzz"},
-        {"iso", "yyyy-MM-dd'T'HH:mm:ss"},
-        {"intl", "yyyy-MM-dd HH:mm:ss"},
-    };
-    for (const auto &[known, pattern] : patterns) {
-        if (name == known)
-            return pattern.toByteArray();
-    }
-    return name;
+    const bool isPart = name.endsWith("_date") || name.endsWith("_time");
+    const DateStyle *style = dateStyleNamed(QByteArrayView(name).chopped(isPart ? 5 : 0));
+    if (!style)
+        return name;
+    if (isPart)
+        return name.endsWith("_date") ? style->date : style->time;
+    return patternOfStyles(*style, *style);
 }
+
+TemplateCall calendarFieldCall(Timestamp time, qint32 field)
+{
+    const std::optional<qint32> value = calendarField(time, field);
+    return value ? TemplateCall::done(*value)
+                 : TemplateCall::unsupported(
+                       u"field %1 of a Calendar is not supported in templates"_s.arg(field));
+}
+
+class CalendarObject final : public TemplateObject
+{
+public:
+    explicit CalendarObject(Timestamp time) : m_time(time) {}
+    QByteArray className() const override { return "java.util.GregorianCalendar"; }
+    QByteArray text() const override { return data().text(); }
+    TemplateValue data() const override { return TemplateDate{m_time}; }
+
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        if (method == "getTime" && arguments.empty())
+            return TemplateCall::done(data());
+        if (method == "get" && arguments.size() == 1 && arguments[0].get<qint32>())
+            return calendarFieldCall(m_time, *arguments[0].get<qint32>());
+        return {};
+    }
+
+private:
+    const Timestamp m_time;
+};
 
 // A date, a calendar, or milliseconds.
 std::optional<TemplateDate> dateOf(const TemplateValue &value)
@@ -44,6 +98,8 @@ std::optional<TemplateDate> dateOf(const TemplateValue &value)
     if (const auto *date = value.get<TemplateDate>())
         return *date;
     if (TemplateObject *object = value.object()) {
+        if (object->data().get<TemplateDate>())
+            return dateOf(object->data());
         if (const TemplateCall time = object->call("getTimeInMillis", {}); time.value.isNumber())
             return TemplateDate{time.value.toLong()};
     }
@@ -62,11 +118,23 @@ public:
     {
         if (method == "get" && arguments.size() == 1)
             return TemplateCall::done(formattedDate(arguments[0].text(), now()));
-        if (method == "format" && arguments.size() == 2) {
-            const std::optional<TemplateDate> date = dateOf(arguments[1]);
-            return TemplateCall::done(date ? formattedDate(arguments[0].text(), date->time)
-                                           : TemplateValue());
+        if (method == "format" && !arguments.empty())
+            return format(arguments);
+        if (method == "getValue" && arguments.size() == 2)
+            return value(arguments[0], arguments[1]);
+        if (method == "getFormat" && arguments.empty())
+            return TemplateCall::done(QByteArray("default"));
+        if ((method == "getCalendar" || method == "getSystemCalendar") && arguments.empty())
+            return TemplateCall::done(templateCalendar(now()));
+        if (method == "toCalendar" && arguments.size() == 1) {
+            const std::optional<TemplateDate> date = dateOf(arguments[0]);
+            return TemplateCall::done(date ? templateCalendar(date->time) : TemplateValue());
         }
+        if (method == "toDate" && arguments.size() == 2)
+            return TemplateCall::done(parsed(arguments[0].text(), arguments[1]));
+        if (method == "getTimeZone" || method == "getLocale"
+            || (method == "toDate" && arguments.size() > 2))
+            return withoutLocales();
         if (method == "getSystemTime" && arguments.empty())
             return TemplateCall::done(now());
         if ((method == "getDate" || method == "getSystemDate") && arguments.empty())
@@ -79,6 +147,55 @@ public:
     }
 
 private:
+    static TemplateCall withoutLocales()
+    {
+        return TemplateCall::unsupported(
+            u"locales and time zones are not supported in templates"_s);
+    }
+
+    // (date), (pattern, date) or (date style, time style, date)
+    static TemplateCall format(const TemplateArguments &arguments)
+    {
+        QByteArray pattern = arguments.size() > 1 ? arguments[0].text() : QByteArray("default");
+        if (arguments.size() > 2) {
+            const DateStyle *date = dateStyleNamed(pattern);
+            const DateStyle *time = dateStyleNamed(arguments[1].text());
+            if (!date || !time || arguments.size() > 3)
+                return withoutLocales();
+            pattern = patternOfStyles(*date, *time);
+        }
+        const std::optional<TemplateDate> date = dateOf(arguments.back());
+        return TemplateCall::done(date ? formattedDate(pattern, date->time) : TemplateValue());
+    }
+
+    static TemplateValue parsed(const QByteArray &pattern, const TemplateValue &value)
+    {
+        if (const QByteArray *text = value.get<QByteArray>()) {
+            const Result<ParsedDate> date = parseJavaDate(
+                QString::fromUtf8(patternNamed(pattern)), QString::fromUtf8(*text),
+                QTimeZone::systemTimeZone(), DateParsing::Lenient);
+            return date ? TemplateValue(TemplateDate{date->time}) : TemplateValue();
+        }
+        const std::optional<TemplateDate> date = dateOf(value);
+        return date ? TemplateValue(*date) : TemplateValue();
+    }
+
+    // `field` is a constant of java.util.Calendar, or its name.
+    static TemplateCall value(const TemplateValue &field, const TemplateValue &of)
+    {
+        static const QByteArrayList names =
+            QByteArray(
+                "ERA YEAR MONTH WEEK_OF_YEAR WEEK_OF_MONTH DAY_OF_MONTH DAY_OF_YEAR DAY_OF_WEEK "
+                "DAY_OF_WEEK_IN_MONTH AM_PM HOUR HOUR_OF_DAY MINUTE SECOND MILLISECOND")
+                .split(' ');
+        const QByteArray name = field.text().toUpper();
+        const qint32 number = field.isNumber()
+            ? qint32(field.toLong())
+            : qint32(names.indexOf(name == "DATE" ? QByteArray("DAY_OF_MONTH") : name));
+        const std::optional<TemplateDate> date = dateOf(of);
+        return date ? calendarFieldCall(date->time, number) : TemplateCall::done({});
+    }
+
     static TemplateCall part(const QByteArray &method, const TemplateArguments &arguments)
     {
         const std::optional<TemplateDate> date = arguments.empty() ? TemplateDate{now()}
@@ -132,6 +249,32 @@ TemplateValue formattedDate(const QByteArray &pattern, Timestamp time)
 {
     const Result<QString> text = formatJavaDate(QString::fromUtf8(patternNamed(pattern)), time);
     return text ? TemplateValue(*text) : TemplateValue();
+}
+
+TemplateValue templateCalendar(Timestamp time)
+{
+    return TemplateValue(std::make_shared<CalendarObject>(time));
+}
+
+std::optional<qint32> calendarField(Timestamp time, qint32 field)
+{
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
+    switch (field) {
+    case 0: return local.date().year() > 0 ? 1 : 0;
+    case 1: return local.date().year();
+    case 2: return local.date().month() - 1;
+    case 5: return local.date().day();
+    case 6: return local.date().dayOfYear();
+    case 7: return local.date().dayOfWeek() % 7 + 1;
+    case 8: return (local.date().day() + 6) / 7;
+    case 9: return local.time().hour() / 12;
+    case 10: return local.time().hour() % 12;
+    case 11: return local.time().hour();
+    case 12: return local.time().minute();
+    case 13: return local.time().second();
+    case 14: return local.time().msec();
+    default: return std::nullopt;
+    }
 }
 
 std::optional<TemplateValue> findTemplateTool(const QByteArray &name)

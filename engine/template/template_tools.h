@@ -16,4 +16,9 @@ std::optional<TemplateValue> findTemplateTool(const QByteArray &name);
 /// invalid.
 TemplateValue formattedDate(const QByteArray &pattern, Timestamp time);
 
+/// Returns a java.util.Calendar in the local zone.
+TemplateValue templateCalendar(Timestamp time);
+/// Returns the field with this number in java.util.Calendar, or nullopt if it is not supported.
+std::optional<qint32> calendarField(Timestamp time, qint32 field);
+
 } // namespace millrace

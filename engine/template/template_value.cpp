@@ -126,7 +126,9 @@ bool TemplateValue::isTrue() const
                           [](TemplateDate) { return true; },
                           [](const std::shared_ptr<TemplateList> &v) { return !v->items.empty(); },
                           [](const std::shared_ptr<TemplateMap> &v) { return !v->entries.empty(); },
-                          [](const std::shared_ptr<TemplateObject> &) { return true; },
+                          [](const std::shared_ptr<TemplateObject> &v) {
+                              return v->data().isNull() || v->data().isTrue();
+                          },
                           [](auto number) { return number != 0; },
                       },
                       m_v);
@@ -176,6 +178,8 @@ std::optional<TemplateValue> TemplateValue::number() const
 {
     if (isNumber())
         return *this;
+    if (object())
+        return object()->data().number();
     const auto *text = get<QByteArray>();
     if (!text || !isDecimal(*text))
         return std::nullopt;
@@ -227,8 +231,9 @@ bool equalValues(const TemplateValue &left, const TemplateValue &right)
                        return other && equalValues(entry.second, *other);
                    }));
     }
-    if (left.object())
-        return left.object() == right.object();
+    if (const TemplateObject *a = left.object())
+        return a == right.object()
+            || (!a->data().isNull() && equalValues(a->data(), right.object()->data()));
     return left.text() == right.text();
 }
 

@@ -113,16 +113,21 @@ private:
 TemplateValue deepCopy(const TemplateValue &value);
 
 /// The result of a method call. NoSuchMethod outputs the reference literally; Failed aborts the
-/// whole rendering with the reason in `failure`.
+/// whole rendering with the reason in `failure`. Unsupported also fails the message, because OIE
+/// would have rendered the template.
 struct TemplateCall
 {
-    enum class Outcome { NoSuchMethod, Done, Failed };
+    enum class Outcome { NoSuchMethod, Done, Failed, Unsupported };
     Outcome outcome = Outcome::NoSuchMethod;
     TemplateValue value;
     QString failure;
 
     static TemplateCall done(TemplateValue value) { return {Outcome::Done, std::move(value), {}}; }
     static TemplateCall failed(QString why) { return {Outcome::Failed, {}, std::move(why)}; }
+    static TemplateCall unsupported(QString why)
+    {
+        return {Outcome::Unsupported, {}, std::move(why)};
+    }
 };
 
 /// An object exposed to templates. A property `x` is read by calling getX(), get("x") and isX().
@@ -132,6 +137,8 @@ public:
     virtual ~TemplateObject() = default;
     virtual QByteArray className() const = 0;
     virtual QByteArray text() const { return className(); }
+    /// Returns the text, number or date that operators use in place of the object, or null.
+    virtual TemplateValue data() const { return {}; }
     virtual TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) = 0;
 };
 

@@ -67,7 +67,7 @@ void TestTemplateText::renders_data()
     row("${javaList} ${javaMap} ${javaMap.k} ${javaDate}",
         "[x, 1.0] {k=v} v Thu Jan 01 00:00:00 UTC 1970");
     row("#foreach($x in $array)<$x>#end ${reply.status} ${reply.message} ${reply}",
-        "<a><b> SENT done done");
+        "<a><b> SENT done SENT");
     row("${maps.get('key')} ${maps.key} ${maps}x",
         "channel channel com.mirth.connect.util.ValueReplacer.MapToolx");
     row("${maps.maps} ${maps.get('nope')}", "a variable ${maps.get('nope')}");

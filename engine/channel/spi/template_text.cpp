@@ -43,7 +43,7 @@ public:
         m_configured.remove("maps");
         for (const SharedMap *map : {maps.global, maps.globalChannel}) {
             if (map && map->contains(key))
-                return TemplateCall::done(toTemplateValue(map->get(key)));
+                return TemplateCall::done(currentTemplateValue(map->entry(key)));
         }
         if (const ConnectorMessage *m = m_scope.message) {
             for (const ValueMap *map :
@@ -96,12 +96,16 @@ public:
                     return toTemplateValue(*found);
             }
         }
-        if (const Value value = m_scope.maps.shared(key); !value.isNull()) {
-            const auto &configuration = m_scope.maps.configuration;
-            if (configuration && configuration->contains(key))
-                m_configured.insert(name, configuration->value(key).toText().toUtf8());
-            return toTemplateValue(value);
+        const auto &configuration = m_scope.maps.configuration;
+        const Value configured = configuration ? configuration->value(key) : Value();
+        if (!configured.isNull())
+            m_configured.insert(name, configured.toText().toUtf8());
+        for (const SharedMap *map : {m_scope.maps.globalChannel, m_scope.maps.global}) {
+            if (const Value entry = map ? map->entry(key) : Value(); !entry.isNull())
+                return currentTemplateValue(entry);
         }
+        if (!configured.isNull())
+            return toTemplateValue(configured);
         if (std::optional<TemplateValue> value = findOfMessage(name))
             return value;
         return findBuiltin(name);

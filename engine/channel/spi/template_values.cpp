@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/template_values.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/model/response_xml.h"
+#include "engine/script/callable_object.h"
 #include "engine/script/script_array.h"
+#include "engine/template/template_tools.h"
 #include "engine/text/java_hash_order.h"
-
-#include <QDateTime>
 
 #include <algorithm>
 
@@ -33,46 +35,133 @@ protected:
     virtual std::optional<TemplateValue> property(const QByteArray &name) const = 0;
 };
 
-class CalendarObject final : public TemplateObject
+// A constant of Status or ContentType.
+class EnumObject final : public TemplateObject
 {
 public:
-    explicit CalendarObject(Timestamp time) : m_time(time) {}
-    QByteArray className() const override { return "java.util.GregorianCalendar"; }
-    QByteArray text() const override { return TemplateValue(TemplateDate{m_time}).text(); }
+    EnumObject(QByteArray type, QByteArray label, qint32 ordinal)
+        : m_type(std::move(type)), m_label(std::move(label)), m_ordinal(ordinal)
+    {}
+    QByteArray className() const override { return "com.mirth.connect.userutil." + m_type; }
+    QByteArray text() const override { return m_label; }
+    TemplateValue data() const override { return m_label; }
 
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
-        if (method == "getTime" && arguments.empty())
-            return TemplateCall::done(TemplateDate{m_time});
-        if (method == "getTimeInMillis" && arguments.empty())
-            return TemplateCall::done(qint64(m_time));
-        if (method != "get" || arguments.size() != 1 || !arguments[0].get<qint32>())
-            return {};
-        const QDateTime local = QDateTime::fromMSecsSinceEpoch(m_time);
-        switch (const qint32 field = *arguments[0].get<qint32>()) { // Calendar's constants
-        case 1: return TemplateCall::done(local.date().year());
-        case 2: return TemplateCall::done(local.date().month() - 1);
-        case 5: return TemplateCall::done(local.date().day());
-        case 6: return TemplateCall::done(local.date().dayOfYear());
-        case 7: return TemplateCall::done(local.date().dayOfWeek() % 7 + 1);
-        case 11: return TemplateCall::done(local.time().hour());
-        case 12: return TemplateCall::done(local.time().minute());
-        case 13: return TemplateCall::done(local.time().second());
-        case 14: return TemplateCall::done(local.time().msec());
-        default:
-            return TemplateCall::failed(
-                u"java.util.Calendar.get(%1) is not supported"_s.arg(field));
-        }
+        if (method == "name" && arguments.empty())
+            return TemplateCall::done(m_label.toUpper().replace(' ', '_'));
+        if (method == "ordinal" && arguments.empty())
+            return TemplateCall::done(m_ordinal);
+        return {};
     }
 
 private:
-    const Timestamp m_time;
+    const QByteArray m_type;
+    const QByteArray m_label;
+    const qint32 m_ordinal;
+};
+
+TemplateValue statusValue(MessageStatus status)
+{
+    const auto ordinal = std::ranges::find(allMessageStatuses, status) - allMessageStatuses.begin();
+    return TemplateValue(
+        std::make_shared<EnumObject>("Status", statusName(status).toLatin1(), qint32(ordinal)));
+}
+
+// A Java object other than a collection, whose methods run in a script runtime.
+class JavaObject final : public TemplateObject
+{
+public:
+    JavaObject(Value value, Value data, const CallableObject &object)
+        : m_value(std::move(value)), m_data(std::move(data)), m_object(object)
+    {}
+
+    // Returns null unless `value` is such an object.
+    static std::shared_ptr<JavaObject> of(const Value &value, const Value &data)
+    {
+        const auto *callable = dynamic_cast<const CallableObject *>(LiveObject::in(value));
+        if (!callable)
+            return nullptr;
+        const auto object = std::make_shared<JavaObject>(value, data, *callable);
+        // An object with only private fields has the data of {}.
+        const auto *held = data.get<std::shared_ptr<const ScriptObject>>();
+        const auto *record = held ? dynamic_cast<const ScriptRecord *>(held->get()) : nullptr;
+        const bool isOpaque = record
+            && (*record->members().get<std::shared_ptr<const ValueObject>>())->empty();
+        return !object->data().isNull() || (isOpaque && !object->className().isEmpty()) ? object
+                                                                                        : nullptr;
+    }
+
+    QByteArray className() const override { return textOfCall("getClass").value_or(QByteArray()); }
+    QByteArray text() const override
+    {
+        const TemplateValue plain = data();
+        return plain.get<QByteArray>() ? plain.text()
+                                       : textOfCall("toString").value_or(plain.text());
+    }
+    TemplateValue data() const override
+    {
+        return m_data.get<QString>() || m_data.get<double>() || m_data.get<DateValue>()
+            ? toTemplateValue(m_data)
+            : TemplateValue();
+    }
+
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        if (method == "getClass")
+            return {};
+        ValueList values;
+        for (const TemplateValue &argument : arguments) {
+            const std::optional<Value> value = std::visit(ToArgument(), argument.variant());
+            if (!value)
+                return TemplateCall::unsupported(
+                    u"a template cannot pass a %1"_s.arg(QString::fromUtf8(argument.className())));
+            values.push_back(*value);
+        }
+        const Result<std::optional<Value>> result = m_object.call(method, values);
+        if (result)
+            return *result ? TemplateCall::done(toTemplateValue(**result)) : TemplateCall();
+        return result.error().code == ErrorCode::Script
+            ? TemplateCall::failed(result.error().message)
+            : TemplateCall::unsupported(result.error().message);
+    }
+
+private:
+    struct ToArgument
+    {
+        using Argument = std::optional<Value>;
+        Argument operator()(std::monostate) const { return Value(); }
+        Argument operator()(const QByteArray &v) const { return Value(QString::fromUtf8(v)); }
+        Argument operator()(TemplateDate v) const { return Value(DateValue{v.time}); }
+        Argument operator()(const std::shared_ptr<TemplateList> &) const { return std::nullopt; }
+        Argument operator()(const std::shared_ptr<TemplateMap> &) const { return std::nullopt; }
+        Argument operator()(const std::shared_ptr<TemplateObject> &v) const
+        {
+            const auto *object = dynamic_cast<const JavaObject *>(v.get());
+            return object ? Argument(object->m_value) : std::nullopt;
+        }
+        Argument operator()(const auto &plain) const { return Value(plain); }
+    };
+
+    std::optional<QByteArray> textOfCall(const QByteArray &method) const
+    {
+        const Result<std::optional<Value>> result = m_object.call(method, {});
+        if (Budget *budget = Budget::current(); budget && !result) {
+            budget->fail(u"A template cannot be rendered: "_s + result.error().message);
+            Budget::check();
+        }
+        return result && *result ? std::optional((*result)->toText().toUtf8()) : std::nullopt;
+    }
+
+    const Value m_value; // Keeps m_object alive.
+    const Value m_data;
+    const CallableObject &m_object;
 };
 
 class ContentObject final : public PropertiesObject
 {
 public:
-    ContentObject(const ConnectorMessage &message, Content content, QByteArray type)
+    ContentObject(const ConnectorMessage &message, Content content, TemplateValue type)
         : m_message(message), m_content(std::move(content)), m_type(std::move(type))
     {}
     QByteArray className() const override
@@ -88,7 +177,7 @@ protected:
         if (name == "DataType")
             return TemplateValue(m_content.dataType);
         if (name == "ContentType")
-            return TemplateValue(m_type);
+            return m_type;
         if (name == "MessageId")
             return TemplateValue(m_message.messageId);
         if (name == "MetaDataId")
@@ -99,7 +188,7 @@ protected:
 private:
     const ConnectorMessage &m_message;
     const Content m_content;
-    const QByteArray m_type;
+    const TemplateValue m_type;
 };
 
 // Returns a copy of `values` whose keys are in the order of a java.util.HashMap.
@@ -112,6 +201,35 @@ TemplateValue toHashMap(const ValueMap &values)
     return map;
 }
 
+struct ContentStage
+{
+    QByteArrayView name;
+    const char *label;
+    qint32 ordinal;
+    std::optional<Content> (*of)(const ConnectorMessage &);
+};
+
+std::optional<Content> responseContent(const std::optional<Response> &response,
+                                       const QString &dataType)
+{
+    return response ? std::optional(Content{responseXml(*response), dataType}) : std::nullopt;
+}
+
+constexpr ContentStage contentStages[] = {
+    {"Raw", "Raw", 0, [](const ConnectorMessage &m) { return m.raw; }},
+    {"ProcessedRaw", "Processed Raw", 1, [](const ConnectorMessage &m) { return m.processedRaw; }},
+    {"Transformed", "Transformed", 2, [](const ConnectorMessage &m) { return m.transformed; }},
+    {"Encoded", "Encoded", 3, [](const ConnectorMessage &m) { return m.encoded; }},
+    {"Response", "Response", 5,
+     [](const ConnectorMessage &m) { return responseContent(m.response, m.responseDataType); }},
+    {"ResponseTransformed", "Response Transformed", 6,
+     [](const ConnectorMessage &m) { return m.responseTransformed; }},
+    {"ProcessedResponse", "Processed Response", 7,
+     [](const ConnectorMessage &m) {
+         return responseContent(m.processedResponse, m.processedResponseDataType);
+     }},
+};
+
 class MessageObject final : public PropertiesObject
 {
 public:
@@ -120,7 +238,27 @@ public:
     {}
     QByteArray className() const override
     {
-        return "com.mirth.connect.userutil.ValueReplacerConnectorMessage";
+        return "com.mirth.connect.userutil.ImmutableConnectorMessage";
+    }
+    QByteArray text() const override
+    {
+        return u"message %1-%2 (%3)"_s.arg(m_message.messageId)
+            .arg(m_message.metaDataId)
+            .arg(statusName(status()))
+            .toUtf8();
+    }
+
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        if ((method != "getMessageContent" && method != "getContent") || arguments.size() != 1)
+            return PropertiesObject::call(method, arguments);
+        // Velocity converts the name of a constant to the constant.
+        const QByteArray name = arguments[0].text().replace('_', "").replace(' ', "");
+        for (const ContentStage &stage : contentStages) {
+            if (stage.name.compare(name, Qt::CaseInsensitive) == 0)
+                return TemplateCall::done(contentObject(stage));
+        }
+        return TemplateCall::done({});
     }
 
 protected:
@@ -166,9 +304,8 @@ protected:
                                        : TemplateValue();
         if (name == "SendAttempts")
             return TemplateValue(qint32(m.sendAttempts));
-        if (name == "Status") // QUEUED while sending, as in OIE.
-            return TemplateValue(
-                statusName(m.status == MessageStatus::Received ? MessageStatus::Queued : m.status));
+        if (name == "Status")
+            return statusValue(status());
         if (std::optional<TemplateValue> value = ofContent(name))
             return value;
         return ofMetaData(name);
@@ -182,34 +319,37 @@ private:
 
     static TemplateValue calendar(Timestamp time)
     {
-        return time == 0 ? TemplateValue() : TemplateValue(std::make_shared<CalendarObject>(time));
+        return time == 0 ? TemplateValue() : templateCalendar(time);
+    }
+
+    // QUEUED while sending, as in OIE.
+    MessageStatus status() const
+    {
+        return m_message.status == MessageStatus::Received ? MessageStatus::Queued
+                                                           : m_message.status;
+    }
+
+    TemplateValue contentObject(const ContentStage &stage) const
+    {
+        const std::optional<Content> content = stage.of(m_message);
+        if (!content)
+            return {};
+        const TemplateValue type(
+            std::make_shared<EnumObject>("ContentType", stage.label, stage.ordinal));
+        return TemplateValue(std::make_shared<ContentObject>(m_message, *content, type));
     }
 
     // Returns a content object for a name such as "Raw", and its text for "RawData".
     std::optional<TemplateValue> ofContent(const QByteArray &name) const
     {
-        static constexpr struct
-        {
-            QByteArrayView name;
-            const char *type;
-            std::optional<Content> ConnectorMessage::*member;
-        } stages[] = {
-            {"Encoded", "Encoded", &ConnectorMessage::encoded},
-            {"Raw", "Raw", &ConnectorMessage::raw},
-            {"Transformed", "Transformed", &ConnectorMessage::transformed},
-            {"ProcessedRaw", "Processed Raw", &ConnectorMessage::processedRaw},
-            {"ResponseTransformed", "Response Transformed", &ConnectorMessage::responseTransformed},
-        };
         const bool isText = name.endsWith("Data");
-        for (const auto &stage : stages) {
+        for (const ContentStage &stage : contentStages) {
             if (QByteArrayView(name).chopped(isText ? 4 : 0) != stage.name)
                 continue;
-            const std::optional<Content> &content = m_message.*stage.member;
-            if (!content)
-                return TemplateValue();
-            if (isText)
-                return TemplateValue(content->data);
-            return TemplateValue(std::make_shared<ContentObject>(m_message, *content, stage.type));
+            if (!isText)
+                return contentObject(stage);
+            const std::optional<Content> content = stage.of(m_message);
+            return content ? TemplateValue(content->data) : TemplateValue();
         }
         return std::nullopt;
     }
@@ -235,7 +375,13 @@ public:
         : m_response(std::move(response))
     {}
     QByteArray className() const override { return "com.mirth.connect.userutil.Response"; }
-    QByteArray text() const override { return m_response->message; }
+    QByteArray text() const override
+    {
+        const QString &detail = m_response->statusMessage;
+        return QString(statusName(m_response->status)
+                       + (detail.isEmpty() ? QString() : u": "_s + detail))
+            .toUtf8();
+    }
 
 protected:
     std::optional<TemplateValue> property(const QByteArray &name) const override
@@ -243,7 +389,7 @@ protected:
         if (name == "Message")
             return TemplateValue(m_response->message);
         if (name == "Status")
-            return TemplateValue(statusName(m_response->status));
+            return statusValue(m_response->status);
         if (name == "StatusMessage")
             return TemplateValue(m_response->statusMessage);
         if (name == "Error")
@@ -341,11 +487,24 @@ struct ToTemplate
     TemplateValue operator()(const auto &plain) const { return plain; }
 };
 
+TemplateValue templateValueOf(const Value &value, const Value &data)
+{
+    if (const std::shared_ptr<TemplateObject> object = JavaObject::of(value, data))
+        return object;
+    return std::visit(ToTemplate(), data.variant());
+}
+
 } // namespace
 
 TemplateValue toTemplateValue(const Value &value)
 {
-    return std::visit(ToTemplate(), LiveObject::dataOf(value).variant());
+    return templateValueOf(value, LiveObject::dataOf(value));
+}
+
+TemplateValue currentTemplateValue(const Value &entry)
+{
+    const LiveObject *object = LiveObject::in(entry);
+    return templateValueOf(entry, object ? object->currentData() : entry);
 }
 
 TemplateValue messageTemplateValue(const ConnectorMessage &message, const QString &serverId)

@@ -13,6 +13,8 @@ namespace millrace {
 /// Converts a map value. Arrays, objects and dates behave as Java's List, Map and Date; XML becomes
 /// text.
 TemplateValue toTemplateValue(const Value &value);
+/// Like toTemplateValue(), for an entry of a global map. May wait for a script.
+TemplateValue currentTemplateValue(const Value &entry);
 /// Returns the `$message` object. `message` must outlive it.
 TemplateValue messageTemplateValue(const ConnectorMessage &message, const QString &serverId);
 

@@ -3,10 +3,12 @@
 
 #include "engine/base/budget.h"
 #include "engine/model/live_object.h"
+#include "engine/script/callable_object.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/values.h"
 #include "engine/script/script_realm.h"
+#include "engine/script/sharing/method_call.h"
 #include "engine/script/sharing/realm_visit.h"
 
 #include <bit>
@@ -42,12 +44,13 @@ bool isXml(const Value &value)
     return object && e4x::isXmlObject(**object);
 }
 
-class SharedValue final : public LiveObject
+class SharedValue final : public LiveObject, public CallableObject
 {
 public:
-    SharedValue(PortableValue portable, Value data, qint64 realmBytes)
+    SharedValue(PortableValue portable, Value data, qint64 realmBytes,
+                std::shared_ptr<ScriptRealm> realm = {})
         : m_portable(std::move(portable)), m_data(std::move(data)),
-          m_bytes(m_data.memoryUse() + realmBytes)
+          m_bytes(m_data.memoryUse() + realmBytes), m_realm(std::move(realm))
     {}
 
     static const SharedValue *of(const Value &value)
@@ -77,16 +80,28 @@ public:
         return m_data;
     }
 
+    Result<std::optional<Value>> call(const QByteArray &method,
+                                      const ValueList &arguments) const override
+    {
+        if (!m_realm)
+            return std::optional<Value>();
+        std::optional<RunControl> calling;
+        if (!RunControl::current())
+            calling.emplace(nullptr, readingTimeout);
+        return callInRealm(*m_realm, m_portable, method, arguments);
+    }
+
 private:
     const PortableValue m_portable;
     const Value m_data;
     const qint64 m_bytes;
+    const std::shared_ptr<ScriptRealm> m_realm; // Runs the methods, if any.
 };
 
-Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0)
+Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0, std::shared_ptr<ScriptRealm> realm = {})
 {
     return Value(std::shared_ptr<const ScriptObject>(
-        std::make_shared<SharedValue>(std::move(portable), std::move(data), realmBytes)));
+        std::make_shared<SharedValue>(std::move(portable), std::move(data), realmBytes, std::move(realm))));
 }
 
 // Returns what stands for the identity of the Java object for `value`, or nullopt if `value` is
@@ -170,8 +185,9 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
             throwInterrupted(context);
         return std::nullopt;
     }
-    const qint64 realmBytes = object && !isForeign ? realm.takeRetainedBytes() : 0;
-    return sharedValue(std::move(*portable), std::move(*data), realmBytes);
+    const qint64 realmBytes = isForeign ? 0 : realm.takeRetainedBytes();
+    std::shared_ptr<ScriptRealm> owner = object ? (*object)->realm : realm.shared_from_this();
+    return sharedValue(std::move(*portable), std::move(*data), realmBytes, std::move(owner));
 }
 
 JSValue mapValueToScript(Host &host, const Value &value, const QString &key)

@@ -294,7 +294,26 @@ const refusal = (value) => {
     return openResources.test(value[javaTag]) ? value[javaTag] : undefined;
 };
 
+// Calls a method of a Java object for a template. Returns undefined if there is no such method.
+const callMethod = ([object, name, ...args]) => {
+    if (typeof object.getClass !== 'function' || typeof object[name] !== 'function'
+        || name === 'constructor')
+        return undefined;
+    if (name === 'getClass')
+        return String(object.getClass().getName());
+    // A template tries get("x") for any property x.
+    if (name === 'get' && kit.native.kindOfJava(args[0]) === 'String'
+        && !('containsKey' in object || 'has' in object))
+        return undefined;
+    const result =
+        object[name](...args.map((each) => (kit.native.isJava(each) ? each.valueOf() : each)));
+    if (!Number.isInteger(result) || /double|float/i.test(name))
+        return result === undefined ? '' : result;
+    return result === (result | 0) ? kit.native.javaInteger(result) : kit.native.javaLong(result);
+};
+
 return {
+    callMethod,
     describe,
     javaRecipe,
     rebuild: (builder, ...parts) => builders[builder](...parts),
