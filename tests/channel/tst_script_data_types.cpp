@@ -120,7 +120,7 @@ private Q_SLOTS:
                     .startsWith(QLatin1String("JavaException: ")));
         QVERIFY(returned("try { return ACKGenerator.generateAckResponse(raw, 'XML', 'AA', '', '', "
                          "''); } catch (e) { return String(e); }")
-                    .contains(QLatin1String("XML")));
+                    .contains(QLatin1String("MSA|AA|C1")));
     }
 
     void dicom()

@@ -24,7 +24,7 @@ const packages = {
         ImmutableMessage: {},
         ImmutableMessageContent:
             {methods: 'getContentType getContent getMessageId getMetaDataId getDataType'},
-        JsonUtil: {statics: 'prettyPrint:1 escape:1 toXml:1,2,3'},
+        JsonUtil: {statics: 'prettyPrint:1 escape:1 toXml:1,3'},
         ListBuilder: {},
         Lists: {statics: 'list:0,1'},
         MapBuilder: {},
@@ -32,10 +32,14 @@ const packages = {
         MessageHeaders: {new: [1], methods: 'get:1 getHeader:1 getHeaderList:1 getKeys contains:1'},
         MessageParameters:
             {new: [1], methods: 'get:1 getParameter:1 getParameterList:1 getKeys contains:1'},
-        Response: {new: [0, 1, 2, 3, 4]},
+        Response: {
+            new: [0, 1, 2, 3, 4],
+            methods: `getMessage setMessage:1 getStatus setStatus:1 getError setError:1
+                getStatusMessage setStatusMessage:1 equals:1`,
+        },
         ResponseMap: {},
         Status: {statics: 'values valueOf:1'},
-        XmlUtil: {statics: 'prettyPrint:1 decode:1 encode:1,3 toJson:1,2,5,6,7'},
+        XmlUtil: {statics: 'prettyPrint:1 decode:1 encode:1,3 toJson:1,2,5,7'},
     },
     'com.mirth.connect.server.userutil': {
         ACKGenerator: {new: [0], statics: 'generateAckResponse:3,6'},
@@ -156,9 +160,13 @@ const checkedMethods = (className, list, holder) => {
     }
     return methods;
 };
+// Adds getClass() to a prototype or single object. Returns `holder`.
+const nameClass = (name, holder) =>
+    define(holder, {getClass: () => javaClassOf(classes.get(name).qualifiedName)});
 // Makes the methods of a prototype or single object check their arguments. Returns `holder`.
 const checkMethods = (name, holder) => {
     const {qualifiedName, methods} = classes.get(name);
+    nameClass(name, holder);
     return define(holder, checkedMethods(qualifiedName, methods, holder));
 };
 // Adds Rhino's bean properties, so that `o.name` is `o.getName()`. Returns `holder`.
@@ -172,6 +180,18 @@ const addProperties = (holder) => {
         Object.defineProperty(holder, name, {configurable: true, get: holder[getter], set});
     }
     return holder;
+};
+
+// Convert arguments as Rhino does. Without them, null would become "null" and any object true.
+const textArgument = (value) => {
+    if (value === null)
+        throw javaException('java.lang.NullPointerException', 'An argument is null');
+    return String(value);
+};
+const flagArgument = (value = false) => {
+    if (typeof value?.valueOf() !== 'boolean')
+        throw new InternalError(`Cannot convert ${typeOf(value)} to boolean`);
+    return value.valueOf();
 };
 
 // Creates the class object that scripts see. `type` is a class, or an object with the static
@@ -242,9 +262,12 @@ kit.api = Object.freeze({
     has: (name) => classes.has(name),
     provide: (name, load) => { sources.set(name, load); },
     classNamed,
+    nameClass,
     checkMethods,
     checkedMethods,
     addProperties,
+    textArgument,
+    flagArgument,
     unsupported,
     enumMembers,
     enumeration,

@@ -4,7 +4,7 @@
 'use strict';
 
 const {native, api, javaException, text} = kit;
-const {Boolean, Number, Object, String} = kit.builtIns;
+const {Number, Object, String} = kit.builtIns;
 
 const plain = (value) => (value === null || value === undefined ? '' : String(value));
 const addresses = (value) => plain(value).replace(/;/g, ',');
@@ -40,12 +40,12 @@ class SMTPConnection {
         Object.assign(this, {
             host: plain(host),
             port: plain(port),
-            useAuthentication: Boolean(useAuthentication),
+            useAuthentication: api.flagArgument(useAuthentication),
             secure: plain(secure),
             username: plain(username),
             password: plain(password),
             from: plain(from),
-            socketTimeout: Number(socketTimeout || 60000)
+            socketTimeout: Number(socketTimeout || 5000)
         });
     }
     getSocketTimeout() { return this.socketTimeout; }
@@ -74,7 +74,7 @@ class SMTPConnection {
 addTextAccessors(SMTPConnection, ['host', 'port', 'secure', 'username', 'password', 'from']);
 SMTPConnection.prototype.isUseAuthentication = function() { return this.useAuthentication; };
 SMTPConnection.prototype.setUseAuthentication = function(
-    value) { this.useAuthentication = Boolean(value); };
+    value) { this.useAuthentication = api.flagArgument(value); };
 Object.freeze(api.checkMethods('SMTPConnection', SMTPConnection.prototype));
 
 const SMTPConnectionFactory = Object.freeze({
@@ -87,7 +87,7 @@ const SMTPConnectionFactory = Object.freeze({
                                 'The workspace settings name no mail server (smtpHost)');
         return new SMTPConnection(setting('Host'), setting('Port'), setting('Auth') === 'true',
                                   setting('Secure'), setting('Username'), setting('Password'),
-                                  setting('From'), setting('Timeout'));
+                                  setting('From'), setting('Timeout') || 60000);
     },
 });
 return {

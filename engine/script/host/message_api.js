@@ -5,7 +5,7 @@
 'use strict';
 
 const {native, api, define, text, listOf, JavaMap} = kit;
-const {Array, Number, Object, String, TypeError} = kit.builtIns;
+const {Array, Number, Object, String, Symbol, TypeError} = kit.builtIns;
 const {connectorMessagePrototype, messagePrototype, Response} = native;
 
 let contentTypes = null;
@@ -14,16 +14,6 @@ const ContentType = () => contentTypes ??= api.enumeration(
                     PROCESSED_RESPONSE CONNECTOR_MAP CHANNEL_MAP RESPONSE_MAP PROCESSING_ERROR
                     POSTPROCESSOR_ERROR RESPONSE_ERROR SOURCE_MAP`,
     api.titleCase);
-
-// The XML in which OIE stores a response, and which scripts parse.
-const responseXml = (response) => {
-    const element = (name, value) =>
-        `  <${name}>${native.escapeXml(String(value), '&<>"\'\r')}</${name}>\n`;
-    const optional = (name, value) => (String(value ?? '') === '' ? '' : element(name, value));
-    return '<response>\n' + element('status', response.status)
-        + element('message', response.message) + optional('error', response.error)
-        + optional('statusMessage', response.statusMessage) + '</response>';
-};
 
 class MessageContent {
     #messageId;
@@ -35,7 +25,7 @@ class MessageContent {
         this.#messageId = owner.getMessageId();
         this.#metaDataId = owner.getMetaDataId();
         this.#type = type;
-        this.#content = content instanceof Response ? text(responseXml(content)) : content;
+        this.#content = content;
         this.#dataType = dataType;
     }
     getContentType() { return ContentType()[this.#type]; }
@@ -92,7 +82,7 @@ define(messagePrototype, {
     ...destinationMaps((message) => Array.from(message.getConnectorMessages().values(),
                                                (each) => [each.connectorName, each.metaDataId])),
 });
-api.addProperties(messagePrototype);
+api.nameClass('ImmutableMessage', api.addProperties(messagePrototype));
 
 // The `response` of a response transformer is an ImmutableResponse in OIE and a Response here.
 define(Response.prototype, {
@@ -103,12 +93,26 @@ define(Response.prototype, {
                                                                       === String(other[field]));
     },
 });
-api.addProperties(Response.prototype);
-define(Object.getPrototypeOf(native.Status.SENT), {
+api.checkMethods('Response', api.addProperties(Response.prototype));
+const statusPrototype = api.nameClass('Status', Object.getPrototypeOf(native.Status.SENT));
+for (const [prototype, names] of [
+         [statusPrototype, ['name', 'toString']], [Response.prototype, ['toString']],
+         [connectorMessagePrototype, ['toString']], [messagePrototype, ['toString']]]) {
+    const plainText = prototype.toString;
+    define(prototype, {[Symbol.toPrimitive]: plainText});
+    for (const name of names)
+        define(prototype, {[name]() { return text(plainText.call(this)); }});
+}
+define(statusPrototype, {
+    [kit.javaTag]: 'com.mirth.connect.userutil.Status',
     compareTo(other) { return this.ordinal() - other.ordinal(); },
     hashCode() { return this.ordinal(); },
 });
 const asHashMap = (map) => kit.java().use('java.util.HashMap')(map);
+const mapClassOf = (map) => ['ChannelMap', 'SourceMap', 'ResponseMap'].find(
+    (name) => map === kit.base.globalThis[name[0].toLowerCase() + name.slice(1)]);
+for (const name of ['ChannelMap', 'SourceMap', 'ResponseMap'])
+    api.provide(name, () => ({isInstance: (value) => mapClassOf(value) === name}));
 define(native.mapPrototype, {
     equals(other) {
         return typeof other?.entrySet === 'function' && asHashMap(this).equals(asHashMap(other));

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/message.h"
+#include "engine/model/response_xml.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/response_object.h"
@@ -83,8 +84,8 @@ JSValue contentText(JSContext *context, const std::optional<Content> &content)
     return content ? newJavaString(context, content->data) : JS_NULL;
 }
 
-// Creates the ImmutableMessageContent of `owner`. Takes ownership of `content`, which is a string
-// or a Response. `type` names a constant of ContentType.
+// Creates the ImmutableMessageContent of `owner`. Takes ownership of `content`, which is a string.
+// `type` names a constant of ContentType.
 JSValue contentObject(JSContext *context, JSValueConst owner, const char *type, JSValue content,
                       const QString &dataType)
 {
@@ -169,9 +170,9 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     };
     const auto responseStage = [&](const char *type, const std::optional<Response> &response,
                                    const QString &dataType) {
-        return response
-            ? contentObject(context, self, type, newResponseObject(context, *response), dataType)
-            : JS_NULL;
+        return response ? contentObject(context, self, type,
+                                        newJavaString(context, responseXml(*response)), dataType)
+                        : JS_NULL;
     };
     switch (Item(item)) {
     case Item::MessageId: return JS_NewInt64(context, m.messageId);

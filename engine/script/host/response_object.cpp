@@ -158,7 +158,10 @@ JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueCon
         if (!assignField(context, response, field, argv[index]))
             return JS_EXCEPTION;
     }
-    return newResponseObject(context, response);
+    const JSValue object = newResponseObject(context, response);
+    if (argc > 3 && JS_IsNull(argv[3]) && !JS_IsException(object))
+        objectOf(context, object)->errorIsNull = true;
+    return object;
 }
 
 JSValue statusToString(JSContext *context, JSValueConst self, int, JSValueConst *)

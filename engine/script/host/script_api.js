@@ -5,9 +5,9 @@
 'use strict';
 
 const {native, base, define, isXml, JavaBytes, JavaDate} = kit;
-const {provide, checkMethods, addProperties, unsupported} = kit.api;
+const {provide, checkMethods, addProperties, textArgument, unsupported} = kit.api;
 const {javaString, isJava, kindOfJava} = native;
-const {Array, Boolean, Date, Number, Object, String, Symbol} = kit.builtIns;
+const {Array, Boolean, Date, Number, Object, String, Symbol, TypeError} = kit.builtIns;
 const {XML} = base;
 
 const logLine = (level) => (message, error) => {
@@ -39,16 +39,15 @@ const replaceIn = (value, replacements) => {
         result = native.regexReplace(result, String(pattern), String(replacement), true);
     return javaString(result);
 };
-const isEmptyValue = (value) => value === undefined || value === null
-    || (!isXml(value) && String(value) === '' && typeof value !== 'boolean')
-    || (isXml(value) && value.toString() === '');
+// As in OIE, an empty Java string does not count, because its `length` is a method.
+const isEmptyValue = (value) =>
+    value === undefined || value === null || (!isJava(value) && String(value) === '');
 // Applies the default value and string replacements of a Mapper or Message Builder step.
 function validate(value, fallback, replacements) {
     let result = value;
     if (isEmptyValue(result))
         result = fallback === undefined || fallback === null ? '' : fallback;
-    if (typeof result === 'string' || isXml(result) || kindOfJava(result) === 'String'
-        || result instanceof String)
+    if (typeof result === 'string' || isXml(result) || kindOfJava(result) === 'String')
         return replaceIn(isXml(result) ? result.toString() : result, replacements);
     return result;
 }
@@ -170,15 +169,21 @@ class RawMessage {
         this.setSourceMap(sourceMap);
     }
     isBinary() { return native.javaBoolean(this.#content instanceof JavaBytes); }
-    getRawData() { return typeof this.#content === 'string' ? javaString(this.#content) : null; }
+    getRawData() { return kit.text(this.#content instanceof JavaBytes ? '' : this.#content); }
     getRawBytes() { return this.#content instanceof JavaBytes ? this.#content : null; }
     clearMessage() { this.#content = null; }
-    getDestinationMetaDataIds() {
-        return this.#destinations === null
+    getDestinationMetaDataIds() { return this.#destinations; }
+    setDestinationMetaDataIds(ids) {
+        const asInteger = (id) => {
+            if (!kit.calls.isNumber(id))
+                throw kit.javaException('java.lang.ClassCastException',
+                                        'A metadata ID must be a number');
+            return native.javaInteger(Math.trunc(Number(id)));
+        };
+        this.#destinations = ids === undefined || ids === null
             ? null
-            : kit.listOf(Array.from(this.#destinations, (id) => native.javaInteger(Number(id))));
+            : kit.java().use('java.util.LinkedHashSet')(kit.listOf(Array.from(ids, asInteger)));
     }
-    setDestinationMetaDataIds(ids) { this.#destinations = ids === undefined ? null : ids; }
     getSourceMap() { return this.#sourceMap ??= kit.java().use('java.util.HashMap')(); }
     setSourceMap(map) { this.#sourceMap = map; }
     // The names that OIE used before version 3.0.2.
@@ -227,12 +232,15 @@ provide('ResponseFactory', () => ({
                            }));
 provide('UUIDGenerator', () => ({getUUID: () => javaString(native.uuid())}));
 const DateUtil = {
-    getCurrentDate: (pattern) => javaString(native.formatDate(String(pattern), Date.now())),
-    formatDate: (pattern, date) =>
-        javaString(native.formatDate(String(pattern), Number(date.getTime()))),
-    getDate: (pattern, text) => new JavaDate(native.parseDate(String(pattern), String(text))[0]),
-    convertDate: (from, to, text) =>
-        javaString(native.formatDate(String(to), native.parseDate(String(from), String(text))[0])),
+    getCurrentDate: (pattern) => javaString(native.formatDate(textArgument(pattern), Date.now())),
+    formatDate(pattern, date) {
+        if (typeof date?.getTime?.() !== 'number')
+            throw new TypeError('DateUtil.formatDate takes a pattern and a Date');
+        return javaString(native.formatDate(textArgument(pattern), date.getTime()));
+    },
+    getDate: (pattern, text) =>
+        new JavaDate(native.parseDate(textArgument(pattern), textArgument(text))[0]),
+    convertDate: (from, to, text) => DateUtil.formatDate(to, DateUtil.getDate(from, text)),
 };
 provide('DateUtil', () => DateUtil);
 

@@ -83,11 +83,11 @@ const SerializerFactory = {
 // (message, isXML, …)
 const ACKGenerator = Object.freeze({
     generateAckResponse(message, ...rest) {
-        const [type, code, answer, dateFormat, error] =
-            rest.length > 2 ? rest : ['HL7V2', ...rest, 'yyyyMMddHHmmss', ''];
-        const dataType = typeof type.valueOf() === 'boolean' ? 'HL7V2' : String(type);
+        // The data type only tells OIE whether the message is XML, which is evident from it.
+        const [, code, answer, dateFormat, error] =
+            rest.length > 2 ? rest : [false, ...rest, 'yyyyMMddHHmmss', ''];
         const plain = (value) => (value === null || value === undefined ? '' : String(value));
-        return javaString(native.acknowledgement(markup(message), dataType, plain(code),
+        return javaString(native.acknowledgement(markup(message), 'HL7V2', plain(code),
                                                  plain(answer), plain(dateFormat), plain(error)));
     },
 });

@@ -6,6 +6,7 @@
 const {native, api, text, listOf} = kit;
 const {Array, Map, Math, Number, Object, String, Symbol, TypeError} = kit.builtIns;
 const {javaString} = native;
+const {textArgument, flagArgument} = api;
 
 const isArray = (value) => Array.isArray(value) || value instanceof kit.JavaArray;
 const bytesOf = (value, charset) => {
@@ -14,8 +15,7 @@ const bytesOf = (value, charset) => {
     if (isArray(value))
         return native.bytes(native.textOfBytes(Array.from(value, Number), 'ISO-8859-1'),
                             'ISO-8859-1');
-    return native.bytes(typeof value === 'number' ? native.javaNumberText(value) : String(value),
-                        charset);
+    return native.bytes(textArgument(value), charset);
 };
 // A java.io.File or a path.
 const pathOf = (file) => String(
@@ -29,7 +29,7 @@ const FileUtil = Object.freeze({
     write(path, append, content) {
         javaClass('org.apache.commons.io.FileUtils')
             .writeByteArrayToFile(javaClass('java.io.File')(pathOf(path)), bytesOf(content),
-                                  Boolean(append));
+                                  flagArgument(append));
     },
     read: (path) => javaString(native.textOfBytes(allBytes(path))),
     readBytes: allBytes,
@@ -39,21 +39,24 @@ const FileUtil = Object.freeze({
             throw new TypeError('FileUtil.encode takes a byte array');
         return javaString(native.base64Lines(bytesOf(data)));
     },
-    decode: (data) => native.bytesOfBase64(String(data)),
+    decode: (data) => native.bytesOfBase64(textArgument(data)),
     rtfToPlainText: (source, lineBreak) => {
-        const plain = native.rtfText(String(source));
+        const plain = native.rtfText(textArgument(source));
         return text(lineBreak === undefined || lineBreak === null
                         ? plain
-                        : plain.split('\n').join(String(lineBreak)));
+                        : native.regexReplace(plain, '\n', String(lineBreak), true));
     },
 });
 
 const HashUtil = Object.freeze({
     // generate(data), (data, algorithm) of bytes, (text, charset, algorithm)
     generate(data, second, third) {
-        const charset = third === undefined ? undefined : second;
+        const isObject = second === undefined && !native.isBytes(data);
+        const bytes =
+            bytesOf(isObject ? kit.javaText(data) : data, third === undefined ? undefined : second);
+        const digest = native.digest(String(third ?? second ?? 'SHA-256'), bytes);
         return javaString(
-            native.hashHex(bytesOf(data, charset), String(third ?? second ?? 'SHA-256')));
+            Array.from(digest, (byte) => (byte & 255).toString(16).padStart(2, '0')).join(''));
     },
 });
 
@@ -92,12 +95,16 @@ Object.freeze(api.addProperties(api.checkMethods('EncryptedData', EncryptedData.
 const EncryptionUtil = Object.freeze({
     // Returns a string for a string, and EncryptedData for bytes.
     encrypt(data) {
+        if (data === null)
+            return null;
         const [header, bytes] = encrypted(bytesOf(data, 'UTF-8'));
         return native.isBytes(data) ? new EncryptedData(header, bytes)
                                     : javaString(header + plainBase64(bytes));
     },
     // (text) or (header, bytes)
     decrypt(data, bytes) {
+        if (data === null && bytes === undefined)
+            return null;
         if (bytes !== undefined)
             return decrypted(String(data), bytesOf(bytes));
         const [, header, rest] = /^(\{[^}]*\})([A-Za-z0-9+/=]*)$/.exec(String(data))
@@ -113,11 +120,18 @@ const javaMapOf = (pairs) => {
         map.put(key, value);
     return map;
 };
-const headersIn = (block) =>
-    String(block).split(/\r\n|\r|\n/).filter((line) => line.includes(':')).map((line) => {
+// Returns the names and values before the first blank line.
+const headersIn = (block) => {
+    const lines = block.replace(/\r?\n[ \t]+(?=\S)/g, ' ').split(/\r\n|\r|\n/);
+    const end = lines.findIndex((line) => line.trim() === '');
+    return lines.slice(0, end < 0 ? lines.length : end).map((line, index) => {
         const colon = line.indexOf(':');
+        if (colon < 0)
+            throw kit.javaException('org.apache.commons.httpclient.ProtocolException',
+                                    `Unable to parse header: line ${index + 1} has no colon`);
         return [line.slice(0, colon).trim(), line.slice(colon + 1).trim()];
     });
+};
 // "text/plain; charset=utf-8": the type, and its parameters by lower-case name.
 const mediaType = (header) => {
     const parameters = {};
@@ -126,6 +140,7 @@ const mediaType = (header) => {
         parameters[name.toLowerCase()] = quoted === undefined ? plain : quoted;
     return {type: String(header).split(';')[0].trim().toLowerCase(), parameters};
 };
+const isBinaryType = (type) => /^(application|image|video|audio)\//.test(type);
 const escapeXml = (part) => native.escapeXml(part, '&<>"\r');
 const xmlElement = (name, content) => '<' + name + '>' + escapeXml(content) + '</' + name + '>';
 // Splits a multipart body into its preamble and parts.
@@ -135,47 +150,56 @@ const multipart = (body, boundary) => {
                                          + '(?:--[^]*|[ \\t]*(?:\\r?\\n|$))'));
     return {preamble: pieces[0], parts: pieces.slice(1, -1)};
 };
-// `body` has a character for each byte.
-const contentXml = (body, header) => {
+const transferDecoded = (content, encoding) => {
+    if (/^base64$/i.test(encoding))
+        return native.textOfBytes(native.bytesOfBase64(content), 'ISO-8859-1');
+    if (!/^quoted-printable$/i.test(encoding))
+        return content;
+    return content.replace(/=(?:\r?\n|([0-9A-F]{2}))/gi,
+                           (all, hex) => (hex ? String.fromCharCode(Number('0x' + hex)) : ''));
+};
+const partXml = (part) => {
+    const [, head, content] = /^(?:([^]*?)\r?\n)??\r?\n([^]*)$/.exec(part) || ['', part, ''];
+    const headers = headersIn(head || '');
+    const header = (wanted) => headers.find(([name]) => name.toLowerCase() === wanted)?.[1];
+    return '<Part><Headers>' + headers.map(([name, value]) => xmlElement(name, value)).join('')
+        + '</Headers>'
+        + contentXml(transferDecoded(content, header('content-transfer-encoding')),
+                     header('content-type') ?? 'text/plain')
+        + '</Part>';
+};
+// `body` has a character for each byte. A `charset` overrides that of the content type.
+const contentXml = (body, header, charset) => {
     const {type, parameters} = mediaType(header);
     if (type.startsWith('multipart/') && parameters.boundary) {
         const {preamble, parts} = multipart(body, parameters.boundary);
         return '<Content boundary="' + escapeXml(parameters.boundary) + '" multipart="yes">'
-            + (preamble === '' ? '' : xmlElement('Preamble', preamble))
-            + parts
-                  .map((part) => {
-                      const [, head, content] =
-                          /^(?:([^]*?)\r?\n)?\r?\n([^]*)$/.exec(part) || ['', part, ''];
-                      const headers = headersIn(head || '');
-                      const [, own] =
-                          headers.find(([name]) => name.toLowerCase() === 'content-type') ||
-                          ['', 'text/plain'];
-                      return '<Part><Headers>'
-                          + headers.map(([name, value]) => xmlElement(name, value)).join('')
-                          + '</Headers>' + contentXml(content, own) + '</Part>';
-                  })
-                  .join('')
-            + '</Content>';
+            + (preamble === '' ? '' : xmlElement('Preamble', preamble.replaceAll('\r', '') + '\n'))
+            + parts.map(partXml).join('') + '</Content>';
     }
     const bytes = native.bytes(body, 'ISO-8859-1');
-    if (/^(application|image|video|audio)\//.test(type))
-        return '<Content encoding="Base64" multipart="no">' + native.base64(bytes, 'plain', 0, true)
+    if (isBinaryType(type))
+        return '<Content encoding="Base64" multipart="no">' + escapeXml(native.base64Lines(bytes))
             + '</Content>';
     return '<Content multipart="no">'
-        + escapeXml(native.textOfBytes(bytes, parameters.charset || 'ISO-8859-1')) + '</Content>';
+        + escapeXml(native.textOfBytes(bytes, charset ?? parameters.charset ?? 'ISO-8859-1'))
+        + '</Content>';
 };
 const HTTPUtil = Object.freeze({
-    parseHeaders: (headers) => javaMapOf(headersIn(headers)),
+    parseHeaders: (headers) => javaMapOf(headersIn(textArgument(headers))),
     // A body, as text or java.io.InputStream, as the HTTP Listener hands it to channels.
     httpBodyToXml(body, contentType) {
-        const charset = mediaType(contentType).parameters.charset || 'ISO-8859-1';
+        const {type, parameters} = mediaType(contentType);
         const isStream =
             body !== null && typeof body === 'object' && typeof body.read === 'function';
+        // Text that stays text must not lose the characters that its charset lacks.
+        const staysText = !isStream && !isBinaryType(type) && !type.startsWith('multipart/');
+        const charset = staysText ? 'UTF-8' : parameters.charset ?? 'ISO-8859-1';
         const bytes = isStream ? javaClass('org.apache.commons.io.IOUtils').toByteArray(body)
                                : native.bytes(String(body), charset);
-        return javaString(
-            native.xmlJsonUtil('XmlUtil.prettyPrint',
-                               contentXml(native.textOfBytes(bytes, 'ISO-8859-1'), contentType)));
+        return javaString(native.xmlJsonUtil(
+            'XmlUtil.prettyPrint',
+            contentXml(native.textOfBytes(bytes, 'ISO-8859-1'), contentType, charset)));
     },
 });
 
@@ -197,16 +221,20 @@ class MultiMap {
             this.#lists.set(keyOf(name), Array.from(isList ? value : [value], text));
         }
     }
-    get(name) { return this.list(name)?.get(0) ?? null; }
+    get(name) { return this.#lists.get(this.#keyOf(name))?.[0] ?? null; }
     list(name) {
         const found = this.#lists.get(this.#keyOf(name));
-        return found?.length ? listOf(found) : null;
+        return found?.length ? javaClass('java.util.Collections').unmodifiableList(listOf(found))
+                             : null;
     }
     contains(name) { return this.#lists.has(this.#keyOf(name)); }
-    getKeys() { return listOf(Array.from(this.#lists.keys(), text)); }
+    getKeys() {
+        return javaClass('java.util.LinkedHashSet')(listOf(Array.from(this.#lists.keys(), text)));
+    }
     get keys() { return this.getKeys(); }
     flat() { return Array.from(this.#lists).flat(); }
-    toString() {
+    toString() { return text(this[Symbol.toPrimitive]()); }
+    [Symbol.toPrimitive]() {
         const groups = Array.from(this.#lists, ([name, list]) => `${name}=[${list.join(', ')}]`);
         return '{' + groups.join(', ') + '}';
     }
@@ -233,8 +261,8 @@ const AuthStatus = api.enumeration('AuthStatus', 'CHALLENGED SUCCESS FAILURE');
 class AuthenticationResult {
     constructor(status) {
         this.setStatus(status);
-        this.setUsername('');
-        this.setRealm('');
+        this.setUsername(null);
+        this.setRealm(null);
         this.setResponseHeaders(null);
     }
     static Success(username, realm) {
@@ -245,7 +273,7 @@ class AuthenticationResult {
     }
     static Challenged(header) {
         const result = new AuthenticationResult(AuthStatus.CHALLENGED);
-        result.addResponseHeader('WWW-Authenticate', header ?? '');
+        result.addResponseHeader('WWW-Authenticate', String(header ?? '').trim());
         return result;
     }
     static Failure() { return new AuthenticationResult(AuthStatus.FAILURE); }
@@ -256,9 +284,9 @@ class AuthenticationResult {
         this.status = status;
     }
     getUsername() { return this.username; }
-    setUsername(username) { this.username = text(username ?? '').trim(); }
+    setUsername(username) { this.username = text(username); }
     getRealm() { return this.realm; }
-    setRealm(realm) { this.realm = text(realm ?? '').trim(); }
+    setRealm(realm) { this.realm = text(realm); }
     getResponseHeaders() { return this.responseHeaders; }
     setResponseHeaders(map) {
         this.responseHeaders = map ?? javaClass('java.util.LinkedHashMap')();
@@ -281,7 +309,7 @@ const verdictOf = (result) => {
 // A number whose last digit carries the sign: { A … I are 0 to 9, } J … R are -0 to -9.
 const NCPDPUtil = Object.freeze({
     formatNCPDPNumber(number, decimals) {
-        let digits = String(number), sign = '';
+        let digits = String(number ?? ''), sign = '';
         const last = digits.slice(-1), positive = '{ABCDEFGHI'.indexOf(last),
               negative = '}JKLMNOPQR'.indexOf(last);
         if (last && positive >= 0)
@@ -291,7 +319,7 @@ const NCPDPUtil = Object.freeze({
             sign = '-';
         }
         const places = Number(decimals);
-        if (places > 0) {
+        if (places > 0 && digits !== '') {
             const whole = digits.slice(0, Math.max(0, digits.length - places));
             digits = whole + '.' + digits.slice(whole.length).padStart(places, '0');
         }

@@ -4,10 +4,12 @@
 (function(kit) {
 'use strict';
 
-const {native, isXml, text, javaException} = kit;
-const {Object, String} = kit.builtIns;
+const {native, isXml, text} = kit;
+const {textArgument, flagArgument} = kit.api;
+const {Object} = kit.builtIns;
 
-const call = (name, source, flags = []) => text(native.xmlJsonUtil(name, String(source), ...flags));
+const call = (name, source, flags = []) =>
+    text(native.xmlJsonUtil(name, textArgument(source), ...flags.map(flagArgument)));
 const markup = (source) => (isXml(source) ? source.toXMLString() : source);
 const isNull = (source) => source === null || source === undefined;
 
@@ -16,8 +18,6 @@ return {
         prettyPrint: (xml) => (isNull(xml) ? null : call('XmlUtil.prettyPrint', markup(xml))),
         // (text) or (characters, start, length)
         encode(source, ...range) {
-            if (isNull(source))
-                throw javaException('java.lang.NullPointerException', 'null');
             return call('XmlUtil.encode',
                         range.length > 0 ? kit.java().use('java.lang.String')(source, ...range)
                                          : source);
@@ -26,8 +26,8 @@ return {
         toJson: (xml, ...flags) => call('XmlUtil.toJson', markup(xml), flags),
     }),
     JsonUtil: Object.freeze({
-        prettyPrint: (json) => call('JsonUtil.prettyPrint', json),
-        escape: (source) => call('JsonUtil.escape', source),
+        prettyPrint: (json) => (json === null ? null : call('JsonUtil.prettyPrint', json)),
+        escape: (source) => (source === null ? null : call('JsonUtil.escape', source)),
         toXml: (json, ...flags) => call('JsonUtil.toXml', json, flags),
     }),
 };

@@ -500,7 +500,9 @@ return {
     JavaImporter,
     JavaAdapter,
     importInto,
-    Lists: Object.freeze({list: (...items) => listOrItems(items)}),
+    // The builders change the Java collection that they are given.
+    Lists: Object.freeze(
+        {list: (...items) => (items[0] instanceof kit.JavaList ? items[0] : listOrItems(items))}),
     Maps: Object.freeze({
         map(key, value) {
             const HashMap = find('java.util.HashMap');
@@ -508,6 +510,8 @@ return {
                 return HashMap();
             if (typeof key !== 'object' || isJava(key))
                 return HashMap().add(key, value);
+            if (key instanceof HashMap)
+                return key;
             const made = HashMap(key), toText = () => String(key);
             // Prints as the object that it wraps.
             return typeof key.entrySet === 'function'
