@@ -12,11 +12,12 @@ namespace millrace {
 namespace {
 
 std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts,
-                                            const RawMessage &envelope, const SplitterInput &input)
+                                            const RawMessage &envelope, const SplitterInput &input,
+                                            const std::stop_token &halted)
 {
     if (parts.batching->format.createSplitter)
         return parts.batching->format.createSplitter(input);
-    return std::make_unique<ScriptSplitter>(parts, envelope.sourceMap, input);
+    return std::make_unique<ScriptSplitter>(parts, envelope, input, halted);
 }
 
 // Gives each call of another splitter its own budget.
@@ -105,7 +106,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
                      u"Binary data cannot be split into messages (Process Batch is on)"_s};
     ByteOrderMarkFilter text(payload);
     BudgetedSplitter splitter(
-        makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}),
+        makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}, halted),
         parts.budget, halted);
     DispatchResult answer = answerOf({});
 

@@ -169,7 +169,7 @@ Result<void> Channel::runDeployScript()
         m_parts.globalChannelMap->clear();
     if (!m_parts.deployScript.valid())
         return {};
-    ScriptContext context = scriptContext(m_parts);
+    ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
     if (auto outcome = m_parts.scripts->runLifecycle(m_parts.deployScript, context);
         outcome.failure) {
         const QString text = outcome.failure->text(u"Deploy script"_s);
@@ -183,7 +183,8 @@ void Channel::runUndeployScript()
 {
     if (!m_parts.undeployScript.valid())
         return;
-    ScriptContext context = scriptContext(m_parts);
+    ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
+    context.loggerName = "undeploy";
     if (auto outcome = m_parts.scripts->runLifecycle(m_parts.undeployScript, context);
         outcome.failure) {
         const QString text = outcome.failure->text(u"Undeploy script"_s);

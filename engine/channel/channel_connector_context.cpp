@@ -128,6 +128,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
     if (!script->valid())
         return std::nullopt;
     ScriptContext scope = message.scriptScope();
+    scope.loggerName = responses.loggerName;
     auto outcome = channel().parts().scripts->runWriter(*script, scope);
     if (!outcome.failure) {
         if (!outcome.value->isScriptsOwn && !responses.successText.isEmpty())
@@ -166,6 +167,7 @@ Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const 
     scope.processedRows = rows;
     if (message) {
         scope.connectorMessage = message;
+        scope.mayEditDestinationSet = true;
         scope.maps.source = &message->sourceMap;
         scope.maps.connector = &message->connectorMap;
         scope.maps.channel = &message->channelMap;

@@ -233,7 +233,7 @@ Result<void> MessageProcessor::processToTheEnd()
 // The remainder becomes the Raw content. On failure nothing is stored.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
-    ScriptContext context = scriptContext(m_parts);
+    ScriptContext context = scriptContext(m_parts, m_processing.trail);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
     auto done = withinBudget(m_parts.budget, raw.content.size(), m_processing.stop, [&] {

@@ -20,6 +20,15 @@ struct MessageTrail
     std::stop_token halted = {}; ///< Requested when the channel is halted.
     std::shared_ptr<Attempt> attempt = {}; ///< Null unless the attempt is counted.
     std::shared_ptr<const MessageTrail> previous = {};
+    /// Set for a deploy or undeploy script, which any start or stop may be waiting for. A global
+    /// script has no channel ID.
+    bool isLifecycleScript = false;
+
+    /// Returns whether such a script is waiting for the message.
+    bool holdsUpLifecycleScript() const
+    {
+        return isLifecycleScript || (previous && previous->holdsUpLifecycleScript());
+    }
 };
 
 } // namespace millrace

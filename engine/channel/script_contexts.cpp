@@ -17,38 +17,33 @@ Response failed(const Error &error)
 }
 
 // A halt reaches scripts a moment after it ends waits. A script must not carry on in between.
-Response routingFailed(const CompiledChannel &parts, const std::stop_token &halted,
-                       const Error &error)
+Response routingFailed(ScriptPool &scripts, const std::stop_token &halted, const Error &error)
 {
     if (halted.stop_requested())
-        parts.scripts->requestStop();
+        scripts.requestStop();
     return failed(error);
 }
 
-Response route(const CompiledChannel &parts, const QString &target, bool byId, RawMessage message)
+std::optional<Response> route(ConnectorHost &host, ScriptPool &scripts, const QString &target,
+                              bool byId, RawMessage message)
 {
-    const ChannelId id = byId ? target : parts.host->channelIdByName(target);
-    if (id.isEmpty())
-        return failed({ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
+    const ChannelId id = byId ? target : host.channelIdByName(target);
+    if (id.isEmpty()) {
+        Response response = failed(
+            {ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
+        response.message = "Could not find channel to route to for channel name: "
+            + target.toUtf8();
+        return response;
+    }
     message.duringOutage = DuringOutage::Wait;
     const std::stop_token halted = message.trail->halted;
-    const auto outcome = parts.host->routeMessage(id, std::move(message));
-    return outcome ? outcome->value_or(Response{}) : routingFailed(parts, halted, outcome.error());
+    const auto outcome = host.routeMessage(id, std::move(message));
+    if (!outcome)
+        return routingFailed(scripts, halted, outcome.error());
+    return *outcome;
 }
 
-} // namespace
-
-ScriptMaps sharedMaps(const CompiledChannel &parts)
-{
-    ScriptMaps maps;
-    maps.globalChannel = parts.globalChannelMap;
-    maps.global = parts.globalMap;
-    maps.configuration = parts.configurationMap->current();
-    maps.serverId = parts.scriptServices.serverId;
-    return maps;
-}
-
-ScriptContext scriptContext(const CompiledChannel &parts)
+ScriptContext channelScriptContext(const CompiledChannel &parts)
 {
     ScriptContext context;
     context.channelId = parts.config.id;
@@ -64,10 +59,33 @@ ScriptContext scriptContext(const CompiledChannel &parts)
     return context;
 }
 
+} // namespace
+
+ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
+                          std::shared_ptr<const MessageTrail> sender)
+{
+    return [host, &scripts, sender = std::move(sender)](const QString &target, bool byId,
+                                                        RawMessage message) {
+        message.outputDurability = Durability::Durable; // The script may delete its input next.
+        message.trail = sender;
+        return route(*host, scripts, target, byId, std::move(message));
+    };
+}
+
+ScriptMaps sharedMaps(const CompiledChannel &parts)
+{
+    ScriptMaps maps;
+    maps.globalChannel = parts.globalChannelMap;
+    maps.global = parts.globalMap;
+    maps.configuration = parts.configurationMap->current();
+    maps.serverId = parts.scriptServices.serverId;
+    return maps;
+}
+
 ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending)
 {
-    ScriptContext context = scriptContext(parts);
+    ScriptContext context = channelScriptContext(parts);
     context.maps.source = &message.sourceMap;
     context.maps.connector = &message.connectorMap;
     context.maps.channel = &message.channelMap;
@@ -82,27 +100,39 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
         work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
-    context.router = [&parts, &pending, &processing, work](const QString &target, bool byId,
-                                                           RawMessage raw) {
+    context.router = [&parts, &pending, &processing,
+                      work](const QString &target, bool byId,
+                            RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
         if (const auto settled = pending.waitForAll(); !settled)
-            return routingFailed(parts, processing.stop, settled.error());
+            return routingFailed(*parts.scripts, processing.stop, settled.error());
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
-        return route(parts, target, byId, std::move(raw));
+        return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
     };
+    return context;
+}
+
+ScriptContext scriptContext(const CompiledChannel &parts,
+                            std::shared_ptr<const MessageTrail> sender)
+{
+    ScriptContext context = channelScriptContext(parts);
+    context.router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
     return context;
 }
 
 ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted)
 {
-    ScriptContext context = scriptContext(parts);
-    context.router = [&parts, halted](const QString &target, bool byId, RawMessage message) {
-        message.outputDurability = Durability::Durable; // The script may delete its input next.
-        message.trail = std::make_shared<MessageTrail>(MessageTrail{parts.config.id, 0, halted});
-        return route(parts, target, byId, std::move(message));
-    };
-    return context;
+    return scriptContext(parts,
+                         std::make_shared<MessageTrail>(MessageTrail{parts.config.id, 0, halted}));
+}
+
+ScriptContext lifecycleScriptContext(const CompiledChannel &parts, const std::stop_token &halted)
+{
+    return scriptContext(parts,
+                         std::make_shared<MessageTrail>(MessageTrail{.channelId = parts.config.id,
+                                                                     .halted = halted,
+                                                                     .isLifecycleScript = true}));
 }
 
 } // namespace millrace

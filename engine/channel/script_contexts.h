@@ -18,7 +18,14 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
 /// Returns the context for a source connector's script, which has no message yet.
 ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted);
 /// Returns the context for the deploy and undeploy scripts.
-ScriptContext scriptContext(const CompiledChannel &parts);
+ScriptContext lifecycleScriptContext(const CompiledChannel &parts, const std::stop_token &halted);
+/// Returns the context for a script that runs before a message is stored, such as a batch script.
+ScriptContext scriptContext(const CompiledChannel &parts,
+                            std::shared_ptr<const MessageTrail> sender);
+/// Returns the `router` of a script without a stored message. It stops `scripts` if `sender` is
+/// halted.
+ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
+                          std::shared_ptr<const MessageTrail> sender);
 
 /// Returns the global channel, global and configuration maps.
 ScriptMaps sharedMaps(const CompiledChannel &parts);

@@ -8,7 +8,7 @@ namespace millrace {
 
 Result<std::optional<QByteArray>> ScriptSplitter::next()
 {
-    ScriptContext context = scriptContext(m_parts);
+    ScriptContext context = scriptContext(m_parts, m_trail);
     context.maps.source = &m_sourceMap;
     if (m_parts.batching->format.scriptVariables)
         context.variables = m_parts.batching->format.scriptVariables(m_runs++);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/message_trail.h"
 #include "engine/script/text_reader.h"
 
 namespace millrace {
@@ -14,14 +15,18 @@ class ScriptSplitter final : public BatchSplitter
 public:
     /// `parts.batching` must be set and hold a batch script; this is not checked. `parts` and
     /// `input.payload` must outlive the splitter.
-    ScriptSplitter(const CompiledChannel &parts, ValueMap sourceMap, const SplitterInput &input)
-        : m_parts(parts), m_sourceMap(std::move(sourceMap)), m_reader(input.payload)
+    ScriptSplitter(const CompiledChannel &parts, const RawMessage &envelope,
+                   const SplitterInput &input, const std::stop_token &halted)
+        : m_parts(parts), m_trail(std::make_shared<MessageTrail>(
+                              MessageTrail{parts.config.id, 0, halted, {}, envelope.trail})),
+          m_sourceMap(envelope.sourceMap), m_reader(input.payload)
     {}
 
     Result<std::optional<QByteArray>> next() override;
 
 private:
     const CompiledChannel &m_parts;
+    const std::shared_ptr<const MessageTrail> m_trail;
     ValueMap m_sourceMap;
     TextReader m_reader;
     qint64 m_runs = 0;

@@ -29,6 +29,8 @@ std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
     std::vector<const Wait *> blockers;
     std::set<const MessageTrail *> stays; // The parallel chains of a message share one permit.
     for (const Wait *other : waits) {
+        if (m_kind == For::Transition && other->m_trail && other->m_trail->holdsUpLifecycleScript())
+            blockers.push_back(other);
         for (const MessageTrail *stay = other->m_trail; stay; stay = stay->previous.get()) {
             if (m_channels.contains(stay->channelId)
                 && (m_kind == For::Transition || stay->permitLimit > 0)) {

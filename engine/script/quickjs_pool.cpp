@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_text.h"
+#include "engine/script/host/attachment_natives.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
@@ -13,6 +14,7 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
+#include "engine/xml/original_value.h"
 
 namespace millrace {
 
@@ -292,7 +294,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     HostRun run;
     run.context = &context;
     run.stage = stage;
-    run.loggerName = loggerName;
+    run.loggerName = context.loggerName ? context.loggerName : loggerName;
     run.program = script ? &script->program : &noProgram;
     realm->host().begin(run);
     if (script && (script->mayChangeBuiltIns || script->usesLegacyRegExp))
@@ -352,6 +354,10 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     if (JS_IsException(message))
         return std::nullopt;
     host.setGlobal("msg", message);
+    host.setGlobal("template",
+                   input.outboundTemplate
+                       ? js::newUtf8(context, withoutOriginalValues(*input.outboundTemplate))
+                       : JS_NULL);
     if (input.outboundTemplate) {
         startNamespace(realm); // As in OIE, it also applies to the template's elements.
         const JSValue outbound = messageToScript(context, *input.outboundTemplate,
@@ -438,7 +444,7 @@ ScriptOutcome<FilterTransformerOutput> QuickJsPool::runFilterTransformer(
     const ScriptStage stage = input.response ? ScriptStage::ResponseTransformer
                                              : ScriptStage::FilterTransformer;
     return run<FilterTransformerOutput>(
-        id, context, stage, "transformer",
+        id, context, stage, input.response ? "response" : "transformer",
         [&](ScriptRealm &realm, const CompiledScript *script, JSValueConst functions) {
             if (input.response)
                 setResponseVariables(realm, *input.response);
@@ -499,8 +505,16 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
             realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
             realm.host().setGlobal("binary",
                                    JS_NewBool(realm.context(), form == ContentForm::Binary));
+            const js::Owned list(realm.context(), valueToScript(realm.host(), ValueList()));
+            if (list.isException())
+                return std::nullopt;
+            realm.host().setGlobal("mirth_attachments", JS_DupValue(realm.context(), list));
             const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-            return result.isException() ? std::nullopt : outgoingText(realm, result);
+            if (result.isException()
+                || (context.extracted
+                    && !readAttachmentList(realm.context(), list, *context.extracted)))
+                return std::nullopt;
+            return outgoingText(realm, result);
         });
 }
 

@@ -69,9 +69,9 @@ struct ScriptMaps
 };
 
 /// Implements `router.routeMessage()`: sends a message to another channel and waits for the
-/// response.
-using ScriptRouter =
-    std::function<Response(const QString &channelNameOrId, bool byId, RawMessage message)>;
+/// response, if that channel gives one.
+using ScriptRouter = std::function<std::optional<Response>(const QString &channelNameOrId,
+                                                           bool byId, RawMessage message)>;
 
 /// Gives scripts access to stored attachments, for AttachmentUtil. Each call is a separate
 /// transaction on the script's thread and can fail with Io or Corrupt.
@@ -143,7 +143,7 @@ struct ScriptVerdict
 /// keeps it alive during the run. Used by one thread.
 struct ScriptContext
 {
-    ChannelId channelId;
+    ChannelId channelId; ///< Empty in the global deploy and undeploy scripts.
     QString channelName;
     ScriptMaps maps;
     const ConnectorMessage *connectorMessage = nullptr; ///< Null in deploy scripts.
@@ -154,7 +154,7 @@ struct ScriptContext
     ScriptRouter router;
     ScriptReplacer replacer;
     std::shared_ptr<ScriptAttachments> attachments;
-    /// In an attachment script, receives the results of `addAttachment()`.
+    /// In an attachment script, receives what is in `mirth_attachments` when the script ends.
     std::vector<Attachment> *extracted = nullptr;
     ScriptErrorReport report;
     /// In the global postprocessor, the response of the channel's postprocessor.
@@ -163,6 +163,7 @@ struct ScriptContext
     /// If Durable, the files that the script changed are synced before its run ends.
     Durability fileDurability = Durability::Durable;
     ProcessedRows processedRows = {}; ///< `$()` searches the row after all maps.
+    const char *loggerName = nullptr; ///< If set, replaces the name that the kind of run implies.
 
     void reportError(ErrorEventType type, const QString &error) const
     {

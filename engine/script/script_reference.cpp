@@ -91,6 +91,8 @@ const std::vector<Group> &groups()
               "The raw message as a string. The script's return value replaces it."},
              {"binary", "", onlyAttachment,
               "Whether the message is binary, and therefore Base64-encoded."},
+             {"mirth_attachments", "", onlyAttachment,
+              "The list of attachments to store with the message; addAttachment() adds to it."},
              {"reader", "", onlyBatch,
               "The payload as a java.io.BufferedReader; each call returns one message, null at the "
               "end."},
@@ -100,6 +102,7 @@ const std::vector<Group> &groups()
              {"connector", "", withConnectorMessage, "The connector's name."},
              {"channelId", "", inChannels, "The channel's id."},
              {"channelName", "", inChannels, "The channel's name."},
+             {"template", "", transformers, "The serialized outbound template, or null."},
              {"phase", "", transformers, "phase[0] is filter or transformer."},
          }},
         {"Responses",
@@ -199,9 +202,9 @@ const std::vector<Group> &groups()
         {"Routing and channels",
          {
              {"router", "", everywhere, "Sends messages to other channels."},
-             {"router.routeMessage", "(channelName, message)", withConnectorMessage,
+             {"router.routeMessage", "(channelName, message)", everywhere,
               "Sends a text or RawMessage to a channel and waits for its response."},
-             {"router.routeMessageByChannelId", "(channelId, message)", withConnectorMessage,
+             {"router.routeMessageByChannelId", "(channelId, message)", everywhere,
               "Like routeMessage, but by channel ID."},
              {"destinationSet", "", destinationSetContexts,
               "Which destinations the message goes to."},

@@ -81,6 +81,8 @@ public:
     virtual ~ScriptChannels() = default;
 
     virtual std::vector<ChannelSnapshot> channels() const = 0;
+    /// Returns whether the engine is deploying the channels that it starts with.
+    virtual bool isInitialDeploy() const = 0;
     enum class Operation {
         Deploy,
         Undeploy,

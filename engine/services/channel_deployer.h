@@ -7,6 +7,7 @@
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <functional>
@@ -99,6 +100,9 @@ public:
     std::vector<SharedMapState> globalChannelMaps() const;
     /// Returns the map of a deployed channel, which lives as long as this object, or else null.
     SharedMap *globalChannelMap(const ChannelId &id) const;
+    /// Returns whether the deployment at startup is in progress.
+    bool isInitialDeploy() const { return m_isInitialDeploy; }
+    void setInitialDeploy(bool isInProgress) { m_isInitialDeploy = isInProgress; }
 
 private:
     struct Worker;
@@ -127,6 +131,7 @@ private:
     EventBus &m_events;
     ChannelTransitions &m_transitions;
     const std::chrono::milliseconds m_haltTimeout;
+    std::atomic<bool> m_isInitialDeploy = false;
     WorkerPool m_haltTimers;
 
     mutable std::mutex m_mutex; ///< Guards the members below.

@@ -11,6 +11,8 @@
 #include "engine/services/deployment_registry.h"
 #include "engine/services/global_scripts.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <future>
 #include <iterator>
@@ -117,6 +119,8 @@ void ChannelOperations::deployAtStartup(std::vector<std::vector<ChannelId>> grou
                 m_record.remove(id);
         }
         all.insert(all.end(), restored.begin(), restored.end());
+        m_deployer.setInitialDeploy(true);
+        const auto finish = qScopeGuard([this] { m_deployer.setInitialDeploy(false); });
         return bringUp(all, stop, [&] {
             Failures failures;
             for (const auto &group : groups)

@@ -117,7 +117,7 @@ struct Engine::Components
 
     Result<void> load()
     {
-        globalScripts.setServices(scriptServices());
+        globalScripts.setServices(scriptServices(), router);
         if (auto loaded = workspace.load(); !loaded)
             return loaded;
         if (auto loaded = certificates.load(); !loaded)

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stop_source.h"
+#include "engine/channel/script_contexts.h"
 #include "engine/channel/spi/template_text.h"
 
 #include <QDateTime>
@@ -121,9 +123,16 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
     context.services = m_services;
     context.replacer = replaceValues;
     context.report = report;
+    if (codeContext == CodeContext::GlobalUndeploy)
+        context.loggerName = "undeploy";
+    const std::stop_source halt = newStopSource();
+    context.router = scriptRouter(
+        m_router, *pool,
+        std::make_shared<MessageTrail>(
+            MessageTrail{.channelId = {}, .halted = halt.get_token(), .isLifecycleScript = true}));
     {
         const std::lock_guard lock(m_mutex);
-        m_running.insert(pool);
+        m_running.emplace(pool, halt);
     }
     const auto outcome = pool->runLifecycle(*script, context);
     {
@@ -136,9 +145,13 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
 
 void GlobalScripts::interrupt()
 {
-    const std::lock_guard lock(m_mutex);
-    for (const auto &pool : m_running)
-        pool->requestStop(); // Only sets a flag, so it is safe under the lock.
+    std::unique_lock lock(m_mutex);
+    auto running = m_running;
+    lock.unlock();
+    for (auto &[pool, halt] : running) {
+        pool->requestStop();
+        halt.request_stop(); // Runs callbacks, so it must be outside the lock.
+    }
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"
@@ -9,9 +10,10 @@
 
 #include <QStringList>
 
+#include <map>
 #include <memory>
 #include <mutex>
-#include <set>
+#include <stop_token>
 
 namespace millrace {
 
@@ -25,7 +27,11 @@ public:
                   SharedMap &globalMap);
 
     /// Sets the services that the scripts may use. Call it before the first script runs.
-    void setServices(ScriptServices services) { m_services = std::move(services); }
+    void setServices(ScriptServices services, ConnectorHost &router)
+    {
+        m_services = std::move(services);
+        m_router = &router;
+    }
 
     /// Loads the scripts from the store. Fails with Io.
     Result<void> load();
@@ -53,11 +59,13 @@ private:
     const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
     ScriptServices m_services;
+    ConnectorHost *m_router = nullptr;
 
     mutable std::mutex m_mutex;
     ChannelScripts m_texts; ///< Guarded by m_mutex.
     int m_version = 0; ///< Guarded by m_mutex.
-    std::set<std::shared_ptr<ScriptPool>> m_running; ///< Guarded by m_mutex.
+    /// With what ends their routing. Guarded by m_mutex.
+    std::map<std::shared_ptr<ScriptPool>, std::stop_source> m_running;
 };
 
 } // namespace millrace

@@ -78,8 +78,12 @@ Result<MessageRouter::Entrance> MessageRouter::enter(const ChannelId &id,
         // A channel that is starting waits only for its own messages, even if its set is stopping.
         std::set<ChannelId> awaited = m_transitions.group(Kind::Stopping, id);
         if (const auto task = m_deployments.entry(id).transition;
-            task == ChannelState::Deploying || task == ChannelState::Starting)
+            task == ChannelState::Deploying || task == ChannelState::Starting) {
+            // It can neither wait for the recovery nor overtake the recovered messages.
+            if (sender && sender->holdsUpLifecycleScript())
+                return entrance;
             awaited.clear();
+        }
         awaited.insert(id);
         const WaitGraph::Wait wait(m_waits, sender, WaitGraph::Wait::For::Transition, awaited);
         if (wait.closesCycle())

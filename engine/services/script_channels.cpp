@@ -35,6 +35,11 @@ std::vector<ChannelSnapshot> WorkspaceScriptChannels::channels() const
     return m_status.snapshots();
 }
 
+bool WorkspaceScriptChannels::isInitialDeploy() const
+{
+    return m_deployer.isInitialDeploy();
+}
+
 std::future<Result<void>> WorkspaceScriptChannels::operate(const ChannelId &channel,
                                                            Operation operation,
                                                            MetaDataId connector)

@@ -21,6 +21,7 @@ public:
     {}
 
     std::vector<ChannelSnapshot> channels() const override;
+    bool isInitialDeploy() const override;
     /// Also logs a failure, since scripts rarely read the outcome.
     std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
                                       MetaDataId connector) override;

@@ -37,6 +37,7 @@ struct ScriptResponses
 {
     QString successText = {}; ///< The status message; if empty, that of the JavaScript Writer.
     MessageStatus failureStatus = MessageStatus::Error; ///< For a script that throws.
+    const char *loggerName = nullptr; ///< If null, that of the JavaScript Writer.
 };
 
 /// How a channel splits the payloads that its source dispatches.

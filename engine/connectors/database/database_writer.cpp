@@ -75,7 +75,8 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
 
 Response DatabaseWriter::runScript(const OutgoingMessage &message)
 {
-    const ScriptResponses responses{u"Database write success"_s, MessageStatus::Queued};
+    const ScriptResponses responses{u"Database write success"_s, MessageStatus::Queued,
+                                    "db-connector"};
     if (std::optional<Response> response = context().runDestinationScript("query", message,
                                                                           responses))
         return *std::move(response);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/attachment_natives.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/script/host/host.h"
@@ -136,19 +137,6 @@ JSValue storeAttachment(JSContext *context, JSValueConst, int argc, JSValueConst
     return stored ? JS_UNDEFINED : throwStoreError(context, stored.error());
 }
 
-// extractAttachment(id, type, content): false outside an attachment script.
-JSValue extractAttachment(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const HostRun *run = Host::of(context).run();
-    if (!run || !run->context->extracted)
-        return JS_FALSE;
-    std::optional<Attachment> attachment = argc < 3 ? std::nullopt : attachmentFrom(context, argv);
-    if (!attachment)
-        return JS_EXCEPTION;
-    run->context->extracted->push_back(std::move(*attachment));
-    return JS_TRUE;
-}
-
 // reattach(messageId, text, what): the bytes; null where they could not be read
 JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -197,13 +185,38 @@ constexpr Function attachmentFunctions[] = {
     {"attachmentIds", attachmentIds, 2},
     {"readAttachment", readAttachment, 3},
     {"storeAttachment", storeAttachment, 5},
-    {"extractAttachment", extractAttachment, 3},
     {"reattach", reattach, 3},
     {"encodeMime", encodeMime, 1},
     {"decodeBase64", decodeBase64, 1},
 };
 
 } // namespace
+
+bool readAttachmentList(JSContext *context, JSValueConst list, std::vector<Attachment> &attachments)
+{
+    for (uint32_t i = 0;; ++i) {
+        const js::Owned item(context, JS_GetPropertyUint32(context, list, i));
+        if (item.isException() || JS_IsUndefined(item))
+            return !item.isException();
+        const js::Owned id(context, JS_GetPropertyStr(context, item, "id"));
+        const js::Owned type(context, JS_GetPropertyStr(context, item, "type"));
+        const js::Owned content(context, JS_GetPropertyStr(context, item, "content"));
+        if (id.isException() || type.isException() || content.isException())
+            return false;
+        if (JS_IsNull(id) || JS_IsUndefined(id)) {
+            JS_ThrowTypeError(context, "item %u of mirth_attachments has no ID", i);
+            return false;
+        }
+        JSValueConst parts[] = {id, type, content};
+        std::optional<Attachment> attachment = attachmentFrom(context, parts);
+        if (!attachment)
+            return false;
+        if (JS_IsNull(type))
+            attachment->type.clear();
+        Budget::charge(attachment->content.size());
+        attachments.push_back(std::move(*attachment));
+    }
+}
 
 void addAttachmentFunctions(JSContext *context, JSValueConst native)
 {

@@ -7,6 +7,7 @@
 const {native, javaException, listOf, define} = kit;
 const {Number, Object, String, TypeError} = kit.builtIns;
 const {javaString, kindOfJava} = native;
+const {textArgument, flagArgument} = kit.api;
 
 const text = (value) => (value === null || value === undefined ? null : javaString(String(value)));
 const isText = (value) =>
@@ -16,11 +17,17 @@ const bytesOf = (content, charset) => {
         return content;
     if (isText(content))
         return native.bytes(String(content), charset);
-    throw javaException('javax.activation.UnsupportedDataTypeException',
+    throw javaException('com.mirth.connect.donkey.server.controllers.UnsupportedDataTypeException',
                         'Attachment can be of type String or byte[]');
 };
+// For parameters of type String or byte[], to which Rhino converts other values.
+const contentOf = (content, charset) => {
+    if (content === undefined || content === null)
+        return null;
+    return bytesOf(native.isBytes(content) ? content : String(content), charset);
+};
 const encoded = (content, encode) =>
-    (encode ? native.encodeMime(bytesOf(content)) : bytesOf(content));
+    (flagArgument(encode) ? native.encodeMime(bytesOf(content)) : bytesOf(content));
 
 class Attachment {
     #id;
@@ -30,8 +37,7 @@ class Attachment {
     constructor(id, content, ...rest) {
         const [charset, type] = rest.length > 1 ? rest : [undefined, ...rest];
         this.#id = text(id);
-        this.#content =
-            content === undefined || content === null ? null : bytesOf(content, charset);
+        this.#content = contentOf(content, charset);
         this.#type = text(type);
     }
     getId() { return this.#id; }
@@ -40,12 +46,14 @@ class Attachment {
     getType() { return this.#type; }
     setType(type) { this.#type = text(type); }
     getContent() { return this.#content; }
-    setContent(content) { this.#content = bytesOf(content); }
+    setContent(content) { this.#content = contentOf(content); }
     getContentString(charset) {
         return this.#content === null ? null
                                       : javaString(native.textOfBytes(this.#content, charset));
     }
-    setContentString(content, charset) { this.#content = bytesOf(content, charset); }
+    setContentString(content, charset) {
+        this.#content = contentOf(textArgument(content), charset);
+    }
     get id() { return this.#id; }
     set id(id) { this.setId(id); }
     get attachmentId() { return this.getAttachmentId(); }
@@ -77,7 +85,8 @@ const read = (channel, message, id, decode) => {
     if (found === null)
         return null;
     const [itsId, type, content] = found;
-    return new Attachment(itsId, decode ? native.decodeBase64(content) : content, type);
+    return new Attachment(itsId, flagArgument(decode) ? native.decodeBase64(content) : content,
+                          type);
 };
 const store = (channel, message, attachment) => {
     const type = attachment.getType();
@@ -149,32 +158,31 @@ const AttachmentUtil = Object.freeze({
     },
 });
 
+const withFlagAt = (index, args) => [...args.slice(0, index), !!args[index]];
 const names = {
     Attachment,
     AttachmentUtil,
-    getAttachments: (decode) => AttachmentUtil.getMessageAttachments(current(), decode),
+    // These functions accept any value as a flag.
+    getAttachments: (decode) => AttachmentUtil.getMessageAttachments(current(), !!decode),
     getAttachmentIds: (...args) =>
         (args.length > 0 ? AttachmentUtil.getMessageAttachmentIds(...args)
                          : AttachmentUtil.getMessageAttachmentIds(current())),
     // (id, decode) or (channelId, messageId, id, decode)
     getAttachment: (...args) =>
-        (args.length > 2 ? AttachmentUtil.getMessageAttachment(...args)
-                         : AttachmentUtil.getMessageAttachment(current(), ...args)),
-    addAttachment: (content, type, encode) => {
-        const attachment = made(content, type, encode);
-        const itsType = attachment.getType();
-        if (native.extractAttachment(String(attachment.getId()),
-                                     itsType === null ? '' : String(itsType),
-                                     attachment.getContent()))
-            return attachment; // In an attachment script, it is stored with the message.
-        return store(String(current().getChannelId()), Number(current().getMessageId()),
-                     attachment);
-    },
+        (args.length > 2 ? AttachmentUtil.getMessageAttachment(...withFlagAt(3, args))
+                         : AttachmentUtil.getMessageAttachment(current(), ...withFlagAt(1, args))),
+    addAttachment: (content, type, encode) =>
+        (typeof mirth_attachments === 'undefined'
+             ? AttachmentUtil.createAttachment(current(), content, type, !!encode)
+             : AttachmentUtil.addAttachment(mirth_attachments, content, type, !!encode)),
     // (attachment, encode) or (id, content, type, encode), optionally after (channelId,
     // messageId)
-    updateAttachment: (...args) => (args.length > 4 || args[2] instanceof Attachment
-                                        ? AttachmentUtil.updateAttachment(...args)
-                                        : AttachmentUtil.updateAttachment(current(), ...args)),
+    updateAttachment(...args) {
+        if (args.length > 4 || args[2] instanceof Attachment)
+            return AttachmentUtil.updateAttachment(...withFlagAt(args.length > 4 ? 5 : 3, args));
+        return AttachmentUtil.updateAttachment(current(),
+                                               ...withFlagAt(args.length > 2 ? 3 : 1, args));
+    },
 };
 return Object.freeze(define({}, names));
 })

@@ -38,6 +38,7 @@ constexpr const char *commonNames[] = {"channelId",
                                        "destinationSet",
                                        "msg",
                                        "tmp",
+                                       "template",
                                        "phase",
                                        "response",
                                        "responseStatus",
@@ -320,9 +321,11 @@ void Host::defineGlobals(const HostRun &run)
         if (mapExists(c.maps, MapKind(i)))
             setGlobal(mapNames[size_t(i)], JS_DupValue(m_context, m_maps[size_t(i)]));
     }
-    setGlobal("channelId", js::newString(m_context, c.channelId));
-    setGlobal("channelName", js::newString(m_context, c.channelName));
-    if (c.connectorMessage) {
+    if (!c.channelId.isEmpty()) {
+        setGlobal("channelId", js::newString(m_context, c.channelId));
+        setGlobal("channelName", js::newString(m_context, c.channelName));
+    }
+    if (c.connectorMessage && !c.message) {
         setGlobal("connectorMessage", newConnectorMessageObject(m_context, *c.connectorMessage));
         setGlobal("connector", js::newString(m_context, c.connectorMessage->connectorName));
     }
@@ -343,7 +346,8 @@ void Host::defineGlobals(const HostRun &run)
 
 void Host::setPhase(const char *phase)
 {
-    run()->loggerName = phase;
+    if (run()->stage != ScriptStage::ResponseTransformer)
+        run()->loggerName = phase;
     const JSValue array = JS_NewArray(m_context);
     JS_DefinePropertyValueUint32(m_context, array, 0, JS_NewString(m_context, phase),
                                  JS_PROP_C_W_E);

@@ -272,11 +272,13 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!message)
         return JS_EXCEPTION;
     const bool byId = JS_ToBool(context, argv[0]);
-    const Response response = withRealmLent(
+    const std::optional<Response> response = withRealmLent(
         [&] { return c->router(channel, byId, std::move(*message)); });
-    if (response.status == MessageStatus::Error && Host::of(context).shouldStop())
+    if (!response)
+        return JS_NULL;
+    if (response->status == MessageStatus::Error && Host::of(context).shouldStop())
         return JS_ThrowInternalError(context, "interrupted");
-    return newResponseObject(context, response);
+    return newResponseObject(context, *response);
 }
 
 // alert(text): publishes an error event that can trigger alerts.

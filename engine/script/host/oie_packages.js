@@ -5,7 +5,7 @@
 'use strict';
 
 const {native, java, api, text, listOf} = kit;
-const {Object, Proxy, String, Symbol} = kit.builtIns;
+const {Array, Object, Proxy, String, Symbol} = kit.builtIns;
 
 for (const [name, qualifiedName] of api.qualifiedNames())
     java.alias(qualifiedName, api.classNamed(name));
@@ -23,12 +23,12 @@ const partial = (className, methods, target = {}) => {
                                    : (...args) => api.unsupported(className + '.' + key, args)),
     });
 };
-const defineClass = (name, statics, construct) => {
+const defineClass = (name, statics, construct, constants = {}) => {
     const type = function(...args) {
         return construct && args.length === 0 ? construct() : api.unsupported('new ' + name, args);
     };
     type[Symbol.toPrimitive] = () => `[JavaClass ${name}]`;
-    java.alias(name, partial(name, statics, type));
+    java.alias(name, partial(name, statics, Object.assign(type, constants)));
 };
 const setOf = (items, key) =>
     java.use('java.util.HashSet')(listOf(items.map((item) => text(item[key]))));
@@ -53,6 +53,12 @@ const dashboardStatus = (channel, status = channel) =>
             listOf((status.connectors ?? []).map((each) => dashboardStatus(channel, each))),
     });
 
+const serverStatuses = {
+    STATUS_OK: 0,
+    STATUS_UNAVAILABLE: 1,
+    STATUS_ENGINE_STARTING: 2,
+    STATUS_INITIAL_DEPLOY: 3
+};
 const controllerPackage = 'com.mirth.connect.server.controllers.';
 const controllers = {
     ChannelController: {
@@ -73,6 +79,8 @@ const controllers = {
     },
     ConfigurationController: {
         getServerId: () => text(native.runIds()[0]),
+        getStatus: () => (native.isInitialDeploy() ? serverStatuses.STATUS_INITIAL_DEPLOY
+                                                   : serverStatuses.STATUS_OK),
         getConfigurationMap: () => configurationMap,
     },
 };
@@ -80,19 +88,46 @@ const creators = {};
 for (const [name, methods] of Object.entries(controllers)) {
     const controller = partial(controllerPackage + name, methods);
     creators['create' + name] = () => controller;
-    defineClass(controllerPackage + name, {getInstance: () => controller});
+    defineClass(controllerPackage + name, {getInstance: () => controller}, undefined,
+                name === 'ConfigurationController' ? serverStatuses : {});
 }
 const factory = partial(controllerPackage + 'ControllerFactory', creators);
 defineClass(controllerPackage + 'ControllerFactory', {getFactory: () => factory});
 defineClass(controllerPackage + 'DefaultControllerFactory', {getFactory: () => factory},
             () => factory);
 
-// Every logger writes to the log of scripts.
-const getLogger = (owner) => Object.freeze({
-    ...kit.logger,
-    getName: () => text(typeof owner.getName === 'function' ? owner.getName()
-                                                            : java.nameOf(owner) || String(owner)),
-});
+// The levels of Log4j, the most verbose first.
+const levelNames = ['ALL', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'OFF'];
+const levels =
+    Object.fromEntries(levelNames.map((name) => [name, Object.freeze({toString: () => name})]));
+for (const name of ['org.apache.log4j.Level', 'org.apache.logging.log4j.Level'])
+    defineClass(name, {}, undefined, levels);
+
+// Every logger writes to the log of scripts. Its level can only hold messages back, since the
+// workspace's level applies as well.
+const getLogger = (owner) => {
+    let level = null;
+    const logger = {
+        ...kit.logger,
+        getName: () =>
+            text(typeof owner.getName === 'function' ? owner.getName()
+                                                     : java.nameOf(owner) || String(owner)),
+        getLevel: () => level,
+        setLevel(value) {
+            if (value !== null && !Object.values(levels).includes(value))
+                api.unsupported('org.apache.log4j.Logger.setLevel', [value]);
+            level = value;
+        },
+    };
+    for (const [rank, name] of Array.from(levelNames.entries()).slice(1, -1)) {
+        const method = name.toLowerCase(), query = `is${api.titleCase(name)}Enabled`;
+        const passes = () => rank >= levelNames.indexOf(String(level));
+        logger[method] = (...args) => (passes() ? kit.logger[method](...args) : undefined);
+        if (query in logger)
+            logger[query] = () => passes() && kit.logger[query]();
+    }
+    return Object.freeze(logger);
+};
 for (const name of ['org.apache.log4j.Logger', 'org.apache.log4j.LogManager',
                     'org.apache.logging.log4j.LogManager'])
     defineClass(name, {getLogger});

@@ -7,6 +7,7 @@
 #include "engine/script/host/message_object.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
+#include "engine/script/sharing/map_values.h"
 
 #include <algorithm>
 #include <array>
@@ -329,7 +330,7 @@ JSValue replaceScriptValues(JSContext *context, JSValueConst, int, JSValueConst 
         const js::Owned item(context, JS_GetPropertyUint32(context, argv[3], i + 1));
         QString name;
         const std::optional<Value> value = js::toQString(context, key, name)
-            ? valueFromScript(host, item)
+            ? mapValueFromScript(host, item)
             : std::nullopt;
         if (!value)
             return JS_EXCEPTION;
@@ -350,6 +351,12 @@ JSValue runIds(JSContext *context, JSValueConst, int, JSValueConst *)
         return JS_EXCEPTION;
     return js::newArray(
         context, {js::newString(context, c->maps.serverId), js::newString(context, c->channelId)});
+}
+
+JSValue isInitialDeploy(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    const ScriptChannels *all = channels(context);
+    return all ? JS_NewBool(context, all->isInitialDeploy()) : JS_EXCEPTION;
 }
 
 // destinations(): the enabled destinations as a flat array of names and metadata IDs.
@@ -419,6 +426,7 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"resetStatistics", resetStatistics, 3},
                 {"replaceValues", replaceScriptValues, 4},
                 {"runIds", runIds, 0},
+                {"isInitialDeploy", isInitialDeploy, 0},
                 {"destinations", enabledDestinations, 0},
                 {"encryptionKey", encryptionKey, 0}});
 }
