@@ -18,6 +18,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         e4x/e4x_runtime.cpp
         e4x/e4x_state.cpp
         e4x/edit_list.cpp
+        e4x/function_text.cpp
         e4x/lexer.cpp
         e4x/parser.cpp
         e4x/qname_object.cpp
@@ -75,6 +76,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         name_uses.cpp
         near_miss.cpp
         quickjs_pool.cpp
+        rhino_messages.cpp
         script_access.cpp
         script_check.cpp
         script_compiler.cpp
@@ -110,6 +112,7 @@ set(runtime_parts
     javaValues=host/java_values.js
     variableMaps=host/variable_maps.js
     rhino=host/rhino.js
+    rhinoBuiltIns=host/rhino_built_ins.js
     apiClasses=host/api_classes.js
     messageApi=host/message_api.js
     scriptApi=host/script_api.js
@@ -123,6 +126,7 @@ set(runtime_parts
     xmlJson=host/xml_json.js)
 # The Java classes, loaded by the packages that a script touches.
 set(java_parts
+    rhinoText=host/rhino_text.js
     sharing=sharing/sharing.js
     jvm=jvm/jvm.js
     javaClasses=java/classes.js

@@ -552,7 +552,8 @@ bool isKnownFunction(const QString &name)
                                     "JavaAdapter", "uneval",
                                     "ArrayBuffer", "DataView",
                                     "Int8Array",   "Uint8Array",
-                                    "Iterator",    "StopIteration"})
+                                    "Iterator",    "StopIteration",
+                                    "getClass"})
             names.insert(QString::fromLatin1(builtIn));
         return names;
     }();

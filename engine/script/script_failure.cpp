@@ -2,8 +2,10 @@
 #include "engine/script/script_failure.h"
 
 #include "engine/base/literals.h"
+#include "engine/script/e4x/lexer.h"
 #include "engine/script/host/host.h"
 #include "engine/script/near_miss.h"
+#include "engine/script/rhino_messages.h"
 #include "engine/script/script_reference.h"
 
 #include <QRegularExpression>
@@ -78,6 +80,95 @@ std::optional<FailedCall> failedCall(JSContext *context, JSValueConst error,
     const bool matches = message == QLatin1String("not a function")
         || message == call.name + QLatin1String(" is not a function") || message == call.message();
     return matches ? std::optional(call) : std::nullopt;
+}
+
+// The `.name` or `[key]` at which a script failed.
+struct FailedAccess
+{
+    QString key; // In quotes, or in brackets as written if it is not a literal.
+    bool isCalled = false;
+};
+
+std::optional<FailedAccess> accessAt(const SourcePosition &position)
+{
+    if (!position.map)
+        return std::nullopt;
+    e4x::Lexer lexer(position.map->source);
+    try {
+        const e4x::Token open = lexer.next(position.offset);
+        const e4x::Token key = lexer.next(open.end);
+        e4x::Token last = key;
+        if (!open.is("[") && !(open.is(".") && key.kind == e4x::TokenKind::Name))
+            return std::nullopt;
+        for (int depth = open.is("[") ? 1 + key.is("[") : 0; depth > 0;) {
+            last = lexer.next(last.end);
+            if (last.kind == e4x::TokenKind::End)
+                return std::nullopt;
+            depth += int(last.is("[")) - int(last.is("]"));
+        }
+        const bool isString = key.kind == e4x::TokenKind::String;
+        const bool isLiteral = open.is(".")
+            || ((isString || key.kind == e4x::TokenKind::Number)
+                && lexer.next(key.end).start == last.start);
+        return FailedAccess{
+            isLiteral
+                ? u'"' + position.map->maskedText(key.start + isString, key.end - isString) + u'"'
+                : shortened(position.map->maskedText(open.start, last.end)),
+            lexer.next(last.end).is("(")};
+    } catch (const e4x::ScriptSyntaxError &) { // The key has a regular expression or XML.
+        return std::nullopt;
+    }
+}
+
+// Returns the message of `error`, in Rhino's words if it is about a missing variable, object or
+// function.
+QString explainedMessage(JSContext *context, JSValueConst error, const ScriptProgram &program)
+{
+    static const QRegularExpression variable(u"^'(.+)' is not defined$"_s);
+    static const QRegularExpression access(
+        u"^cannot (read|set) property (?:'(.*)' )?of (undefined|null)$"_s);
+    if (const std::optional<FailedCall> call = failedCall(context, error, program))
+        return call->message();
+    const QString message = property(context, error, "message");
+    if (const QRegularExpressionMatch match = variable.match(message); match.hasMatch())
+        return u"\"%1\" is not defined."_s.arg(match.captured(1));
+    const QRegularExpressionMatch match = access.match(message);
+    if (!match.hasMatch())
+        return message;
+    const bool isRead = match.capturedView(1) == u"read";
+    const QString frame = property(context, error, "stack").section(u'\n', 0, 0);
+    // The position of an assignment is that of its value.
+    FailedAccess failed = accessAt(isRead ? positionInStack(frame, program) : SourcePosition())
+                              .value_or(FailedAccess());
+    if (const QString key = u'"' + match.captured(2) + u'"'; match.hasCaptured(2))
+        failed = {key, failed.isCalled && failed.key == key};
+    const QString form = !isRead ? u"Cannot set property %1 of %2"_s
+        : failed.isCalled        ? u"Cannot call method %1 of %2"_s
+                                 : u"Cannot read property %1 from %2"_s;
+    return form.arg(failed.key, match.captured(3)).simplified();
+}
+
+// Returns the flags of the own property "message", or nullopt if there is none.
+std::optional<int> messageFlags(JSContext *context, JSValueConst error)
+{
+    JSPropertyDescriptor descriptor;
+    if (JS_GetOwnProperty(context, &descriptor, error, js::OwnedAtom(context, "message")) != 1)
+        return std::nullopt;
+    for (const JSValue value : {descriptor.value, descriptor.getter, descriptor.setter})
+        JS_FreeValue(context, value);
+    return descriptor.flags;
+}
+
+// Returns whether `error` comes from the engine, and no script has caught or thrown it yet.
+bool isUnseenError(JSContext *context, JSValueConst error)
+{
+    return JS_IsError(context, error)
+        && !(messageFlags(context, error).value_or(JS_PROP_ENUMERABLE) & JS_PROP_ENUMERABLE);
+}
+
+void setErrorText(JSContext *context, JSValueConst error, const char *name, const QString &text)
+{
+    JS_DefinePropertyValueStr(context, error, name, js::newString(context, text), JS_PROP_C_W_E);
 }
 
 // Lists the properties, including inherited ones, of an object such as `java.lang.Math`. The list
@@ -187,7 +278,8 @@ QString translatedStack(const QString &stack, const ScriptProgram &program,
 void describeError(JSContext *context, JSValueConst error, const ScriptProgram &program,
                    ScriptFailure &failure)
 {
-    static const QRegularExpression undefinedName(u"^ReferenceError: '(.+)' is not defined$"_s);
+    static const QRegularExpression undefinedName(
+        u"^ReferenceError: \"(.+)\" is not defined\\.$"_s);
     const QString stack = property(context, error, "stack");
     failure.stack = translatedStack(stack, program, failure.location);
     SourcePosition position = positionInStack(stack, program);
@@ -214,19 +306,32 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
 
 void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program)
 {
-    if (!JS_IsError(context, error))
+    if (!isUnseenError(context, error))
         return;
-    if (const std::optional<FailedCall> call = failedCall(context, error, program))
-        JS_DefinePropertyValueStr(context, error, "message",
-                                  js::newString(context, call->message()),
-                                  JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+    setErrorText(context, error, "message",
+                 rhinoMessage(explainedMessage(context, error, program)));
+    const QString stack = property(context, error, "stack");
+    const SourceLocation place = program.locationOf(
+        programFrame().match(stack).capturedView(1).toInt());
+    setErrorText(context, error, "fileName", place.label());
+    JS_DefinePropertyValueStr(context, error, "lineNumber", JS_NewInt32(context, place.line),
+                              JS_PROP_C_W_E);
+}
+
+void noteThrownError(JSContext *context, JSValueConst error)
+{
+    if (isUnseenError(context, error))
+        JS_DefineProperty(context, error, js::OwnedAtom(context, "message"), JS_UNDEFINED,
+                          JS_UNDEFINED, JS_UNDEFINED, JS_PROP_HAS_ENUMERABLE | JS_PROP_ENUMERABLE);
 }
 
 ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
 {
     ScriptFailure failure;
     const js::Owned exception(context, JS_GetException(context));
-    explainError(context, exception, program);
+    // Not rhinoMessage(), whose texts lack details such as the position in malformed XML.
+    if (isUnseenError(context, exception))
+        setErrorText(context, exception, "message", explainedMessage(context, exception, program));
     if (!js::toQString(context, exception, failure.message)) {
         JS_FreeValue(context, JS_GetException(context));
         failure.message = u"The script threw something that cannot be printed"_s;

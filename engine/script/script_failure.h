@@ -10,10 +10,14 @@ namespace millrace {
 /// The file name under which a ScriptProgram is compiled. It identifies the program's stack frames.
 inline constexpr char programFileName[] = "script";
 
-/// Replaces QuickJS's message "not a function" in `error` by one that names the function and its
-/// object, as Rhino's does. Leaves any other value alone. Call it on the thread that is using the
-/// runtime.
+/// Gives an error that a script has caught Rhino's message and enumerable properties. Leaves other
+/// values alone, and errors whose message is enumerable already. Call it on the thread that is
+/// using the runtime.
 void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program);
+
+/// Makes the message of an error that a script throws enumerable, as it is in Rhino. This also
+/// keeps explainError() from changing it.
+void noteThrownError(JSContext *context, JSValueConst error);
 
 /// Clears the pending exception of `context` and describes it, with program lines mapped back to
 /// the user's scripts. The stack starts with the source line, and a misspelled name gets a

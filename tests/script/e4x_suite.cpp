@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs Rhino's E4X test suite, available separately from github.com/mozilla/rhino.
 //
-// e4x_suite [--compact] SUITE_FOLDER [LIST_FILE]
+// e4x_suite [--compact] [--format-functions] SUITE_FOLDER [LIST_FILE]
 //
 // SUITE_FOLDER is testsrc/tests/e4x in Rhino's tests folder. LIST_FILE is one of Rhino's *.tests
 // files, whose "e4x/…" lines select the tests; the default is all. Prints each failure and "N
 // passed, N failed". --compact first removes all optional whitespace from the scripts.
+// --format-functions prints functions as OIE does, which the suite of Rhino 1.7.13 expects. Later
+// versions expect their source.
 //
 // Whitespace follows ECMA-357 here; the golden cases cover OIE's settings. A test passes if it
 // prints PASSED, never prints FAILED and does not throw. A test named *-n.js must throw.
@@ -46,6 +48,12 @@ const char shimSource[] = R"js(
     Object.defineProperty(Object.prototype, 'toSource', {value() { return uneval(this); }, writable: true, configurable: true});
 )js";
 
+const char formattingSource[] = R"js({
+    const source = Function.prototype.toString;
+    Function.prototype.toString = function () { return __e4x.formatFunction(source.call(this), false); };
+    Function.prototype.toSource = function () { return __e4x.formatFunction(source.call(this), true); };
+})js";
+
 QByteArray readFile(const QString &path)
 {
     QFile file(path);
@@ -53,11 +61,13 @@ QByteArray readFile(const QString &path)
 }
 
 enum class Spacing { Original, Compact };
+enum class FunctionText { Source, Formatted };
 
 class TestRun
 {
 public:
-    TestRun() : m_runtime(JS_NewRuntime()), m_context(JS_NewContext(m_runtime))
+    explicit TestRun(FunctionText functionText)
+        : m_runtime(JS_NewRuntime()), m_context(JS_NewContext(m_runtime))
     {
         JS_SetMaxStackSize(m_runtime, 4u << 20);
         JS_SetContextOpaque(m_context, this);
@@ -67,6 +77,8 @@ public:
                           JS_NewCFunction(m_context, print, "print", 1));
         e4x::useStandardLayoutRules(m_context);
         evaluate(shimSource, "shim.js");
+        if (functionText == FunctionText::Formatted)
+            evaluate(formattingSource, "formatting.js");
     }
     ~TestRun()
     {
@@ -123,9 +135,10 @@ private:
 };
 
 // Empty where the test passes, else why it does not.
-QString failureOf(const QDir &suite, const QString &file, Spacing spacing)
+QString failureOf(const QDir &suite, const QString &file, Spacing spacing,
+                  FunctionText functionText)
 {
-    TestRun run;
+    TestRun run(functionText);
     const QString folder = QFileInfo(suite.filePath(file)).path();
     for (const QString &shell : {suite.filePath(u"../shell.js"_s), suite.filePath(u"shell.js"_s),
                                  folder + u"/shell.js"_s}) {
@@ -174,13 +187,18 @@ QStringList testFiles(const QDir &suite, const QString &listFile)
 int main(int argc, char **argv)
 {
     Spacing spacing = Spacing::Original;
-    if (argc > 1 && qstrcmp(argv[1], "--compact") == 0) {
-        spacing = Spacing::Compact;
-        --argc;
-        ++argv;
+    FunctionText functionText = FunctionText::Source;
+    for (; argc > 1; --argc, ++argv) {
+        if (qstrcmp(argv[1], "--compact") == 0)
+            spacing = Spacing::Compact;
+        else if (qstrcmp(argv[1], "--format-functions") == 0)
+            functionText = FunctionText::Formatted;
+        else
+            break;
     }
     if (argc < 2 || argc > 3) {
-        QTextStream(stderr) << "usage: e4x_suite [--compact] SUITE_FOLDER [LIST_FILE]\n";
+        QTextStream(stderr)
+            << "usage: e4x_suite [--compact] [--format-functions] SUITE_FOLDER [LIST_FILE]\n";
         return 2;
     }
     const QDir suite(QFileInfo(QFile::decodeName(argv[1])).absoluteFilePath());
@@ -188,7 +206,7 @@ int main(int argc, char **argv)
     QTextStream out(stdout);
     int failed = 0;
     for (const QString &file : files) {
-        const QString failure = failureOf(suite, file, spacing);
+        const QString failure = failureOf(suite, file, spacing, functionText);
         if (failure.isEmpty())
             continue;
         ++failed;

@@ -80,9 +80,9 @@ private Q_SLOTS:
     void otherErrors()
     {
         QCOMPARE(failureOf("chanelMap.put(s, s)").message,
-                 u"ReferenceError: 'chanelMap' is not defined. Did you mean channelMap?"_s);
+                 u"ReferenceError: \"chanelMap\" is not defined. Did you mean channelMap?"_s);
         QCOMPARE(failureOf("var patient; pateint.x").message,
-                 u"ReferenceError: 'pateint' is not defined. Did you mean patient?"_s);
+                 u"ReferenceError: \"pateint\" is not defined. Did you mean patient?"_s);
         QCOMPARE(failureOf("throw new TypeError('not a function')").message,
                  u"TypeError: not a function"_s);
         QCOMPARE(failureOf("throw s").stack,

@@ -371,7 +371,7 @@ private Q_SLOTS:
         row("caught by a condition that is false",
             {"try {\nthrow 'a';\n} catch (e if e == 'b') {\n}"}, "a", "step 1 'edit', line 2");
         row("an error after one that was caught", {"try { throw 'a'; } catch (e) {}\nnull.x;"},
-            "TypeError: cannot read property 'x' of null", "step 1 'edit', line 2");
+            "TypeError: Cannot read property \"x\" from null", "step 1 'edit', line 2");
     }
     void thrownNonErrorHasLocation()
     {

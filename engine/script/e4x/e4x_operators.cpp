@@ -2,6 +2,7 @@
 #include "engine/script/e4x/e4x_operators.h"
 #include "engine/script/java/java_box.h"
 
+#include "engine/script/e4x/function_text.h"
 #include "engine/script/e4x/qname_object.h"
 #include "engine/script/e4x/xml_constructors.h"
 #include "engine/script/e4x/xml_object.h"
@@ -30,7 +31,8 @@ bool sameMarkup(const XmlNode &a, const XmlNode &b)
 {
     if (&a == &b)
         return true;
-    const bool asText = a.isText() || a.isAttribute() || b.isText() || b.isAttribute();
+    // Unlike in ECMA-357, an element never equals the text or attribute with the same value.
+    const bool asText = !a.isElement() && !b.isElement();
     std::string textA;
     std::string textB;
     if (asText && hasSimpleContent(a) && hasSimpleContent(b)) {
@@ -442,6 +444,18 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
                         + text->substr(start + changed.size()));
 }
 
+// formatFunction(source, isOneLine): see formattedFunction().
+JSValue formatFunction(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
+{
+    const std::optional<std::string> source = toText(ctx, argc ? argv[0] : JS_UNDEFINED);
+    if (!source)
+        return JS_EXCEPTION;
+    const QByteArray text = formattedFunction(
+        QByteArray::fromStdString(*source),
+        argc > 1 && JS_ToBool(ctx, argv[1]) ? FunctionLayout::OneLine : FunctionLayout::Lines);
+    return jsString(ctx, text.toStdString());
+}
+
 JSValue nameAlone(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     const std::optional<std::string> name = argc ? toText(ctx, argv[0]) : std::nullopt;
@@ -462,6 +476,7 @@ constexpr OperatorRow operators[] = {
     {"descendants", 2, descendantsOperator},
     {"equals", 2, equals},
     {"filter", 2, filter},
+    {"formatFunction", 2, formatFunction},
     {"key", 2, key},
     {"list", 3, listLiteral},
     {"nameAlone", 1, nameAlone},

@@ -21,17 +21,14 @@ JSValue compile(JSContext *ctx, std::string_view source)
 }
 
 // Implements `for each`: yields an object's property values, or the items of a non-array iterator.
+// A property is read when its turn comes, so the loop sees its own changes.
 constexpr std::string_view valuesSource = R"(
-(o) => {
-    if (o === null || o === undefined)
-        return [];
-    if (typeof o === 'object' && !Array.isArray(o) && typeof o[Symbol.iterator] === 'function' && !(o instanceof String))
-        return Array.from(o);
-    const result = [];
+(function* (o) {
+    if (typeof o === 'object' && o !== null && !Array.isArray(o) && typeof o[Symbol.iterator] === 'function' && !(o instanceof String))
+        return yield* Array.from(o);
     for (const key in o)
-        result.push(o[key]);
-    return result;
-})";
+        yield o[key];
+}))";
 
 } // namespace
 

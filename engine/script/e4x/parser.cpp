@@ -105,14 +105,15 @@ void ScriptParser::unexpected()
 void ScriptParser::statement()
 {
     checkStack(m_token.start);
-    if (at("{"))
-        return block();
-    if (take(";"))
-        return;
-    if (atName() && keywordStatement())
-        return;
-    expression();
-    semicolon();
+    const qsizetype start = m_token.start;
+    if (at("{")) {
+        block();
+    } else if (!take(";") && !(atName() && keywordStatement())) {
+        expression();
+        semicolon();
+    }
+    if (m_statementObserver)
+        m_statementObserver(start, m_lastEnd);
 }
 
 // Parses a statement that starts with a keyword or a label. Returns false for an expression
@@ -133,6 +134,10 @@ bool ScriptParser::keywordStatement()
                       : word.is("let") ? Binding::Let
                                        : Binding::Const);
         semicolon();
+    } else if (word.is("let") && after.is("(")) {
+        letBindings({});
+        statement();
+        m_scopes.close(m_lastEnd);
     } else if (word.is("if")) {
         ifStatement();
     } else if (word.is("for")) {
@@ -222,6 +227,7 @@ void ScriptParser::bindingTarget()
         return objectLiteral();
     if (!atName())
         unexpected();
+    m_declaresYield |= at("yield");
     m_scopes.use(m_token);
     advance();
 }
@@ -271,6 +277,40 @@ void ScriptParser::withStatement()
         m_edits.close(object.end, "}) with (__scope");
     }
     m_usesScope |= outer;
+}
+
+// Rewrites Rhino's `let (a = 1, b)` to `with ({__proto__: null, a: 1, b: void 0})`, and opens its
+// scope.
+void ScriptParser::letBindings(const QByteArray &prefix)
+{
+    const qsizetype start = m_token.start;
+    m_edits.replace(start, peek().end, prefix + "with ({__proto__: null, ");
+    advance();
+    do {
+        advance();
+        if (!atName())
+            unexpected();
+        advance();
+        if (at("=")) {
+            m_edits.replace(m_token.start, m_token.end, ":");
+            advance();
+            assignment();
+        } else {
+            m_edits.close(m_lastEnd, ": void 0");
+        }
+    } while (at(","));
+    m_edits.replace(m_token.start, m_token.end, "})");
+    expect(")");
+    m_scopes.open(Scopes::Kind::With, m_token.start);
+}
+
+void ScriptParser::letExpression()
+{
+    letBindings("(() => {");
+    const Expression value = assignment();
+    m_scopes.close(m_lastEnd);
+    m_edits.open(value.start, "return ");
+    m_edits.close(value.end, "})()");
 }
 
 void ScriptParser::ifStatement()
@@ -451,7 +491,9 @@ void ScriptParser::functionDefinition(qsizetype start, Scopes::Kind kind)
 {
     const size_t firstEdit = m_edits.count();
     expect("function");
-    take("*");
+    const qsizetype keywordEnd = m_lastEnd;
+    const bool hasStar = take("*");
+    const bool outerHasYield = std::exchange(m_hasYield, false);
     if (kind == Scopes::Kind::FunctionDeclaration && atName())
         declaredTarget(Binding::Var);
     m_scopes.open(kind, start);
@@ -459,13 +501,18 @@ void ScriptParser::functionDefinition(qsizetype start, Scopes::Kind kind)
         declaredTarget(Binding::Var);
     functionRest();
     m_scopes.close(m_lastEnd);
+    // In Rhino, `yield` alone makes a function a generator.
+    if (std::exchange(m_hasYield, outerHasYield) && !hasStar && !m_declaresYield)
+        m_edits.close(keywordEnd, "*");
     recordFunctionSource(start, firstEdit);
 }
 
 void ScriptParser::method()
 {
     m_scopes.open(Scopes::Kind::Function, m_token.start);
+    const bool outerHasYield = m_hasYield;
     functionRest();
+    m_hasYield = outerHasYield;
     m_scopes.close(m_lastEnd);
 }
 
@@ -673,6 +720,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     if (at("yield") && !peek().is("=>") && !peek().is("=")) {
         Expression result;
         result.start = m_token.start;
+        m_hasYield = true;
         advance();
         take("*");
         if (!m_token.newlineBefore && !at(")") && !at("]") && !at("}") && !at(",") && !at(";")
@@ -1096,6 +1144,8 @@ ScriptParser::Expression ScriptParser::identifier()
         advance();
         functionDefinition(name.start);
         result.mayBeXml = false;
+    } else if (name.is("let") && peek().is("(")) {
+        letExpression();
     } else if (name.is("class")) {
         classDefinition();
         result.mayBeXml = false;

@@ -42,6 +42,11 @@ public:
     /// a character.
     bool hasFormatCharacters() const { return !m_lexer.formatCharacters().empty(); }
     QByteArray withoutFormatCharacters() const;
+    /// Makes parse() report the range of each statement after reading it.
+    void setStatementObserver(std::function<void(qsizetype start, qsizetype end)> observer)
+    {
+        m_statementObserver = std::move(observer);
+    }
     bool usesE4x() const { return m_usesE4x; }
     bool usesLegacyRegExp() const { return m_usesLegacyRegExp; }
     bool mayChangeBuiltIns() const { return m_builtIns.mayChange(); }
@@ -102,6 +107,7 @@ private:
     void variables(In in, Scopes::Binding binding); ///< Starts at the keyword.
     void branch();
     void withStatement();
+    void letBindings(const QByteArray &prefix);
     void ifStatement();
     void forStatement();
     enum class LoopVariable { Assigned, Declared }; ///< The role of a name without `var`.
@@ -147,6 +153,7 @@ private:
     void templateLiteral();
     void regularExpression();
     Expression identifier();
+    void letExpression();
 
     // E4X
     bool e4xMember(Expression &left);
@@ -192,6 +199,9 @@ private:
     bool m_usesLegacyRegExp = false;
     int m_predicates = 0; ///< The number of enclosing predicates and with statements.
     bool m_inPredicate = false; ///< Whether the innermost of them is a predicate.
+    bool m_hasYield = false; ///< Whether the current function has a yield expression.
+    bool m_declaresYield = false; ///< Whether `yield` is the name of a variable.
+    std::function<void(qsizetype, qsizetype)> m_statementObserver;
     bool m_usesScope = false; ///< Whether `@a` occurred without an object.
     std::vector<bool> m_hasDefaultNamespace{false}; ///< One entry per enclosing function.
     const quintptr m_stackStart = reinterpret_cast<quintptr>(__builtin_frame_address(0));

@@ -136,6 +136,20 @@ JSValue removeNamespace(XmlMethodCall &call)
     return wrapNode(call.ctx, call.node);
 }
 
+// Returns the prefix that is bound to `uri`, or else a new one named as in OIE.
+XmlSymbolRef prefixForUri(const XmlNode &node, const XmlSymbolRef &uri)
+{
+    for (const XmlNamespace &ns : inScope(node)) {
+        if (ns.uri == uri)
+            return ns.prefix;
+    }
+    for (int number = 0;; ++number) {
+        XmlSymbolRef prefix = node.pool().intern("e4x_" + std::to_string(number));
+        if (!node.uriOfPrefix(prefix))
+            return prefix;
+    }
+}
+
 JSValue setNamespace(XmlMethodCall &call)
 {
     if (!call.node->isElement() && !call.node->isAttribute())
@@ -143,8 +157,10 @@ JSValue setNamespace(XmlMethodCall &call)
     const std::optional<XmlNamespace> ns = toNamespace(call.ctx, call.arg(0));
     if (!ns)
         return JS_EXCEPTION;
-    const XmlSymbolRef prefix = ns->uri.isEmpty() ? call.state.pool().empty() : ns->prefix;
     const XmlChange change(call.node);
+    XmlSymbolRef prefix = ns->uri.isEmpty() ? call.state.pool().empty() : ns->prefix;
+    if (!prefix && call.state.settings.rules == XmlLayoutRules::Oie)
+        prefix = prefixForUri(*call.node, ns->uri);
     call.node->setName({call.node->name().local, ns->uri, prefix});
     return JS_UNDEFINED;
 }

@@ -180,6 +180,8 @@ JSValue noteThrow(JSContext *context, JSValueConst, int argc, JSValueConst *argv
 {
     const JSValue value = argc > 0 ? JS_DupValue(context, argv[0]) : JS_UNDEFINED;
     HostRun *run = Host::of(context).run();
+    if (JS_IsError(context, value))
+        noteThrownError(context, value);
     if (!run || JS_IsError(context, value))
         return value;
     run->thrown = ThrownValue(value);

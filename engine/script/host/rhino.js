@@ -98,6 +98,9 @@ const keySource = (key) => {
     return String(key >>> 0) === key || (isName && !reservedWords.includes(key)) ? key
                                                                                  : quote(key, "'");
 };
+const functionSource = base.Function.prototype.toString;
+define(base.Function.prototype,
+       {toString() { return __e4x.formatFunction(functionSource.call(this), false); }});
 // `outer` lists the objects that contain `value`. One that contains itself appears empty.
 const objectSource = (value, outer) => {
     const wrapper = [String, Number, Boolean, Date].find((type) => value instanceof type);
@@ -110,7 +113,7 @@ const objectSource = (value, outer) => {
     if (value instanceof RegExp)
         return String(value);
     if (typeof value === 'function')
-        return `(${value})`;
+        return `(${__e4x.formatFunction(functionSource.call(value), true)})`;
     if (value === Math || value === JSON)
         return value[Symbol.toStringTag];
     const isCycle = outer.includes(value);

@@ -86,6 +86,7 @@ parts.javaCalls(kit);
 parts.javaValues(kit);
 parts.variableMaps(kit);
 parts.rhino(kit);
+parts.rhinoBuiltIns(kit);
 parts.apiClasses(kit);
 parts.messageApi(kit);
 parts.scriptApi(kit);
