@@ -126,10 +126,12 @@ QString explainedMessage(JSContext *context, JSValueConst error, const ScriptPro
 {
     static const QRegularExpression variable(u"^'(.+)' is not defined$"_s);
     static const QRegularExpression access(
-        u"^cannot (read|set) property (?:'(.*)' )?of (undefined|null)$"_s);
+        u"^cannot (read|set) property (?:'(.*)' )?of (undefined|null|undefined or null)$"_s);
     if (const std::optional<FailedCall> call = failedCall(context, error, program))
         return call->message();
-    const QString message = property(context, error, "message");
+    QString message = property(context, error, "message");
+    if (message == QLatin1String("value has no property")) // From a[key] += value.
+        message = u"cannot read property of undefined or null"_s;
     if (const QRegularExpressionMatch match = variable.match(message); match.hasMatch())
         return u"\"%1\" is not defined."_s.arg(match.captured(1));
     const QRegularExpressionMatch match = access.match(message);

@@ -43,7 +43,7 @@ void TestE4xRuntime::malformed_data()
     QTest::addColumn<QString>("message");
     const auto row = [](const char *name, const char *xml, const char *message) {
         QTest::newRow(name) << QByteArray(xml)
-                            << u"SyntaxError: XML: "_s + QString::fromUtf8(message);
+                            << u"TypeError: XML: "_s + QString::fromUtf8(message);
     };
     row("not closed", "<a><b/>", "line 1, column 8: <a> is not closed");
     row("closed by another", "<a>\n  <b></a>", "line 2, column 6: <b> is closed by </a>");

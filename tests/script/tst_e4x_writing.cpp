@@ -284,9 +284,9 @@ void TestE4xWriting::constructors_data()
               "new XML('x<ab/>').nodeKind()",
               "<ab>1</ab>elementtext");
     scriptRow("doctype", "new XML('<?xml version=\"1.0\"?>\\n<!DOCTYPE a><a>1</a>')",
-              "threw SyntaxError: XML: line 2, column 1: a DOCTYPE is not allowed");
+              "threw TypeError: XML: line 2, column 1: a DOCTYPE is not allowed");
     scriptRow("malformed", "new XML('<a>\\n<b></a>')",
-              "threw SyntaxError: XML: line 2, column 4: <b> is closed by </a>");
+              "threw TypeError: XML: line 2, column 4: <b> is closed by </a>");
     scriptRow("two roots", "new XML('<aa/><bb/>')", "threw");
     scriptRow("text after the root", "new XML('<aa>1</aa>tail').toXMLString()", "<aa>1</aa>");
     scriptRow("of XML",
@@ -375,7 +375,7 @@ void TestE4xWriting::namespaces_data()
               "+ x.toXMLString()",
               "10<p:a xmlns:p=\"urn:p\"><p:b>1</p:b><c xmlns=\"urn:hl7-org:v3\">2</c></p:a>");
     scriptRow("an unbound prefix", "new XML('<u:a/>')",
-              "threw SyntaxError: XML: line 1, column 2: the prefix \"u\" is not declared");
+              "threw TypeError: XML: line 1, column 2: the prefix \"u\" is not declared");
     scriptRow("an unbound prefix of an attribute", "new XML('<a u:b=\"1\"/>')", "threw");
     scriptRow("setNamespace",
               "msg.title.setNamespace(new Namespace('t', 'urn:t')); msg[E.key(null, "

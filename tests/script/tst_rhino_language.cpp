@@ -27,6 +27,15 @@ void runRow()
     QTEST(f.returned(compactScript(script)), "expected");
 }
 
+// Like runRow(), for a script that may return any value.
+void runRowAsText()
+{
+    QFETCH(QByteArray, script);
+    ScriptFixture f;
+    for (const QByteArray &body : {script, compactScript(script)})
+        QTEST(f.returned("return String(function () {" + body + "}())"), "expected");
+}
+
 class tst_RhinoLanguage : public QObject
 {
     Q_OBJECT
@@ -49,6 +58,7 @@ private Q_SLOTS:
         row("try { throw <a>1</a> } catch (e) { return e.text() }", "1");
         row("return <a>1</a>.toString()", "1");
         row("return <><a/><b/></>.length()", "2");
+        row("return <a>{1e3.toFixed(1)}</a>.toString()", "1000.0");
         row("var x = <a><b>1</b></a>; return (x)..b.length()", "1");
         row("var x = <a><b c='1'/></a>; return (x).b.(@c == 1).length()", "1");
         row("var x = <a>1</a>; return (x) == 1", "true");
@@ -216,6 +226,169 @@ private Q_SLOTS:
         QCOMPARE(text("toLocaleTimeString"), u"9:06:40 PM "_s + zone);
         QCOMPARE(f.returned("return Date.parse(String(new Date(1e12)))"), u"1000000000000"_s);
         QCOMPARE(f.returned("return new Date(NaN).toLocaleString()"), u"Invalid Date"_s);
+    }
+
+    // The expected values of the next five tests were recorded from OIE's Rhino.
+    void errors_data()
+    {
+        columns();
+        row("try { var o; o.a } catch (e) { return e }",
+            "TypeError: Cannot read property \"a\" from undefined");
+        row("try { var o = null; o['a b'] } catch (e) { return e }",
+            "TypeError: Cannot read property \"a b\" from null");
+        row("try { var o = {}; o.a[0] } catch (e) { return e.message }",
+            "Cannot read property \"0\" from undefined");
+        row("try { var o = {}; o['a']['b']() } catch (e) { return e.message }",
+            "Cannot call method \"b\" of undefined");
+        row("try { var o = null; o.a = 1 } catch (e) { return e.message.split(' to ')[0] }",
+            "Cannot set property \"a\" of null");
+        row("try { nope() } catch (e) { return e }", "ReferenceError: \"nope\" is not defined.");
+        row("try { null.a } catch (e) { return Object.keys(e) }", "message,fileName,lineNumber");
+        row("try { throw new Error('empty array') } catch (e) { return JSON.stringify(e) }",
+            "{\"message\":\"empty array\"}");
+        row("try { new Date(NaN).toISOString() } catch (e) { return e }",
+            "RangeError: Date is invalid.");
+        row("try { new XML('<a><b></a>') } catch (e) { return e }",
+            "TypeError: The element type \"b\" must be terminated by the matching end-tag "
+            "\"</b>\".");
+        row("try { new XML('<a>R & D</a>') } catch (e) { return e.message }",
+            "The entity name must immediately follow the '&' in the entity reference.");
+        row("try { new XML('<a>&nbsp;</a>') } catch (e) { return e.message }",
+            "The entity \"nbsp\" was referenced, but not declared.");
+        row("try { (<root/>).a.name() } catch (e) { return e.message }",
+            "name is not a function, it is xml.");
+        row("try { JSON.parse('') } catch (e) { return e }", "SyntaxError: Empty JSON string");
+        row("try { JSON.parse('{a: 1}') } catch (e) { return e.message }",
+            "Unexpected token in object literal");
+        row("try { JSON.parse('[1, {\"a\": \"b\"},]') } catch (e) { return e.message }",
+            "Unexpected comma in array literal");
+        row("try { JSON.parse('{} x') } catch (e) { return e.message }",
+            "Expected end of stream at char 3");
+        row("try { JSON.parse('[-]') } catch (e) { return e.message }",
+            "Unsupported number format: -]");
+        row("try { JSON.parse('1', () => { throw new SyntaxError('mine') }) } catch (e) { return e "
+            "}",
+            "SyntaxError: mine");
+        row("function E() { Error.captureStackTrace(this, E) } return typeof new E().stack",
+            "string");
+    }
+    void errors() { runRowAsText(); }
+
+    void builtIns_data()
+    {
+        columns();
+        row("return new Date('2020-03-04T10:00').toISOString()", "2020-03-04T10:00:00.000Z");
+        row("return ['2020-03-04 10:00:00', '2020-02-30', '2020-03-04T10:00:00.5Z', "
+            "'1'].map(Date.parse)",
+            "NaN,NaN,NaN,NaN");
+        row("return Date.parse('Wed, 4 Mar 2020 10:00 PM GMT-3:30 (a (b))')", "1583371800000");
+        row("var d = new Date(new String('3/4/20 1:02')); return [d.getFullYear(), d.getHours()]",
+            "1920,1");
+        row("var d = new Date(new Date(5)); return [+d, d instanceof Date, d.constructor === Date]",
+            "5,true,true");
+        row("/(x)/.test('x'); new Date('2020-03-04'); return RegExp.$1", "x");
+        row("return ['Z', 'a b', 'é', 'B', 'ab', 'a', 'A', '1', '_'].sort((a, b) => "
+            "a.localeCompare(b))",
+            "_,1,a,A,ab,a b,B,é,Z");
+        row("return ['a'.localeCompare('C'), 'c'.localeCompare('A'), 'a'.localeCompare('a')]",
+            "-1,1,0");
+        row("return 'b1 a1 b2 a2 c1 b3 a3 c2 a4 b4'.split(' ').sort((a, b) => a[0] > b[0] ? 1 : "
+            "-1)",
+            "a1,a2,a3,a4,b1,b2,b3,b4,c1,c2");
+        row("return 'thequickbrownfxjmpsvlazydg'.split('').sort((a, b) => a - b || "
+            "a.localeCompare(b)).join('')",
+            "abcdefghijklmnopqrstuvwxyz");
+        row("return [3, undefined, , 1].sort((a, b) => a - b)", "1,3,,");
+        row("return Array.join([1, 2], '-') + String.toUpperCase('a')", "1-2A");
+    }
+    void builtIns() { runRowAsText(); }
+
+    void syntax_data()
+    {
+        columns();
+        row("function g() { var x = yield 1; yield x } var i = g(); i.next(); return "
+            "i.next(7).value",
+            "7");
+        row("function f() { function g() { yield 1 } return g().next().value } return f()", "1");
+        row("var x = 5; let (x = x + 1, y = x, z) { return [x, y, typeof z] }", "6,5,undefined");
+        row("var x = 5; return (let (x = x + 1) x * 2) + x", "17");
+        row("var a = [1, 2, 3], r = []; for each (var v in a) { r.push(v); a[2] = 9 } return r",
+            "1,2,9");
+    }
+    void syntax() { runRowAsText(); }
+
+    void functionText_data()
+    {
+        columns();
+        row("function f(a,b){/*c*/if(a)return -a;else if(b){b++}else a='\"'} return f",
+            "\nfunction f(a, b) {\n    if (a) {\n        return -a;\n    } else {\n        if (b) "
+            "{\n            b++;\n        } else {\n            a = \"\\\"\";\n        }\n    "
+            "}\n}\n");
+        row("return function(){x:for(;;)switch(1){case a?b:c:default:break x}}",
+            "\nfunction () {\nx:\n    for (; ; ) {\n        switch (1) {\n          case a ? b : "
+            "c:\n          default:\n            break x;\n        }\n    }\n}\n");
+        row("return function(){try{do a();while(0)}catch(e if e){}finally{}}",
+            "\nfunction () {\n    try {\n        do {\n            a();\n        } while (0);\n    "
+            "}\n    catch (e if e) {\n    }\n    finally {\n    }\n}\n");
+        row("return function(k){return<a b={k+1}> {k} </a>..b.(@c==/ /).*}",
+            "\nfunction (k) {\n    return <a b={k + 1}> {k} </a>..b.(@c == / /).*;\n}\n");
+        row("return uneval(function(){for each(var a in{b:[1,,2,],if:3});{a- -a}})",
+            "(function () {for each (var a in {b: [1, , 2], if: 3}) {}a - -a;})");
+        row("return (a,b)=>a+b", "\n(a, b) => a + b\n");
+    }
+    void functionText() { runRowAsText(); }
+
+    void xml_data()
+    {
+        columns();
+        row("var x = <r><a>1</a></r>; x.a[0] = x.b; return x.toXMLString()", "<r><a>1</a></r>");
+        row("var x = <r><a k='1'>1</a></r>; x.a[1] = 'z'; return x",
+            "<r><a k=\"1\">1</a><a k=\"1\">z</a></r>");
+        row("var x = <r><a><b>1</b><c/></a></r>; x.a.children()[0] = ''; return x",
+            "<r><a><c/></a></r>");
+        row("var x = <r><a><b>1</b><c/></a></r>; x.a[0].children()[0] = ''; return x",
+            "<r><a><b/><c/></a></r>");
+        row("var x = <root/>; try { x['a b'] = 1 } catch (e) { return e.name + x.toXMLString() }",
+            "TypeError<root/>");
+        row("var x = <r k='1'><a>1</a></r>; return [x.a == x.@k, x.a.text() == x.@k]",
+            "false,true");
+        row("var x = <root/>, n = new Namespace('q', 'u'); x.n::b = 1; x.@n::k = 2; return x",
+            "<root xmlns:q=\"u\" q:k=\"2\"><q:b>1</q:b></root>");
+        row("var x = <r><a/></r>; x.setNamespace(new Namespace('u')); return x",
+            "<e4x_0:r xmlns:e4x_0=\"u\"><a/></e4x_0:r>");
+    }
+    void xml() { runRowAsText(); }
+
+    void functionTextKeepsItsMeaning()
+    {
+        ScriptFixture f;
+        QCOMPARE(f.returned("function f(a = 1, ...r) { let b = 2 // c\n { let b = 3 }\n a\n ++b\n"
+                            " l: { break l } for (const c of [1]) b += c\n"
+                            " return `${a} ${- -b}` + 1 .toFixed() + r?.length + 'a\\'\"' }"
+                            " return [f(), eval('(' + f + ')')(), /\\/\\//.test(f)].join()"),
+                 u"1 410a'\",1 410a'\",false"_s);
+    }
+
+    void longArraysAreSortedStably()
+    {
+        ScriptFixture f;
+        QCOMPARE(f.returned("return 'b1a1b2a2b3a3b4a4b5a5b6a6b7a7b8a8b9a9b0a0'.match(/../g)"
+                            ".sort((a, b) => a[0] > b[0]).join('')"),
+                 u"a1a2a3a4a5a6a7a8a9a0b1b2b3b4b5b6b7b8b9b0"_s);
+    }
+
+    void spacesBetweenInlineElementsSurvive()
+    {
+        ScriptFixture f;
+        const auto copied = [&](const QByteArray &xml) {
+            return f.transformed({"msg = msg.copy(); msg.@n = msg.children().length()"}, xml,
+                                 MessageForm::Xml);
+        };
+        QCOMPARE(copied("<p><b>no</b> <i>table</i></p>"),
+                 u"<p n=\"2\"><b>no</b> <i>table</i></p>"_s);
+        QCOMPARE(copied("<p>a<b>b</b>\n  <i>c</i></p>"), u"<p n=\"3\">a<b>b</b> <i>c</i></p>"_s);
+        QCOMPARE(copied("<p> <b/> <i/> </p>"), u"<p n=\"2\"><b/><i/></p>"_s);
+        QCOMPARE(copied("<p><b/>\n<i/></p>"), u"<p n=\"2\"><b/><i/></p>"_s);
     }
 
     void namespaceDeclarations_data()

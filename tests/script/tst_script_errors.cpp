@@ -47,6 +47,10 @@ private Q_SLOTS:
         row("a[s]()", u"a[s] is not a function."_s, 1, 1);
         row("msg['p'].foo()", u"Cannot find function foo in object msg['p']."_s, 1, 10);
         row("s.length()", u"Cannot find function length in object s."_s, 1, 3);
+        row("msg.p[3]['q.1'].r", u"Cannot read property \"q.1\" from undefined"_s, 1, 9);
+        row("u[s + 'secret']", u"Cannot read property [s + '******'] from undefined"_s, 1, 2);
+        row("u['k'] += 1", u"Cannot read property \"k\" from undefined or null"_s, 1, 2);
+        row("a.c.trim()", u"Cannot call method \"trim\" of undefined"_s, 1, 4);
         row("[1].map(u)", u"not a function"_s, 1, 8);
         row("channelMap.putt(s, s)",
             u"Cannot find function putt in object channelMap. Did you mean put?"_s, 1, 12);
@@ -85,6 +89,8 @@ private Q_SLOTS:
                  u"ReferenceError: \"pateint\" is not defined. Did you mean patient?"_s);
         QCOMPARE(failureOf("throw new TypeError('not a function')").message,
                  u"TypeError: not a function"_s);
+        QCOMPARE(failureOf("new XML('<a><b></a>')").message,
+                 u"TypeError: XML: line 1, column 7: <b> is closed by </a>"_s);
         QCOMPARE(failureOf("throw s").stack,
                  u"    line 1, column 7:\n        throw s\n              ^"_s);
     }

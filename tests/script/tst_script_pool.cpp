@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY(f.transformed({"1;"}, "{bad", MessageForm::Json)
                     .startsWith(QLatin1String("<SyntaxError")));
         QVERIFY(f.transformed({"1;"}, "<a><b></a>", MessageForm::Xml)
-                    .startsWith(QLatin1String("<SyntaxError")));
+                    .startsWith(QLatin1String("<TypeError")));
         QCOMPARE(f.transformed({"1;"}, "<a/>", MessageForm::Xml), u"<a/>"_s);
     }
 

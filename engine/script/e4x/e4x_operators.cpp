@@ -153,20 +153,23 @@ JSValue values(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 
 // --- names ---
 
-// Builds "uri::name", "*::name" or "::name". The name may be a QName with its own namespace.
+// Builds "uri::name", "uri::prefix:name", "*::name" or "::name". The name may be a QName with its
+// own namespace.
 JSValue qualified(JSContext *ctx, std::string prefix, JSValueConst ns, JSValueConst name)
 {
-    std::string uri = "*";
+    std::string qualifier = "*::";
     if (!JS_IsNull(ns)) {
         const std::optional<XmlNamespace> resolved = toNamespace(ctx, ns);
         if (!resolved)
             return JS_EXCEPTION;
-        uri = resolved->uri.text();
+        qualifier = std::string(resolved->uri.text()) + "::";
+        if (resolved->prefix && !resolved->prefix.isEmpty())
+            qualifier.append(resolved->prefix.text()).push_back(':');
     }
     const XmlName *qname = qnameOf(name);
     const std::optional<std::string> local = qname ? std::string(qname->local.text())
                                                    : toText(ctx, name);
-    return local ? jsString(ctx, prefix + uri + "::" + *local) : JS_EXCEPTION;
+    return local ? jsString(ctx, prefix + qualifier + *local) : JS_EXCEPTION;
 }
 
 JSValue key(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)

@@ -54,7 +54,7 @@ void useStandardLayoutRules(JSContext *ctx);
 void setDefaultNamespaceFrom(JSContext *ctx, JSValueConst xml);
 
 /// Implements `new XML(text)`. Skips leading white space, a byte order mark and the prolog. Text
-/// that does not start with '<' becomes a text node. Throws a SyntaxError with line and column for
+/// that does not start with '<' becomes a text node. Throws a TypeError with line and column for
 /// malformed XML or a DOCTYPE.
 JSValue xmlFromText(JSContext *ctx, QByteArrayView utf8);
 

@@ -109,6 +109,10 @@ XmlKey E4xState::keyFromText(std::string_view text)
         text.remove_prefix(separator + 2);
         if (uri != "*")
             key.uri = m_pool->intern(uri);
+        if (const size_t colon = text.find(':'); colon != std::string_view::npos) {
+            key.prefix = m_pool->intern(text.substr(0, colon));
+            text.remove_prefix(colon + 1);
+        }
     } else if (text != "*") {
         key.uri = key.isAttribute ? m_pool->empty() : defaultNamespace;
     }
@@ -128,7 +132,9 @@ E4xProperty E4xState::property(JSContext *ctx, JSAtom atom)
     Cached &cached = m_cache[atom % m_cache.size()];
     E4xProperty property = cached.atom == atom ? cached.property : read(ctx, atom);
     if (cached.atom != atom
-        && property.key.local.text().size() + property.key.uri.text().size() <= longestCached) {
+        && property.key.local.text().size() + property.key.uri.text().size()
+                + property.key.prefix.text().size()
+            <= longestCached) {
         JS_FreeAtom(ctx, cached.atom);
         cached.atom = JS_DupAtom(ctx, atom);
         cached.property = property;

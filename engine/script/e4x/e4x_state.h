@@ -26,7 +26,7 @@ struct E4xClasses
 const E4xClasses &e4xClasses();
 
 /// A parsed property name of an XML object: either as written in scripts ("PID", "@id", "*", "@*")
-/// or as built by `__e4x.key` ("uri::name", "*::name", "@uri::name").
+/// or as built by `__e4x.key` ("uri::name", "uri::prefix:name", "*::name", "@uri::name").
 struct E4xProperty
 {
     /// NoIndex is a number that is not a valid index, such as "-1".

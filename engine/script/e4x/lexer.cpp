@@ -207,6 +207,7 @@ qsizetype Lexer::numberEnd(qsizetype position) const
                    && (isDigit(at(position + 1))
                        || ((at(position + 1) == '+' || at(position + 1) == '-')
                            && isDigit(at(position + 2))))) {
+            hasPoint = true; // A point after the exponent starts a member.
             ++position;
         } else if (!isDigit(c) && c != '_' && c != 'n') {
             break;

@@ -1480,6 +1480,8 @@ private:
             skipPast("-->", m_position + 4);
         else if (starts("<![CDATA["))
             skipPast("]]>", m_position + 9);
+        else if (starts("<?\?>"))
+            fail("expected a name in the XML literal");
         else if (starts("<?"))
             skipPast("?>", m_position + 2);
         else

@@ -214,7 +214,7 @@ std::optional<XmlNamespace> toNamespace(JSContext *ctx, JSValueConst value)
 std::optional<XmlKey> toKey(JSContext *ctx, JSValueConst value)
 {
     if (const XmlName *name = qnameOf(value))
-        return XmlKey{name->local, name->uri};
+        return XmlKey{name->local, name->uri, false, name->prefix};
     const std::optional<std::string> text = toText(ctx, value);
     if (!text)
         return std::nullopt;

@@ -26,7 +26,7 @@ std::optional<std::vector<XmlRef>> parse(JSContext *ctx, std::string_view text, 
         return std::nullopt;
     }
     if (parsed.error) {
-        JS_ThrowSyntaxError(ctx, "XML: %s", parsed.error->c_str());
+        JS_ThrowTypeError(ctx, "XML: %s", parsed.error->c_str());
         return std::nullopt;
     }
     return std::move(parsed.nodes);

@@ -2,6 +2,7 @@
 #include "engine/script/e4x/xml_list.h"
 
 #include "engine/script/e4x/xml_writer.h"
+#include "engine/xml/xml_tokenizer.h"
 
 namespace millrace::e4x {
 
@@ -18,10 +19,21 @@ Error invalid(const char *message)
 
 XmlName nameFor(const XmlKey &key, XmlPool &pool)
 {
-    XmlName name{key.local, key.uri ? key.uri : pool.empty(), {}};
+    XmlName name{key.local, key.uri ? key.uri : pool.empty(), key.prefix};
     if (name.uri.isEmpty())
         name.prefix = pool.empty();
     return name;
+}
+
+// Refuses a name that would make the markup malformed. That of an attribute may include a prefix.
+Result<void> checkName(const XmlKey &key)
+{
+    const std::string_view name = key.local.text();
+    const size_t colon = key.isAttribute ? name.find(':') : name.npos;
+    if (isXmlName(name.substr(0, colon))
+        && (colon == name.npos || isXmlName(name.substr(colon + 1))))
+        return {};
+    return invalid(('"' + std::string(name) + "\" is not an XML name").c_str());
 }
 
 XmlNode *newElement(XmlPool &pool, const XmlKey &key, std::string text)
@@ -119,6 +131,8 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
     if (key.isAttribute) {
         if (!key.local)
             return invalid("@* can't be assigned to");
+        if (Result<void> valid = checkName(key); !valid)
+            return valid;
         node.setAttribute(nameFor(key, pool), plainText(value));
         return {};
     }
@@ -136,7 +150,7 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
         done = insertXml(node, first, value);
     else if (node.depth() + 2 > pool.limits().maxDepth)
         return invalid(tooDeep);
-    else
+    else if (done = first ? Result<void>() : checkName(key); done)
         node.insert(newElement(pool, key, plainText(value)), first);
     if (first)
         first->remove();
@@ -207,6 +221,8 @@ Result<XmlNode *> XmlList::makeItem()
 {
     if (std::holds_alternative<std::monostate>(m_target) || m_key.isAttribute || !m_key.local)
         return invalid("An empty XMLList without a target can't be assigned to");
+    if (const Result<void> valid = checkName(m_key); !valid)
+        return valid.error();
     XmlNode *parent = nullptr;
     if (const XmlRef *node = std::get_if<XmlRef>(&m_target)) {
         parent = node->get();
@@ -275,7 +291,11 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
     const std::string *text = std::get_if<std::string>(&value);
     if (index < size()) {
         const XmlRef item(at(index));
-        if (text || item->isAttribute()) {
+        // In a list such as msg.PID.children() or msg..a, OIE replaces the element with the text.
+        // That is followed only for empty text, because other text would lose its place.
+        const bool removes = text && text->empty() && item->isElement() && !m_holdsChildren
+            && std::holds_alternative<std::monostate>(m_target);
+        if ((text && !removes) || item->isAttribute()) {
             if (item->isElement())
                 return setXmlChildren(*item, value);
             item->setText(plainText(value));
@@ -284,6 +304,8 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         XmlNode *parent = item->parent();
         XmlNode *before = parent ? item->next() : nullptr;
         const auto nodes = nodesOf(*m_pool, value);
+        if (nodes.isEmpty()) // As in OIE, assigning an empty list changes nothing.
+            return {};
         items().remove(index);
         if (parent)
             item->remove();
@@ -303,14 +325,21 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
     XmlNode *parent = parentForNewItem();
     XmlValue content = value;
     if (text) { // an item like the others
-        if (m_key.local && !m_key.isAttribute && !std::holds_alternative<std::monostate>(m_target))
+        if (!wasEmpty && at(0)->isElement()) { // As in OIE, it has the first item's attributes.
+            const XmlRef item(m_pool->copy(*at(0)));
+            if (auto done = setXmlChildren(*item, value); !done)
+                return done;
+            content = item;
+        } else if (m_key.local && !m_key.isAttribute
+                   && !std::holds_alternative<std::monostate>(m_target)) {
+            if (auto valid = checkName(m_key); !valid)
+                return valid;
             content = XmlRef(newElement(*m_pool, m_key, *text));
-        else if (!wasEmpty && at(0)->isElement())
-            content = XmlRef(
-                newElement(*m_pool, XmlKey{at(0)->name().local, at(0)->name().uri}, *text));
+        }
     }
-    if (wasEmpty && m_key.isAttribute && parent)
-        return putXml(*parent, m_key, value);
+    if (wasEmpty && m_key.isAttribute && parent) // Rhino ignores attribute('')[0] = value.
+        return m_key.local && m_key.local.isEmpty() ? Result<void>()
+                                                    : putXml(*parent, m_key, value);
     for (const XmlRef &node : nodesOf(*m_pool, content)) {
         XmlNode *inserted = node.get();
         if (parent) {

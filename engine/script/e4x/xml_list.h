@@ -26,6 +26,7 @@ struct XmlKey
     XmlSymbolRef local; ///< Null matches any name.
     XmlSymbolRef uri; ///< Null matches any namespace.
     bool isAttribute = false;
+    XmlSymbolRef prefix = {}; ///< For a node that is created with this name. May be null.
 
     bool matches(const XmlNode &node) const
     {
@@ -106,6 +107,8 @@ public:
     const XmlTarget &target() const { return m_target; }
     const XmlKey &key() const { return m_key; } ///< Meaningful only with a target.
 
+    /// Marks the list as the children of one node, which matters to putAt().
+    void setHoldsChildren() { m_holdsChildren = true; }
     /// Implements `list[index] = value`. An index past the end appends.
     Result<void> putAt(qsizetype index, const XmlValue &value);
     /// Implements `list.name = value` on the only item, which an empty list first creates in its
@@ -145,6 +148,7 @@ private:
     int m_chain = 0; ///< The number of lists between this one and a node, following m_target.
     unsigned m_uses = 0;
     bool m_isPending = false;
+    bool m_holdsChildren = false;
 };
 
 /// Appends the children or attributes of `node` that match `key` to `out`.

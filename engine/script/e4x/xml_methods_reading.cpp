@@ -82,7 +82,11 @@ JSValue childIndex(XmlMethodCall &call)
 
 JSValue children(XmlMethodCall &call)
 {
-    return call.collect([](XmlNode &node, XmlList &out) { appendMatches(node, anyChild, out); });
+    return call.collect([&](XmlNode &node, XmlList &out) {
+        if (!call.list)
+            out.setHoldsChildren();
+        appendMatches(node, anyChild, out);
+    });
 }
 
 template<XmlKind kind>
@@ -124,6 +128,8 @@ JSValue elements(XmlMethodCall &call)
     if (!key)
         return JS_EXCEPTION;
     return call.collect([&](XmlNode &node, XmlList &out) {
+        if (!call.list)
+            out.setHoldsChildren();
         for (XmlNode *child = node.firstChild(); child; child = child->next()) {
             if (child->isElement() && key->matches(*child))
                 out.append(child);

@@ -384,8 +384,10 @@ XmlNode *XmlPool::copy(const XmlNode &node)
         link = &twin->m_next;
     }
     for (const XmlNode *child = node.m_firstChild; child && m_state == State::Ok;
-         child = child->m_next)
+         child = child->m_next) {
         result->insert(copy(*child), nullptr);
+        result->m_lastChild->m_isFollowedBySpace = child->m_isFollowedBySpace;
+    }
     result->m_originalValue = node.m_originalValue;
     return result;
 }

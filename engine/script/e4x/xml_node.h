@@ -128,6 +128,11 @@ public:
     const XmlSymbolRef &originalValue() const { return m_originalValue; }
     void setOriginalValue(XmlSymbolRef value) { m_originalValue = std::move(value); }
 
+    /// Returns whether the parser dropped white space after this element that may separate words.
+    /// Scripts do not see it as a node, but the markup of the parent has a space there.
+    bool isFollowedBySpace() const { return m_isFollowedBySpace; }
+    void setFollowedBySpace() { m_isFollowedBySpace = true; }
+
     XmlPool &pool() const { return m_pool; }
     XmlNode *parent() const { return m_parent; }
     XmlNode *previous() const { return m_previous; }
@@ -193,6 +198,7 @@ private:
     uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
     uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.
     XmlKind m_kind;
+    bool m_isFollowedBySpace = false;
 };
 
 /// A reference-counting pointer that keeps a node and its whole tree alive. May be null.

@@ -35,10 +35,13 @@ private:
         size_t outerScopeSize;
         XmlSymbolRef outerDefaultUri; // Set only if the element has attributes.
         XmlSymbolRef originalValue = {}; // Applied after the content has been added.
+        bool hasText = false;
+        bool isIndented = false; // White space precedes its first child.
     };
 
     bool process(Token token);
     bool addText();
+    void dropWhiteSpace(std::string_view text);
     void addCData();
     bool addInstruction();
     bool openElement();
@@ -150,13 +153,32 @@ bool TreeBuilder::addText()
     }
     const bool isLeaf = !m_open.empty() && !m_open.back().node->firstChild()
         && m_text.substr(size_t(m_tokenizer.end())).starts_with("</");
-    if (m_settings.ignoreWhitespace && !isLeaf && trimmedXml(text).empty())
+    if (m_settings.ignoreWhitespace && !isLeaf && trimmedXml(text).empty()) {
+        dropWhiteSpace(text);
         return true;
+    }
+    if (!m_open.empty())
+        m_open.back().hasText = true;
     if (trimsText())
         text = trimmedXml(text);
     if (!text.empty())
         add(m_pool.newNode(XmlKind::Text, {}, std::string(text)));
     return true;
+}
+
+// OIE turns `<b>no</b> <i>table</i>` into one word. White space between two elements is taken to
+// separate words if text precedes it in the parent, or if it is one space and not indentation.
+void TreeBuilder::dropWhiteSpace(std::string_view text)
+{
+    if (m_open.empty() || m_settings.rules != XmlLayoutRules::Oie)
+        return;
+    OpenElement &open = m_open.back();
+    XmlNode *previous = open.node->lastChild();
+    if (!previous)
+        open.isIndented = true;
+    else if ((open.hasText || (text == " " && !open.isIndented))
+             && !m_text.substr(size_t(m_tokenizer.end())).starts_with("</"))
+        previous->setFollowedBySpace();
 }
 
 void TreeBuilder::addCData()

@@ -277,6 +277,8 @@ void Writer::closeElement()
         writeName(open.prefix, open.element->name().local);
     }
     m_out.push_back('>');
+    if (open.element->isFollowedBySpace() && !m_open.empty())
+        m_out.push_back(' ');
     m_scope.resize(open.outerScope);
 }
 

@@ -30,6 +30,7 @@ const RhinoDate = function Date(...parts) {
     return Reflect.construct(StandardDate, parts, new.target);
 };
 RhinoDate.prototype = Date.prototype;
+Object.defineProperty(RhinoDate, 'length', {value: Date.length});
 define(RhinoDate, {now: Date.now, UTC: Date.UTC, parse: (date) => text().parseDate(String(date))});
 define(Date.prototype, {constructor: RhinoDate});
 define(base, {Date: RhinoDate, getClass: (object) => object.getClass()});
