@@ -75,6 +75,12 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         member_path.cpp
         name_uses.cpp
         near_miss.cpp
+        portability/library_check.cpp
+        portability/parsed_script.cpp
+        portability/scope_check.cpp
+        portability/script_portability.cpp
+        portability/syntax_check.cpp
+        portability/value_types.cpp
         quickjs_pool.cpp
         rhino_messages.cpp
         script_access.cpp

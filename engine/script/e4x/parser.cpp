@@ -197,6 +197,7 @@ bool ScriptParser::keywordStatement()
     } else {
         return false;
     }
+    observe(Construct::KeywordStatement, word.start);
     return true;
 }
 
@@ -244,6 +245,7 @@ void ScriptParser::variables(In in, Binding binding)
     const Token keyword = m_token;
     advance();
     do {
+        observe(Construct::Variable, keyword.start);
         const size_t names = m_scopes.mark();
         bindingTarget();
         const size_t initializer = m_scopes.mark();
@@ -531,6 +533,7 @@ void ScriptParser::recordFunctionSource(qsizetype start, size_t firstEdit)
 
 void ScriptParser::functionRest()
 {
+    observe(Construct::Parameters, m_token.start);
     checkStack(m_token.start);
     expect("(");
     while (!at(")")) {
@@ -1071,6 +1074,7 @@ void ScriptParser::arguments(Arguments kind)
 
 ScriptParser::Expression ScriptParser::primary()
 {
+    observe(Construct::Primary, m_token.start);
     Expression result;
     result.start = m_token.start;
     result.mayBeXml = false;

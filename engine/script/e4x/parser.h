@@ -37,6 +37,15 @@ public:
     {
         m_observer = std::move(observer);
     }
+    /// A KeywordStatement is reported at the token after it, and the others at their first token.
+    /// A Variable is the name or pattern that a declaration binds.
+    enum class Construct { KeywordStatement, Variable, Parameters, Primary };
+    /// Makes parse() report constructs with the positions of their keyword, or else first token,
+    /// and of the current token.
+    void setConstructObserver(std::function<void(Construct, qsizetype, qsizetype)> observer)
+    {
+        m_constructObserver = std::move(observer);
+    }
     const Scopes &scopes() const { return m_scopes; }
     /// If this returns true, parse withoutFormatCharacters() instead, so that no edit overlaps such
     /// a character.
@@ -98,6 +107,11 @@ private:
     void semicolon();
     [[noreturn]] void unexpected();
     bool atName() const { return m_token.kind == TokenKind::Name; }
+    void observe(Construct construct, qsizetype start) const
+    {
+        if (m_constructObserver)
+            m_constructObserver(construct, start, m_token.start);
+    }
 
     // Statements
     void statement();
@@ -186,6 +200,7 @@ private:
     ScopeChanges m_changes; ///< From an earlier pass.
     Scopes m_scopes;
     std::function<void(qsizetype, const Token &)> m_observer;
+    std::function<void(Construct, qsizetype, qsizetype)> m_constructObserver;
     SourceMap m_map;
     qsizetype m_lastCall = -1; ///< The key in m_map.calls of the call that ended last.
     qsizetype m_subscript = -1; ///< The start of the last key in brackets.

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The parts of portability::checkScript().
+
+#include "engine/script/portability/parsed_script.h"
+#include "engine/script/portability/script_portability.h"
+
+namespace millrace::portability {
+
+/// Collects the findings of one script, which must outlive it. Cannot fail. Not thread-safe.
+class Report
+{
+public:
+    explicit Report(const ParsedScript &script) : m_script(script) {}
+
+    /// Adds a finding at a token, or for the whole script if `token` is 0. Ignores a repeated text.
+    void add(size_t token, const QString &text, const QByteArray &missingName = {});
+    /// Adds to ScriptFindings::provided.
+    void provide(const QByteArray &name) { m_result.provided.insert(name); }
+    /// Moves the result out.
+    ScriptFindings take();
+
+private:
+    const ParsedScript &m_script;
+    QSet<QString> m_texts;
+    ScriptFindings m_result;
+};
+
+/// Reports the syntax that Rhino rejects or reads differently.
+void checkSyntax(const ParsedScript &script, Report &report);
+/// Reports the declarations that Rhino rejects or scopes differently.
+void checkScopes(const ParsedScript &script, Environment &environment, Report &report);
+/// Reports the built-ins and API members that OIE lacks, and the values that its built-ins refuse.
+void checkLibrary(const ParsedScript &script, Environment &environment, Report &report);
+/// Reports a preprocessor that can end without a result.
+void checkReturnsMessage(const ParsedScript &script, Report &report);
+
+} // namespace millrace::portability

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/portability/script_portability.h"
+
+#include "engine/script/e4x/source_map.h"
+#include "engine/script/portability/checks.h"
+
+#include <algorithm>
+
+namespace millrace::portability {
+
+void Report::add(size_t token, const QString &text, const QByteArray &missingName)
+{
+    if (m_texts.contains(text))
+        return;
+    m_texts.insert(text);
+    const int line = token == 0 ? 0 : e4x::lineOf(m_script.source(), m_script[token].start);
+    m_result.findings.push_back({line, text, missingName});
+}
+
+ScriptFindings Report::take()
+{
+    std::ranges::stable_sort(m_result.findings, {}, &Finding::line);
+    return std::move(m_result);
+}
+
+ScriptFindings checkScript(const QByteArray &source, Environment &environment, ScriptRole role)
+{
+    const std::optional<ParsedScript> script = ParsedScript::parse(source);
+    if (!script)
+        return {};
+    Report report(*script);
+    checkSyntax(*script, report);
+    checkScopes(*script, environment, report);
+    checkLibrary(*script, environment, report);
+    if (role == ScriptRole::Preprocessor)
+        checkReturnsMessage(*script, report);
+    return report.take();
+}
+
+} // namespace millrace::portability
