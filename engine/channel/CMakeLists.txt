@@ -57,6 +57,7 @@ millrace_add_module(millrace_channel
         store_outage.cpp
         validation/channel_access.cpp
         validation/channel_check.cpp
+        validation/channel_scripts.cpp
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/property_values.h"
 #include "engine/script/name_uses.h"
@@ -153,16 +154,6 @@ private:
             m_hasImports |= text.contains(importer); // Imports define unknown names.
     }
 
-    void script(ProblemLocation location, const QString &where, const QByteArray &text,
-                bool hasLines = true)
-    {
-        if (text.trimmed().isEmpty())
-            return;
-        NameUses names = namesIn(text);
-        m_names.add(names);
-        m_pieces.push_back({std::move(location), where, std::move(names.uses), hasLines});
-    }
-
     void collectScripts()
     {
         for (const CodeTemplate &codeTemplate : m_services.codeTemplates) {
@@ -175,63 +166,24 @@ private:
             m_names.add(namesIn(global.toUtf8()));
             collectWords(global.toUtf8());
         }
-        const ChannelScripts &scripts = m_config.scripts;
-        const auto own = [this](const char *item, const QString &where, const QString &text) {
-            collectWords(text.toUtf8());
-            script({{}, ProblemPart::Scripts, QLatin1String(item)}, where, text.toUtf8());
-        };
-        own("Deploy", u"Deploy script"_s, scripts.deploy);
-        own("Undeploy", u"Undeploy script"_s, scripts.undeploy);
-        own("Preprocessor", u"Preprocessor"_s, scripts.preprocessing);
-        own("Postprocessor", u"Postprocessor"_s, scripts.postprocessing);
-        script({{}, ProblemPart::Attachments}, u"Attachment handler"_s,
-               m_config.attachmentHandler.properties.value(u"javascript.script"_s).toUtf8());
-        for (const ConnectorConfig *connector : runningConnectors(m_config))
-            collectOf(*connector);
+        for (const ChannelScript &script : scriptsOfChannel(m_config, m_services.connectors))
+            collectOf(script);
     }
 
-    void collectOf(const ConnectorConfig &connector)
+    void collectOf(const ChannelScript &script)
     {
-        const QString where = describeConnector(connector);
-        elements(connector, ProblemPart::Filter, where, connector.filter.rules, ElementList::Rules);
-        elements(connector, ProblemPart::Transformer, where, connector.transformer.steps,
-                 ElementList::Steps);
-        if (connector.responseTransformer)
-            elements(connector, ProblemPart::ResponseTransformer, u"Response of "_s + where,
-                     connector.responseTransformer->steps, ElementList::Steps);
-        if (const ConnectorType *type = m_services.connectors.find(connector.transportName,
-                                                                   connector.mode)) {
-            for (const PropertySpec &spec :
-                 effectiveSpecs(type->properties, connector.properties)) {
-                if (spec.kind != PropertyKind::Script
-                    || !isShown(spec, type->properties, connector.properties))
-                    continue;
-                collectWords(connector.properties.value(spec.key));
-                script({connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
-                       where, connector.properties.value(spec.key));
-            }
+        if (script.element)
+            valuesAndWords(*script.element, script.location, script.where);
+        if (!script.text) {
+            m_names.mayPutAnything = m_names.mayDefineAnything = true;
+            return;
         }
-    }
-
-    void elements(const ConnectorConfig &connector, ProblemPart part, const QString &where,
-                  const std::vector<ScriptElement> &elements, ElementList list)
-    {
-        for (size_t i = 0; i < elements.size(); ++i) {
-            const ScriptElement &element = elements[i];
-            if (!element.enabled)
-                continue;
-            const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element)
-                                                                       : ruleScript(element);
-            valuesAndWords(element, {connector.metaDataId, part, element.sequenceNumber},
-                           where + QLatin1String(", ") + elementName(list, i, element));
-            if (text)
-                script({connector.metaDataId, part, element.sequenceNumber},
-                       where + QLatin1String(", ") + elementName(list, i, element), *text,
-                       hasOwnScript(element));
-            else
-                // Its script is not available for analysis.
-                m_names.mayPutAnything = m_names.mayDefineAnything = true;
-        }
+        if (!script.element)
+            collectWords(*script.text);
+        NameUses names = namesIn(*script.text);
+        m_names.add(names);
+        m_pieces.push_back({script.location, script.where, std::move(names.uses),
+                            !script.element || hasOwnScript(*script.element)});
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.

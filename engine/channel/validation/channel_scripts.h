@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector_registry.h"
+#include "engine/model/channel_problem.h"
+
+namespace millrace {
+
+/// A script of a channel and its place.
+struct ChannelScript
+{
+    ProblemLocation location;
+    QString where; ///< For display, without a line.
+    std::optional<QByteArray> text; ///< Unset for a rule or step that cannot be generated.
+    const ScriptElement *element = nullptr; ///< The rule or step, if it is one.
+};
+
+/// Returns the channel scripts, the attachment script, and the top-level rules, steps and script
+/// settings that are in use, with those of each filter and transformer in order. The result points
+/// into `config`. Reads the files of External Scripts. Thread-safe.
+std::vector<ChannelScript> scriptsOfChannel(const ChannelConfig &config,
+                                            const ConnectorRegistry &connectors);
+
+} // namespace millrace
