@@ -117,6 +117,9 @@ ExitCode exportChannel(const CommandLine &line)
         return failed(xml.error());
     (*engine)->flushEvents();
     printOut(xml->trimmed());
+    const QStringList warnings = (*engine)->configuration().checkPortability({*xml}).result();
+    for (const QString &warning : warnings)
+        printError(u"warning: "_s + warning);
     return ExitCode::Done;
 }
 

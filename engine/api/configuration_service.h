@@ -68,6 +68,9 @@ public:
 
     /// Returns the channels and the configuration, without messages, as an OIE backup file.
     virtual QFuture<Result<QByteArray>> exportWorkspace() = 0;
+    /// Returns a sentence for everything in these exported channels, groups, libraries or backups
+    /// that works here but not in OIE. Returns none if the workspace has these warnings turned off.
+    virtual QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) = 0;
 
 Q_SIGNALS:
     /// Emitted after the result of any getter, or the Data Pruner's settings, may have changed.

@@ -21,6 +21,7 @@ millrace_add_module(millrace_connectors
         millrace_connector_support
     SOURCES
         builtin_connectors.cpp
+        connector_portability.cpp
 )
 
 # Each subfolder <name> defines the library millrace_connector_<name>.

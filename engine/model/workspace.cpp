@@ -115,6 +115,8 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"deployAtStart"_s, u"server.startupdeploy"_s, &WorkspaceSettings::deployAtStart},
         {u"clearGlobalMapAtRedeploy"_s, u"server.clearglobalmap"_s,
          &WorkspaceSettings::clearGlobalMapAtRedeploy},
+        {u"portabilityWarnings"_s, u"portability.warnings"_s,
+         &WorkspaceSettings::portabilityWarnings},
         {u"scriptsMayUseFiles"_s, u"script.files"_s, &WorkspaceSettings::scriptsMayUseFiles},
         {u"scriptsMayUseNetwork"_s, u"script.network"_s, &WorkspaceSettings::scriptsMayUseNetwork},
         {u"scriptsMayRunPrograms"_s, u"script.programs"_s,

@@ -40,6 +40,7 @@ millrace_add_module(millrace_services
         message_files.cpp
         message_jobs.cpp
         message_router.cpp
+        portability_check.cpp
         prune_scheduler.cpp
         reader_thread.cpp
         reserved_files.cpp

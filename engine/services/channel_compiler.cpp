@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_compiler.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/setting_check.h"
+#include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/portability_check.h"
 #include "engine/services/workspace_repository.h"
 
 #include <algorithm>
@@ -70,7 +73,45 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
 
 std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
 {
-    return checkChannel(config, servicesFor(config), contextFor(config.id));
+    const ChannelServices services = servicesFor(config);
+    std::vector<ChannelProblem> problems = checkChannel(config, services, contextFor(config.id));
+    if (m_workspace.settings().portabilityWarnings) {
+        std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
+        std::ranges::move(
+            checkSharedCodePortability(services.codeTemplates, services.globalScripts),
+            std::back_inserter(problems));
+    }
+    return problems;
+}
+
+QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
+{
+    if (!m_workspace.settings().portabilityWarnings)
+        return {};
+    QStringList warnings;
+    const auto add = [&warnings](const QString &owner,
+                                 const std::vector<ChannelProblem> &problems) {
+        for (const ChannelProblem &problem : problems)
+            warnings << owner + problem.sentence();
+    };
+    for (const QByteArray &xml : files) {
+        const Result<ImportFile> file = readChannels(xml);
+        if (!file) {
+            warnings << u"The file could not be checked: %1"_s.arg(file.error().message);
+            continue;
+        }
+        for (const ChannelConfig &config : file->channels) {
+            const ChannelServices services = servicesFor(config);
+            add(u"Channel \"%1\": "_s.arg(config.name), checkChannelPortability(config, services));
+            if (file->libraries.empty()) // Otherwise they include those of the channels.
+                add({}, checkSharedCodePortability(services.codeTemplates, {}));
+        }
+        add({},
+            checkSharedCodePortability(codeTemplatesOf(file->libraries),
+                                       file->globalScripts.value_or(ChannelScripts())));
+    }
+    warnings.removeDuplicates(); // Channels share code templates.
+    return warnings;
 }
 
 std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &config) const

@@ -37,6 +37,8 @@ public:
     Output compile(const ChannelConfig &config, SharedMap &globalChannelMap) const;
     /// Returns all errors and warnings of a channel, which need not be saved.
     std::vector<ChannelProblem> check(const ChannelConfig &config) const;
+    /// Returns the portability warnings about what these exported files contain, as sentences.
+    QStringList checkExports(const QByteArrayList &files) const;
     /// Returns only the settings that cannot be honored. Unlike check(), it compiles nothing.
     std::vector<ChannelProblem> checkSettings(const ChannelConfig &config) const;
     /// Returns the first error that the channel would have once the channels `undeployed` are down

@@ -223,8 +223,8 @@ struct Engine::Components
     LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
-    LocalConfigurationService configurationService{runner, workspace,    globalScripts, alerts,
-                                                   mailer, certificates, workspaceFiles};
+    LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
+                                                   mailer, certificates, workspaceFiles, compiler};
     LocalMonitorService monitorService{
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     LocalStorageService storageService{runner, *store, options.dataDir};

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/alert_manager.h"
 #include "engine/services/certificate_store.h"
+#include "engine/services/channel_compiler.h"
 #include "engine/services/global_scripts.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/workspace_files.h"
@@ -35,9 +36,9 @@ std::map<QString, QString> valuesByName(const ConfigurationMap &map)
 LocalConfigurationService::LocalConfigurationService(
     RequestRunner &runner, WorkspaceRepository &workspace, GlobalScripts &globalScripts,
     AlertManager &alerts, const WorkspaceMailer &mailer, CertificateStore &certificates,
-    const WorkspaceFiles &files)
+    const WorkspaceFiles &files, const ChannelCompiler &compiler)
     : m_runner(runner), m_workspace(workspace), m_globalScripts(globalScripts), m_alerts(alerts),
-      m_mailer(mailer), m_certificates(certificates), m_files(files)
+      m_mailer(mailer), m_certificates(certificates), m_files(files), m_compiler(compiler)
 {}
 
 std::vector<ChannelGroup> LocalConfigurationService::channelGroups() const
@@ -186,6 +187,13 @@ QFuture<Result<QByteArray>> LocalConfigurationService::exportWorkspace()
 {
     return m_runner.runAudited({u"Export workspace"_s},
                                [this] { return m_files.exportWorkspace(); });
+}
+
+QFuture<QStringList> LocalConfigurationService::checkPortability(
+    const QByteArrayList &exportedFiles)
+{
+    return m_runner.run([this, exportedFiles] { return m_compiler.checkExports(exportedFiles); },
+                        {});
 }
 
 int LocalConfigurationService::version() const

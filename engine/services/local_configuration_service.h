@@ -7,6 +7,7 @@ namespace millrace {
 
 class AlertManager;
 class CertificateStore;
+class ChannelCompiler;
 class GlobalScripts;
 class RequestRunner;
 class WorkspaceFiles;
@@ -23,7 +24,7 @@ public:
     LocalConfigurationService(RequestRunner &runner, WorkspaceRepository &workspace,
                               GlobalScripts &globalScripts, AlertManager &alerts,
                               const WorkspaceMailer &mailer, CertificateStore &certificates,
-                              const WorkspaceFiles &files);
+                              const WorkspaceFiles &files, const ChannelCompiler &compiler);
 
     std::vector<ChannelGroup> channelGroups() const override;
     QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override;
@@ -50,6 +51,7 @@ public:
     QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override;
     QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override;
     QFuture<Result<QByteArray>> exportWorkspace() override;
+    QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) override;
 
     /// Returns a counter that increases whenever the result of a getter changes.
     int version() const;
@@ -62,6 +64,7 @@ private:
     const WorkspaceMailer &m_mailer;
     CertificateStore &m_certificates;
     const WorkspaceFiles &m_files;
+    const ChannelCompiler &m_compiler;
 };
 
 } // namespace millrace

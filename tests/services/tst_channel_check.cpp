@@ -117,7 +117,7 @@ QByteArray written(const ChannelProblem &problem)
         "Name",      "Storage",     "ConnectorType", "DataType", "Property", "Attachments",
         "Batch",     "Step",        "Script",        "File",     "Folder",   "Dependency",
         "PortClash", "Destination", "TargetChannel", "Response", "Variable", "Word",
-        "Function",  "Unreachable", "Setting",       "Pruning"};
+        "Function",  "Unreachable", "Setting",       "Pruning",  "Java",     "Portability"};
     static const QByteArrayList parts{
         "Summary",    "Storage", "DataTypes",   "Attachments",         "Dependencies",
         "Properties", "Filter",  "Transformer", "ResponseTransformer", "Scripts"};
@@ -148,6 +148,9 @@ private Q_SLOTS:
     void findsNamesAndCircles();
     void triesDestinationsWhenAsked();
     void goldenChannelsRaiseNoFalseAlarm();
+    void warnsAboutWhatOieLacks_data();
+    void warnsAboutWhatOieLacks();
+    void checksSharedCodeAndExports();
 
 private:
     ChannelConfig channel(const Edit &edit) const
@@ -735,6 +738,133 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
     }
     QVERIFY(count > 20);
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
+}
+
+void TestChannelCheck::warnsAboutWhatOieLacks_data()
+{
+    QTest::addColumn<Edit>("edit");
+    QTest::addColumn<QByteArray>("expected"); // The location, or empty.
+    QTest::addColumn<QString>("sentence");
+    const auto row = [](const char *name, const Edit &edit, const char *expected = "",
+                        const char *sentence = "") {
+        QTest::newRow(name) << edit << QByteArray(expected) << QString::fromUtf8(sentence);
+    };
+    const auto steps = [](const QByteArrayList &scripts, const QByteArray &dataType = "HL7V2") {
+        return [=](PropertyTree &document) {
+            PropertyTree &transformer = *document.find("sourceConnector/transformer");
+            transformer.child("elements")->children.clear();
+            for (const QByteArray &script : scripts)
+                add(*transformer.child("elements"), javaScript(script));
+            transformer.set("inboundDataType", dataType);
+            transformer.child("inboundProperties")->children.clear();
+        };
+    };
+
+    row("syntax", steps({"", "\nvar a = `${1}`;"}), "0 Transformer 1:2",
+        "Source, step 2 'mine', line 2: OIE leaves ${…} in a template literal as it is.");
+    row("a constant in two steps", steps({"if (msg) { const a = 1 }", "if (msg) { const a = 2 }"}),
+        "0 Transformer 1:1", "declare a twice");
+    row("XML as JSON", steps({"JSON.stringify(msg)"}), "0 Transformer 0:1", "out of JSON");
+    row("JSON as JSON", steps({"JSON.stringify(msg)"}, "JSON"));
+    row("msg replaced earlier", steps({"msg = {}", "JSON.stringify(msg)"}));
+    row("XML in a JSON message", steps({"msg.a = new XML('<a>1</a>').text()"}, "JSON"),
+        "0 Transformer 0:1", "out of JSON");
+    row("a polyfill in another step", steps({"Object.values = f", "Object.values({})"}));
+    row(
+        "a mapping",
+        [=](PropertyTree &document) {
+            steps({})(document);
+            sourceStep(mapper("msg?.a"))(document);
+        },
+        "0 Transformer 0:0", "step 1 'map': OIE does not support optional chaining");
+    row("an empty preprocessor", setting("preprocessingScript", ""), "- Scripts Preprocessor:0",
+        "Preprocessor: OIE replaces the message");
+    row("the message is a JavaScript string",
+        setting("preprocessingScript", "return message.replaceAll('a', 'b')"),
+        "- Scripts Preprocessor:1", "replaceAll()");
+    row(
+        "a batch script",
+        [](PropertyTree &document) {
+            PropertyTree &source = *document.child("sourceConnector");
+            source.set("properties/sourceConnectorProperties/processBatch", "true");
+            source.set("transformer/inboundProperties/batchProperties/splitType", "JavaScript");
+            source.set("transformer/inboundProperties/batchProperties/batchScript",
+                       "return 2 ** 2");
+        },
+        "0 DataTypes :1", "Batch script, line 1");
+    row("a variable that OIE resolves",
+        setting("sourceConnector/properties/listenerConnectorProperties/port", "${port}"));
+    row("a variable that OIE does not resolve",
+        setting("sourceConnector/properties/bufferSize", "${size}"), "0 Properties bufferSize:0",
+        "OIE does not resolve variables");
+    const char *const usesTls = "sourceConnector/properties/pluginProperties/"
+                                "com.mirth.connect.plugins.ssl.SSLSettingsProperties/sslEnabled";
+    row("TLS turned off", setting(usesTls, "false"));
+    row("TLS", setting(usesTls, "true"),
+        "0 Properties pluginProperties/com.mirth.connect.plugins.ssl.SSLSettingsProperties/"
+        "sslEnabled:0",
+        "without an SSL plugin");
+    row(
+        "ODBC",
+        [](PropertyTree &document) {
+            destination(document, 0).set("transportName", "Database Writer");
+            destination(document, 0).set("properties/url", "jdbc:odbc:lab");
+        },
+        "1 Properties url:0", "no ODBC driver");
+}
+
+void TestChannelCheck::warnsAboutWhatOieLacks()
+{
+    QFETCH(const Edit, edit);
+    QFETCH(const QByteArray, expected);
+    QFETCH(const QString, sentence);
+    std::vector<ChannelProblem> problems = check(channel(edit));
+    std::erase_if(problems, [](const auto &one) { return one.kind != ProblemKind::Portability; });
+    QCOMPARE(problems.size(), expected.isEmpty() ? 0U : 1U);
+    for (const ChannelProblem &problem : problems) {
+        QCOMPARE(written(problem), QByteArray("Warning Portability " + expected));
+        QVERIFY2(problem.sentence().contains(sentence), qPrintable(problem.sentence()));
+    }
+}
+
+void TestChannelCheck::checksSharedCodeAndExports()
+{
+    ConfigurationService &configuration = m_engine->configuration();
+    const ChannelConfig config = channel(
+        setting("deployScript", "Object.values({});\nObject.entries({});"));
+    const CodeTemplate polyfill{
+        u"values"_s, "Object.values = (...all) => [];", {CodeContext::Deploy}, u"t"_s};
+    ChannelScripts global;
+    global.undeploy = u"class A {}"_s;
+    QVERIFY(save(config).ok());
+    QVERIFY(configuration
+                .saveCodeTemplateLibraries(
+                    {{u"l"_s, u"Shims"_s, {}, 1, false, {config.id}, {}, {polyfill}}})
+                .result()
+                .ok());
+    QVERIFY(configuration.saveGlobalScripts(global).result().ok());
+
+    const auto placesIn = [&](const QFuture<Result<QByteArray>> &exported) {
+        QStringList places = configuration.checkPortability({*exported.result()}).result();
+        for (QString &place : places)
+            place = place.section(u": OIE"_s, 0, 0);
+        return places;
+    };
+    const QString inChannel = u"Channel \"%1\": Deploy script, line 2"_s.arg(config.name);
+    const QString inTemplate = u"Code template 'Shims / values', line 1"_s;
+    QCOMPARE(found(config),
+             (QByteArrayList{"Warning Portability - Scripts Deploy:2",
+                             "Warning Portability - Dependencies :1",
+                             "Warning Portability - Dependencies :1"}));
+    QCOMPARE(placesIn(m_engine->channels().exportChannel(config.id)),
+             (QStringList{inChannel, inTemplate}));
+    QCOMPARE(placesIn(configuration.exportCodeTemplateLibrary(u"l"_s)), QStringList(inTemplate));
+    QCOMPARE(placesIn(configuration.exportWorkspace()),
+             (QStringList{inChannel, inTemplate, u"Global undeploy script, line 1"_s}));
+
+    QVERIFY(configuration.saveWorkspaceSettings({.portabilityWarnings = false}).result().ok());
+    QCOMPARE(found(config), QByteArrayList());
+    QCOMPARE(placesIn(configuration.exportWorkspace()), QStringList());
 }
 
 MILLRACE_TEST(TestChannelCheck)

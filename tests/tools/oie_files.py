@@ -189,6 +189,17 @@ def messages_are_imported(w):
     assert "lab.test" in str(destination) and "hunter2" not in str(destination)
 
 
+def an_export_warns_about_what_oie_lacks(w):
+    document = ET.parse(HERE.parent / "cases/raw_raw/channel.xml").getroot()
+    document.find("deployScript").text = "\nvar a = null ?? 1;"
+    w.imports(ET.tostring(document, encoding="unicode"))
+    warned = w.run("export", "--channel", "raw_raw")
+    assert 'warning: Channel "raw_raw": Deploy script, line 2: OIE does not support' in warned.stderr, warned.stderr
+    w.run("settings", "--set", "portabilityWarnings=false")
+    silent = w.run("export", "--channel", "raw_raw")
+    assert (silent.stdout, silent.stderr) == (warned.stdout, "")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--millrace", required=True)
@@ -197,7 +208,7 @@ def main():
     for test in (a_version_2_backup_runs, every_version_2_connector_is_converted, old_settings_keep_their_meaning,
                  a_partial_import_fails, an_export_equals_the_import, single_templates_are_reviewed,
                  a_properties_file_is_a_configuration_map, parts_go_into_a_channel, messages_are_imported,
-                 metadata_names_are_literal):
+                 metadata_names_are_literal, an_export_warns_about_what_oie_lacks):
         with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
             try:
                 test(Workspace(binary, pathlib.Path(top)))

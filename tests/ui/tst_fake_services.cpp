@@ -66,6 +66,7 @@ public:
     QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &) override { return {}; }
     QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &) override { return {}; }
     QFuture<Result<QByteArray>> exportWorkspace() override { return {}; }
+    QFuture<QStringList> checkPortability(const QByteArrayList &) override { return {}; }
 
     ConfigurationMap stored{{u"host"_s, u"lab"_s, {}}};
     std::vector<Save> saves;

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/connector_portability.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/tls_plugins.h"
+#include "engine/model/property_values.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// Returns whether OIE resolves variables in a setting that is not a template here.
+bool isResolvedByOie(const ConnectorType &type, const QByteArray &key)
+{
+    static const QByteArrayList keyStores{"keyPW", "keyStore", "keyStorePW", "trustStore",
+                                          "trustStorePW"};
+    static const QByteArrayList authentication{
+        "credentials", "credentialsVariable", "locationKey", "opaque", "realm", "verificationURL"};
+    static const std::map<QString, QByteArrayList> namesByConnector{
+        {u"Database Reader"_s,
+         {"fetchSize", "password", "retryCount", "retryInterval", "url", "username"}},
+        {u"DICOM Listener"_s, keyStores + QByteArrayList{"applicationEntity", "dest"}},
+        {u"DICOM Sender"_s, keyStores},
+        {u"File Reader"_s,
+         {"configurationSettings", "customHeaders", "errorMoveToDirectory", "errorMoveToFileName",
+          "fileFilter", "host", "keyFile", "knownHostsFile", "moveToDirectory", "moveToFileName",
+          "passPhrase", "password", "region", "username"}},
+        {u"File Writer"_s, {"configurationSettings"}},
+        {u"HTTP Listener"_s,
+         authentication
+             + QByteArrayList{"binaryMimeTypes", "contextPath", "responseContentType",
+                              "responseHeaders", "responseStatusCode", "staticResources",
+                              "timeout"}},
+        {u"TCP Listener"_s, {"remoteAddress", "remotePort", "responseAddress", "responsePort"}},
+        {u"Web Service Listener"_s, authentication + QByteArrayList{"className", "serviceName"}},
+    };
+    const auto names = namesByConnector.find(type.transportName);
+    return key.startsWith("listenerConnectorProperties/")
+        || (names != namesByConnector.end()
+            && names->second.contains(key.mid(key.lastIndexOf('/') + 1)));
+}
+
+// A dollar sign without braces is more likely part of a password or pattern.
+bool hasBracedVariable(const PropertyTree &element)
+{
+    return element.text.contains("${") || element.text.contains("$!{")
+        || std::ranges::any_of(element.children, hasBracedVariable);
+}
+
+} // namespace
+
+std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &type,
+                                                         const PropertyTree &properties)
+{
+    std::vector<SettingProblem> problems;
+    const auto warn = [&problems](const QByteArray &path, const QString &text) {
+        problems.push_back({ProblemSeverity::Warning, path, text});
+    };
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        if (properties.flag(plugin.path + '/' + plugin.switchKey, false)) {
+            warn(plugin.path + '/' + plugin.switchKey,
+                 u"without an SSL plugin, OIE ignores these TLS settings and may use plain text. "
+                 "Install the plugin there, or use a TLS proxy."_s);
+        }
+    }
+    for (const PropertySpec &spec : type.properties) {
+        const PropertyTree *element = properties.find(spec.key);
+        const auto isOfPlugin = [&](const TlsPlugin &tls) { return spec.key.startsWith(tls.path); };
+        if (!element || std::ranges::any_of(tlsPlugins(), isOfPlugin)
+            || !isShown(spec, type.properties, properties))
+            continue;
+        if (resolvesAtStart(spec) && hasBracedVariable(*element)
+            && !isResolvedByOie(type, spec.key))
+            warn(spec.key, u"OIE does not resolve variables in this setting. Enter the value."_s);
+        else if (spec.key == "url" && element->text.trimmed().startsWith("jdbc:odbc:"))
+            warn(spec.key, u"OIE has no ODBC driver. Use the database's JDBC URL."_s);
+    }
+    return problems;
+}
+
+} // namespace millrace

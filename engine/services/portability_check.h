@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Warns about what works here but not in OIE 4.5.2; see docs/portability.md. The functions run no
+/// script, read the files of External Scripts, and can be called from any thread.
+
+#include "engine/channel/compiled_channel.h"
+#include "engine/model/channel_problem.h"
+
+namespace millrace {
+
+/// Returns the warnings about a channel's own scripts and settings. The code templates of
+/// `services` only count as polyfills.
+std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
+                                                    const ChannelServices &services);
+
+/// Returns the warnings about code that channels share. They are located at the dependencies of a
+/// channel, and `where` names the template or script.
+std::vector<ChannelProblem> checkSharedCodePortability(const std::vector<CodeTemplate> &templates,
+                                                       const ChannelScripts &globalScripts);
+
+} // namespace millrace
