@@ -260,6 +260,25 @@ private Q_SLOTS:
         QVERIFY(!m_page->isModified());
     }
 
+    void warnsAboutPortabilityAfterExport()
+    {
+        CodeTemplateLibrary library = dates();
+        library.templates.front().code = "class A {}";
+        library.templates.front().contexts = {CodeContext::Deploy};
+        QVERIFY(
+            ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
+        open();
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        const QString path = m_workspace->file(u"dates.xml"_s, {});
+        m_page->exportTo(path);
+        QVERIFY(waitForIdle());
+        QVERIFY(QFile(path).size() > 0);
+        auto *bar = m_page->findChild<MessageBar *>();
+        QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
+        QVERIFY2(bar->text().contains(u"line 1: OIE does not support classes"_s),
+                 qPrintable(bar->text()));
+    }
+
     void exportsAndImports()
     {
         openWithDates();

@@ -11,6 +11,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         activity.cpp
         channel_list.cpp
         command_registry.cpp
+        export_notice.cpp
         message_text.cpp
         page.cpp
         navigation_target.cpp

@@ -6,6 +6,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/export_notice.h"
 #include "ui/core/write_file.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/scripts/code_library_form.h"
@@ -464,7 +465,7 @@ void CodeTemplatesPage::writeExport(const QString &path, const Result<QByteArray
         return failed(tr("The library was not exported."), xml.error().message);
     if (const QString problem = writeFile(path, *xml); !problem.isEmpty())
         return failed(tr("The library was not exported."), problem);
-    m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
+    showExported(m_bar, m_configurationService, {*xml}, tr("Exported."), path);
 }
 
 } // namespace millrace::ui

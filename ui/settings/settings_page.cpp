@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/export_notice.h"
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
 #include "ui/settings/storage_panel.h"
@@ -587,8 +588,9 @@ void SettingsPage::chooseBackup()
               [this, fileName](const Result<QByteArray> &xml) {
                   const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
                   if (problem.isEmpty())
-                      m_bar->show(MessageBar::Kind::Good, tr("Exported the workspace"),
-                                  tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+                      showExported(m_bar, m_configurationService, {*xml},
+                                   tr("Exported the workspace"),
+                                   tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
                   else
                       m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."),
                                   problem);

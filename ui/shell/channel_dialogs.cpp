@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/export_notice.h"
 #include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
@@ -26,13 +27,13 @@ namespace millrace::ui {
 using namespace std::chrono_literals;
 
 ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
-                               ChannelList &channels, ChannelCommands &commands,
-                               ChannelMaker &maker, ChannelDocuments &documents, const Bars &bars,
-                               QWidget *window)
+                               ConfigurationService &configurationService, ChannelList &channels,
+                               ChannelCommands &commands, ChannelMaker &maker,
+                               ChannelDocuments &documents, const Bars &bars, QWidget *window)
     : QObject(window), m_channelService(channelService), m_messageService(messageService),
-      m_channels(channels), m_commands(commands), m_documents(documents),
-      m_importer(channelService, window), m_notice(bars.notice), m_question(bars.question),
-      m_importQuestion(bars.importQuestion), m_window(window)
+      m_configurationService(configurationService), m_channels(channels), m_commands(commands),
+      m_documents(documents), m_importer(channelService, window), m_notice(bars.notice),
+      m_question(bars.question), m_importQuestion(bars.importQuestion), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
@@ -242,29 +243,31 @@ void ChannelDialogs::chooseExport(const std::vector<ChannelId> &ids)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this,
-            [this, ids](const QString &folder) { exportEach(ids, folder, 0); });
+            [this, ids](const QString &folder) { exportEach(ids, folder, {}); });
     dialog->open();
 }
 
-// Writes one file per channel, as OIE does, from ids[next] on. Existing files are kept.
+// Writes one file per channel, as OIE does, after those that are `written`. Existing files are
+// kept.
 void ChannelDialogs::exportEach(const std::vector<ChannelId> &ids, const QString &folder,
-                                size_t next)
+                                const QByteArrayList &written)
 {
+    const auto next = size_t(written.size());
     if (next == ids.size()) {
-        m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(namesOf(ids)),
-                       tr("to %1.").arg(QDir::toNativeSeparators(folder)));
+        showExported(m_notice, m_configurationService, written, tr("Exported %1").arg(namesOf(ids)),
+                     tr("to %1.").arg(QDir::toNativeSeparators(folder)));
         return;
     }
     whenReady(
         this, m_channelService.exportChannel(ids[next]),
-        [this, ids, folder, next](const Result<QByteArray> &xml) {
+        [this, ids, folder, written, next](const Result<QByteArray> &xml) {
             const QString base = folder + u'/' + m_channels.name(ids[next]).replace(u'/', u'_');
             QString fileName = base + u".xml"_s;
             for (int number = 2; QFileInfo::exists(fileName); ++number)
                 fileName = base + u" (%1).xml"_s.arg(number);
             const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
             if (problem.isEmpty())
-                exportEach(ids, folder, next + 1);
+                exportEach(ids, folder, written + QByteArrayList{*xml});
             else
                 showFailure(tr("Only %1 of %2 channels were exported.").arg(next).arg(ids.size()),
                             problem);
@@ -290,8 +293,8 @@ void ChannelDialogs::exportTo(const QString &name, const QFuture<Result<QByteArr
     whenReady(this, exported, [this, name, fileName](const Result<QByteArray> &xml) {
         const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
         if (problem.isEmpty())
-            m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(name),
-                           tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+            showExported(m_notice, m_configurationService, {*xml}, tr("Exported %1").arg(name),
+                         tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
         else
             showFailure(tr("%1 was not exported.").arg(name), problem);
     });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/model/message_jobs.h"
 #include "ui/commands/channel_commands.h"
@@ -39,8 +40,9 @@ public:
     /// `window` is the parent of the dialogs. All arguments must
     /// outlive this object.
     ChannelDialogs(ChannelService &channelService, MessageService &messageService,
-                   ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker,
-                   ChannelDocuments &documents, const Bars &bars, QWidget *window);
+                   ConfigurationService &configurationService, ChannelList &channels,
+                   ChannelCommands &commands, ChannelMaker &maker, ChannelDocuments &documents,
+                   const Bars &bars, QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();
@@ -62,7 +64,8 @@ private:
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);
     void chooseExport(const std::vector<ChannelId> &ids);
-    void exportEach(const std::vector<ChannelId> &ids, const QString &folder, size_t next);
+    void exportEach(const std::vector<ChannelId> &ids, const QString &folder,
+                    const QByteArrayList &written);
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askRemove(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
@@ -71,6 +74,7 @@ private:
 
     ChannelService &m_channelService;
     MessageService &m_messageService;
+    ConfigurationService &m_configurationService;
     ChannelList &m_channels;
     ChannelCommands &m_commands;
     ChannelDocuments &m_documents;

@@ -91,9 +91,9 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
         navigateTo(
             targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
     });
-    m_dialogs = new ChannelDialogs(services.channels, services.messages, m_channels, m_commands,
-                                   m_maker, m_documents, {m_notice, m_question, m_importQuestion},
-                                   this);
+    m_dialogs = new ChannelDialogs(services.channels, services.messages, services.configuration,
+                                   m_channels, m_commands, m_maker, m_documents,
+                                   {m_notice, m_question, m_importQuestion}, this);
     connectParts();
     restoreLayout();
     if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/core/export_notice.h"
+
+#include "engine/api/configuration_service.h"
+#include "engine/base/when_ready.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QCoreApplication>
+
+namespace millrace::ui {
+
+void showExported(MessageBar *bar, ConfigurationService &configuration, const QByteArrayList &files,
+                  const QString &lead, const QString &text)
+{
+    const auto showSuccess = [bar, lead, text] { bar->show(MessageBar::Kind::Good, lead, text); };
+    const auto showResult = [bar, lead, text, showSuccess](const QStringList &warnings) {
+        if (warnings.isEmpty())
+            return showSuccess();
+        constexpr qsizetype maxListed = 5;
+        QStringList lines{
+            text, QCoreApplication::translate("ExportNotice", "This will not work in OIE:")};
+        lines += warnings.mid(0, maxListed);
+        if (warnings.size() > maxListed) {
+            lines += QCoreApplication::translate("ExportNotice", "… and %1 more.")
+                         .arg(warnings.size() - maxListed);
+        }
+        bar->show(MessageBar::Kind::Warning, lead, lines.join(u'\n'));
+    };
+    whenReady(bar, configuration.checkPortability(files), showResult, showSuccess);
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArrayList>
+#include <QString>
+
+namespace millrace {
+class ConfigurationService;
+}
+
+namespace millrace::ui {
+
+class MessageBar;
+
+/// Reports a successful export in `bar`, once the exported `files` have been checked. If something
+/// in them does not work in OIE, the notice is a warning that lists it after `text`. UI thread
+/// only.
+void showExported(MessageBar *bar, ConfigurationService &configuration, const QByteArrayList &files,
+                  const QString &lead, const QString &text);
+
+} // namespace millrace::ui
