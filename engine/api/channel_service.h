@@ -7,6 +7,7 @@
 #include "engine/model/channel_state.h"
 #include "engine/model/connector_action.h"
 #include "engine/model/import_review.h"
+#include "engine/model/java_settings.h"
 
 #include <QFuture>
 #include <QObject>
@@ -22,6 +23,7 @@ struct ImportOutcome
     QStringList groups;
     QStringList tags;
     QStringList libraries;
+    QStringList resources = {};
     int configurationEntries = 0;
     bool globalScripts = false;
     QStringList warnings; ///< Includes the reason for each item that was skipped.
@@ -56,6 +58,8 @@ public:
 
     /// Returns all problems of a channel, which need not be saved. Errors prevent deployment.
     virtual QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) = 0;
+    /// Returns which Java a channel, which need not be saved, would use if it were deployed now.
+    virtual QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) = 0;
     /// Connects to the peer of each destination and returns a warning for each unreachable one.
     virtual QFuture<std::vector<ChannelProblem>> checkDestinations(
         const ChannelConfig &channel) = 0;

@@ -6,6 +6,7 @@
 #include "engine/model/certificate.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/workspace.h"
 
 #include <QFuture>
@@ -38,6 +39,15 @@ public:
 
     virtual ConfigurationMap configurationMap() const = 0;
     virtual QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) = 0;
+
+    /// Returns the library resources, which always include the default one. A channel loads their
+    /// libraries when it is deployed.
+    virtual std::vector<LibraryResource> resources() const = 0;
+    /// Fails with Invalid if checkResources() rejects the list.
+    virtual QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) = 0;
+    /// Lists the JAR files that are in a resource's directory now. Fails with Io if it cannot be
+    /// read, or with Invalid if it has too many files.
+    virtual QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) = 0;
 
     /// Returns the certificate store, sorted by alias. Connectors read it when they start.
     virtual std::vector<CertificateInfo> certificates() const = 0;

@@ -2,6 +2,7 @@
 millrace_add_module(millrace_channel
     DEPENDS
         millrace_base
+        millrace_jvm
         millrace_text
         millrace_model
         millrace_events
@@ -10,6 +11,8 @@ millrace_add_module(millrace_channel
         millrace_template
         millrace_script
         millrace_store
+    PRIVATE_DEPENDS
+        millrace_db
     SOURCES
         attachment/attachment_handler.cpp
         attachment/attachment_tokens.cpp
@@ -29,6 +32,9 @@ millrace_add_module(millrace_channel
         destination_processor.cpp
         error_events.cpp
         filter_transformer.cpp
+        java/java_needs.cpp
+        java/java_plan.cpp
+        java/resource_files.cpp
         message_processor.cpp
         metadata_columns.cpp
         outgoing_properties.cpp

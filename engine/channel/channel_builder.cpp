@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/deferred_connector.h"
+#include "engine/channel/java/java_plan.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/setting_variables.h"
@@ -63,7 +64,7 @@ class Builder
 public:
     Builder(const ChannelConfig &config, const ChannelServices &services,
             SharedMap &globalChannelMap)
-        : m_services(services)
+        : m_services(services), m_java(planJava(config, services))
     {
         m_parts.config = config;
         m_parts.storage = StorageSettings::forMode(config.storageMode);
@@ -72,8 +73,9 @@ public:
             && config.storeAttachments;
         m_parts.sourceSettings = SourceSettings::from(config.source.properties);
         m_parts.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
+        m_parts.java = m_java.choice;
         m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits,
-                                             services.codeTemplates);
+                                             services.codeTemplates, m_java.jvm);
         m_parts.budget = services.scriptLimits.message;
         m_parts.globalChannelMap = &globalChannelMap;
         m_parts.globalMap = &services.globalMap;
@@ -98,7 +100,10 @@ public:
         destinations();
         m_report.merge(
             checkChannelSettings(m_parts.config, m_services.connectors, m_services.dataTypes));
-        return {std::move(m_parts), m_report.take()};
+        std::vector<ChannelProblem> problems = m_report.take();
+        // These come first, because a missing JVM may be the cause of other errors.
+        problems.insert(problems.begin(), m_java.problems.begin(), m_java.problems.end());
+        return {std::move(m_parts), std::move(problems)};
     }
 
 private:
@@ -114,32 +119,9 @@ private:
 
     void scripts()
     {
-        const ChannelScripts &texts = m_parts.config.scripts;
-        const ChannelScripts &global = m_services.globalScripts;
-        struct Row
-        {
-            const char *item;
-            const char *where;
-            CodeContext context;
-            const QString &text;
-            ScriptId &id;
-        };
-        const Row rows[] = {
-            {"Deploy", "Deploy script", CodeContext::Deploy, texts.deploy, m_parts.deployScript},
-            {"Undeploy", "Undeploy script", CodeContext::Undeploy, texts.undeploy,
-             m_parts.undeployScript},
-            {"Preprocessor", "Preprocessor", CodeContext::Preprocessor, texts.preprocessing,
-             m_parts.preprocessor},
-            {"Postprocessor", "Postprocessor", CodeContext::Postprocessor, texts.postprocessing,
-             m_parts.postprocessor},
-            {"Global preprocessor", "Global preprocessor", CodeContext::GlobalPreprocessor,
-             global.preprocessing, m_parts.globalPreprocessor},
-            {"Global postprocessor", "Global postprocessor", CodeContext::GlobalPostprocessor,
-             global.postprocessing, m_parts.globalPostprocessor},
-        };
-        for (const Row &row : rows)
-            row.id = compile({{}, ProblemPart::Scripts, QLatin1String(row.item)},
-                             QLatin1String(row.where), row.text, row.context);
+        for (const ChannelScript &script : channelScripts(m_parts.config, m_services))
+            m_parts.*script.compiled = compile(script.location, script.where, script.text,
+                                               script.context);
     }
 
     void attachments()
@@ -208,7 +190,7 @@ private:
     ChannelConnectorContext &addContext(const ConnectorConfig &config)
     {
         return *m_parts.connectorContexts.emplace_back(std::make_unique<ChannelConnectorContext>(
-            m_parts.config, config, m_services.connectors.limits()));
+            m_parts.config, config, m_services.connectors.limits(), m_java.jvm));
     }
 
     // Validates a connector's properties and compiles its scripts into `context`.
@@ -389,6 +371,7 @@ private:
     }
 
     const ChannelServices &m_services;
+    const JavaPlan m_java;
     CompiledChannel m_parts;
     ProblemReport m_report;
 };
@@ -399,6 +382,30 @@ ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &se
                           SharedMap &globalChannelMap)
 {
     return Builder(config, services, globalChannelMap).build();
+}
+
+std::vector<ChannelScript> channelScripts(const ChannelConfig &config,
+                                          const ChannelServices &services)
+{
+    const auto at = [](const QString &item) {
+        return ProblemLocation{{}, ProblemPart::Scripts, item};
+    };
+    const ChannelScripts &own = config.scripts;
+    const ChannelScripts &global = services.globalScripts;
+    return {
+        {at(u"Deploy"_s), u"Deploy script"_s, CodeContext::Deploy, own.deploy,
+         &CompiledChannel::deployScript},
+        {at(u"Undeploy"_s), u"Undeploy script"_s, CodeContext::Undeploy, own.undeploy,
+         &CompiledChannel::undeployScript},
+        {at(u"Preprocessor"_s), u"Preprocessor"_s, CodeContext::Preprocessor, own.preprocessing,
+         &CompiledChannel::preprocessor},
+        {at(u"Postprocessor"_s), u"Postprocessor"_s, CodeContext::Postprocessor, own.postprocessing,
+         &CompiledChannel::postprocessor},
+        {at(u"Global preprocessor"_s), u"Global preprocessor"_s, CodeContext::GlobalPreprocessor,
+         global.preprocessing, &CompiledChannel::globalPreprocessor},
+        {at(u"Global postprocessor"_s), u"Global postprocessor"_s, CodeContext::GlobalPostprocessor,
+         global.postprocessing, &CompiledChannel::globalPostprocessor},
+    };
 }
 
 QString describeConnector(const ConnectorConfig &connector)

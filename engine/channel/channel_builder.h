@@ -19,6 +19,19 @@ struct ChannelBuild
 ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services,
                           SharedMap &globalChannelMap);
 
+/// One of the scripts that run for the channel as a whole.
+struct ChannelScript
+{
+    ProblemLocation location;
+    QString where;
+    CodeContext context;
+    QString text;
+    ScriptId CompiledChannel::*compiled;
+};
+/// Returns the channel's four scripts and the global preprocessor and postprocessor.
+std::vector<ChannelScript> channelScripts(const ChannelConfig &config,
+                                          const ChannelServices &services);
+
 /// Returns the name used for a connector in error messages: `Source` or `Destination 1 "Lab"`.
 QString describeConnector(const ConnectorConfig &connector);
 

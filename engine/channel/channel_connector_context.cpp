@@ -24,7 +24,8 @@ std::unique_ptr<ChannelConnectorContext> ChannelConnectorContext::withProperties
     owner.name = channelName();
     ConnectorConfig changed = config();
     changed.properties = std::move(properties);
-    auto copy = std::make_unique<ChannelConnectorContext>(owner, std::move(changed), limits());
+    auto copy = std::make_unique<ChannelConnectorContext>(owner, std::move(changed), limits(),
+                                                          jvm());
     copy->m_channel = m_channel;
     copy->m_scripts = m_scripts;
     return copy;

@@ -11,6 +11,7 @@
 #include "engine/channel/wait_graph.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
+#include "engine/model/java_settings.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/message_store.h"
 
@@ -38,6 +39,8 @@ struct ChannelServices
     EventBus *events = nullptr; ///< May be null.
     ScriptServices scriptServices = {};
     std::vector<CodeTemplate> codeTemplates = {}; ///< Available to the channel's scripts.
+    /// All resources of the workspace, with absolute directories.
+    std::vector<LibraryResource> resources = {};
     /// Shared by all channels that can route to each other.
     std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     AttemptJournal *attempts = nullptr; ///< May be null.
@@ -68,6 +71,7 @@ struct CompiledChannel
     BudgetLimits budget = {}; ///< For each stage of a message.
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
 
+    JavaChoice java;
     std::unique_ptr<ScriptPool> scripts;
     ScriptId preprocessor;
     ScriptId postprocessor;

@@ -30,7 +30,8 @@ bool isNeededToConnect(const PropertySpec &spec)
 
 Result<ActionOutcome> runConnectorAction(const ChannelConfig &channel, const ActionCall &call,
                                          const ConnectorRegistry &connectors,
-                                         const ScriptMaps &maps, std::stop_token stop)
+                                         const ScriptMaps &maps,
+                                         const std::optional<ClassPath> &jvm, std::stop_token stop)
 {
     const ConnectorConfig *config = channel.connector(call.connector);
     if (!config)
@@ -51,7 +52,7 @@ Result<ActionOutcome> runConnectorAction(const ChannelConfig &channel, const Act
     if (const ChannelProblem *problem = firstError(problems))
         return Error{ErrorCode::Invalid, problem->sentence()};
 
-    const ChannelConnectorContext configured(channel, *config, connectors.limits());
+    const ChannelConnectorContext configured(channel, *config, connectors.limits(), jvm);
     PropertyTree properties = config->properties;
     QString hints;
     for (const PropertySpec &spec : editableSpecs(*type, config->properties)) {

@@ -7,6 +7,7 @@
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/script_elements.h"
 
 #include <QVersionNumber>
@@ -190,6 +191,8 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
     m_channel.dependencyIds = readDependencyIds(document, "exportData/dependencyIds");
     m_channel.dependentIds = readDependencyIds(document, "exportData/dependentIds");
     m_channel.document = std::move(document);
+    m_channel.javaMode = readJavaMode(m_channel.document);
+    m_channel.resourceIds = readResourceIds(m_channel);
     return ReadChannel{std::move(m_channel), std::move(m_warnings)};
 }
 
@@ -393,7 +396,7 @@ private:
     {
         return m_file.channels.empty() && m_file.alerts.empty() && m_file.groups.empty()
             && m_file.tags.empty() && m_file.libraries.empty() && !m_file.configurationMap
-            && !m_file.globalScripts && m_file.templates.empty();
+            && !m_file.globalScripts && m_file.templates.empty() && m_file.resources.empty();
     }
 
     ImportFile m_file;
@@ -531,6 +534,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
                                             "codeTemplateLibraries",
                                             "globalScripts",
                                             "channelDependencies",
+                                            "resourceProperties",
                                             "configurationMap"};
     for (const char *list :
          {"channelGroups", "channels", "channelTags", "alerts", "codeTemplateLibraries"}) {
@@ -549,6 +553,8 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         if (!m_file.configurationMap)
             m_file.warnings += u"The configuration map can't be read and was skipped"_s;
     }
+    for (const PropertyTree &tree : childrenOf(configuration, "resourceProperties/list"))
+        take(readResource(tree), m_file.resources, u"A resource"_s);
     if (const PropertyTree *dependencies = configuration.child("channelDependencies"))
         readChannelDependencies(*dependencies, m_file.channels);
     if (!configuration.trimmed("serverSettings/smtpHost").isEmpty())

@@ -32,6 +32,7 @@ struct ImportFile
     std::vector<ChannelTag> tags;
     std::vector<CodeTemplateLibrary> libraries;
     std::vector<CodeTemplate> templates; ///< Those that are in no library.
+    std::vector<LibraryResource> resources = {};
     std::optional<ConfigurationMap> configurationMap;
     std::optional<ChannelScripts> globalScripts;
     /// Whether redeploying all channels clears the global map.

@@ -79,6 +79,12 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
         root.children.push_back(globalScripts(*workspace.globalScripts));
     if (workspace.settings)
         root.children.push_back(writeMillraceSettings(*workspace.settings));
+    if (!workspace.resources.empty()) {
+        root.children.push_back({"resourceProperties",
+                                 {{"version", writtenVersion}},
+                                 {},
+                                 {list("list", workspace.resources, writeResource)}});
+    }
     root.children.push_back(dependencies(workspace.channels));
     root.children.push_back(writeConfigurationMap(
         "configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));

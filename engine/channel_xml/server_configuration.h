@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-/// Returns a `<serverConfiguration>` document. `date` is for display only. Users and resources are
+/// Returns a `<serverConfiguration>` document. `date` is for display only. Users are
 /// omitted because Millrace has none.
 QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &date);
 /// Returns a `<channelGroup>` document that embeds the channel `documents`.

@@ -15,6 +15,8 @@ namespace millrace {
 namespace {
 
 constexpr char configurationProperty[] = "com.mirth.connect.util.ConfigurationProperty";
+constexpr char directoryResource[] =
+    "com.mirth.connect.plugins.directoryresource.DirectoryResourceProperties";
 // Wraps a stored document that is not well-formed XML.
 constexpr char unreadDocument[] = "unreadDocument";
 // An attribute of a bundled library that lists the channels it was enabled for on its own server.
@@ -341,6 +343,39 @@ PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library)
     return tree;
 }
 
+Result<LibraryResource> readResource(const PropertyTree &tree)
+{
+    const LibraryResource resource{
+        .id = tree.trimmed("id"),
+        .name = tree.trimmed("name"),
+        .description = tree.string("description"),
+        .directory = tree.trimmed("directory"),
+        .includesSubdirectories = tree.flag("directoryRecursion", true),
+        .isIncludedWithGlobalScripts = tree.flag("includeWithGlobalScripts", false),
+        .loadsParentFirst = tree.flag("loadParentFirst", false)};
+    if (resource.id.isEmpty() || resource.name.isEmpty())
+        return invalid(u"A resource has no <id> or no <name>"_s);
+    if (tree.name != directoryResource)
+        return invalid(u"The resource \"%1\" is not of the type Directory"_s.arg(resource.name));
+    return resource;
+}
+
+PropertyTree writeResource(const LibraryResource &resource)
+{
+    PropertyTree tree = versionedElement(directoryResource);
+    tree.children = {
+        element("pluginPointName", "Directory Resource"),
+        element("type", "Directory"),
+        element("id", resource.id.toUtf8()),
+        element("name", resource.name.toUtf8()),
+        element("description", resource.description.toUtf8()),
+        element("includeWithGlobalScripts", flagText(resource.isIncludedWithGlobalScripts)),
+        element("loadParentFirst", flagText(resource.loadsParentFirst)),
+        element("directory", resource.directory.toUtf8()),
+        element("directoryRecursion", flagText(resource.includesSubdirectories))};
+    return tree;
+}
+
 MetaDataColumn readMetaDataColumn(const PropertyTree &tree)
 {
     return {tree.trimmed("name").toUpper(),
@@ -495,6 +530,11 @@ QByteArray writeStored(const StoredList<CodeTemplateLibrary> &libraries)
     return writeAll("list", libraries, writeCodeTemplateLibrary);
 }
 
+QByteArray writeStored(const StoredList<LibraryResource> &resources)
+{
+    return writeAll("list", resources, writeResource);
+}
+
 QByteArray writeStored(const StoredList<ConfigurationEntry> &entries)
 {
     return writeAll("map", entries, writeConfigurationEntry);
@@ -513,6 +553,11 @@ StoredList<ChannelTag> readStoredTags(const QByteArray &xml)
 StoredList<CodeTemplateLibrary> readStoredLibraries(const QByteArray &xml)
 {
     return readAll(xml, readCodeTemplateLibrary);
+}
+
+StoredList<LibraryResource> readStoredResources(const QByteArray &xml)
+{
+    return readAll<LibraryResource>(xml, [](PropertyTree tree) { return readResource(tree); });
 }
 
 StoredList<ConfigurationEntry> readStoredConfiguration(const QByteArray &xml)

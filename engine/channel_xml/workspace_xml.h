@@ -2,9 +2,9 @@
 #pragma once
 
 /// \file
-/// Converts channel groups, tags, code template libraries and the configuration map to and from
-/// OIE's XML (see docs/channel_files.md). The write functions cannot fail. All functions are
-/// reentrant.
+/// Converts channel groups, tags, code template libraries, resources and the configuration map to
+/// and from OIE's XML (see docs/channel_files.md). The write functions cannot fail. All functions
+/// are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -32,6 +32,10 @@ Result<CodeTemplate> readCodeTemplate(PropertyTree document);
 /// Reads a `<codeTemplateLibrary>`. Fails with Invalid if it has no ID or no name.
 Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document);
 PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library);
+
+/// Reads a Directory resource. Fails with Invalid for another type, or if it has no ID or no name.
+Result<LibraryResource> readResource(const PropertyTree &tree);
+PropertyTree writeResource(const LibraryResource &resource);
 
 /// Reads a custom metadata column. An unknown type is read as a string column.
 MetaDataColumn readMetaDataColumn(const PropertyTree &tree);
@@ -77,12 +81,14 @@ struct StoredList
 QByteArray writeStored(const StoredList<ChannelGroup> &groups);
 QByteArray writeStored(const StoredList<ChannelTag> &tags);
 QByteArray writeStored(const StoredList<CodeTemplateLibrary> &libraries);
+QByteArray writeStored(const StoredList<LibraryResource> &resources);
 QByteArray writeStored(const StoredList<ConfigurationEntry> &entries);
 /// These functions parse the output of writeStored(). They do not fail: a malformed document
 /// becomes a single unreadable item.
 StoredList<ChannelGroup> readStoredGroups(const QByteArray &xml);
 StoredList<ChannelTag> readStoredTags(const QByteArray &xml);
 StoredList<CodeTemplateLibrary> readStoredLibraries(const QByteArray &xml);
+StoredList<LibraryResource> readStoredResources(const QByteArray &xml);
 StoredList<ConfigurationEntry> readStoredConfiguration(const QByteArray &xml);
 
 } // namespace millrace

@@ -16,6 +16,7 @@ millrace_add_module(millrace_model
         error_text.cpp
         event.cpp
         import_review.cpp
+        java_settings.cpp
         message.cpp
         message_document.cpp
         message_json.cpp

@@ -22,6 +22,7 @@ enum class ImportPart {
     Alerts,
     Settings,
     Pruner,
+    Resources,
     ScriptPermissions
 };
 using ImportParts = std::set<ImportPart>;
@@ -37,7 +38,7 @@ Result<ImportParts> importPartsFromNames(const QStringList &names);
 struct HeldChange
 {
     ImportPart part = ImportPart::CodeTemplates;
-    QString name; ///< The template, script, key, alert or setting.
+    QString name; ///< The template, script, key, alert, setting or resource.
     QString current; ///< As in the workspace; empty for a new item. May contain secrets.
     QString proposed; ///< As in the file. May contain secrets.
 };

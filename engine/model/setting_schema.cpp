@@ -2,6 +2,7 @@
 #include "engine/model/setting_schema.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/property_values.h"
 
 #include <QRegularExpression>
@@ -161,16 +162,14 @@ private:
             warn(path, u"this plugin is unknown and has no effect."_s);
     }
 
-    // Each entry has the ID and the name of a folder of Java libraries.
+    // Whether the resources exist depends on the workspace, and is checked elsewhere.
     void checkResources(const PropertyTree &list, const QByteArray &path)
     {
         for (const PropertyTree &entry : list.children) {
-            if (entry.value("string", entry.text).trimmed() == "Default Resource")
-                continue;
-            const PropertyTree &name = entry.children.empty() ? entry : entry.children.back();
-            warn(path,
-                 u"the Java libraries of the resource \"%1\" are not loaded."_s.arg(
-                     QString::fromUtf8(name.text)));
+            if (entry.name != "entry" && entry.name != "string")
+                warn(path + '/' + entry.name, u"this setting is unknown and has no effect."_s);
+            else if (const QString problem = javaModeProblem(entry, path); !problem.isEmpty())
+                refuse(path, problem);
         }
     }
 

@@ -13,6 +13,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         PkgConfig::libcrypto
         PkgConfig::zlib
     SOURCES
+        built_in_classes.cpp
         e4x/builtin_use.cpp
         e4x/e4x_operators.cpp
         e4x/e4x_runtime.cpp
@@ -71,6 +72,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         java/xml_natives.cpp
         java/zip_natives.cpp
         java/zone_natives.cpp
+        java_uses.cpp
         jvm/jvm_bridge.cpp
         member_path.cpp
         name_uses.cpp
@@ -92,6 +94,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         script_program.cpp
         script_realm.cpp
         script_reference.cpp
+        script_tokens.cpp
         shared_map.cpp
         sharing/map_values.cpp
         sharing/method_call.cpp

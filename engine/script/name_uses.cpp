@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/name_uses.h"
 
-#include "engine/script/e4x/lexer.h"
 #include "engine/script/script_reference.h"
+#include "engine/script/script_tokens.h"
 
 #include <QSet>
 
@@ -13,216 +13,6 @@
 namespace millrace {
 
 namespace {
-
-constexpr std::array keywords{
-    "if",       "for",   "while",  "switch", "catch",   "with",       "return", "typeof",
-    "function", "new",   "delete", "in",     "of",      "instanceof", "void",   "throw",
-    "yield",    "await", "else",   "do",     "case",    "super",      "import", "each",
-    "var",      "let",   "const",  "try",    "finally", "default",    "async",
-};
-
-bool isKeyword(QByteArrayView name)
-{
-    return std::any_of(keywords.begin(), keywords.end(),
-                       [&](const char *word) { return name == QByteArrayView(word); });
-}
-
-// The tokens of a script; regular expressions, XML literals and templates are one String token
-// each, without a value.
-class Tokens
-{
-public:
-    explicit Tokens(const QByteArray &script) : m_lexer(script)
-    {
-        // An unclosed literal is scanned to the end, so unlimited retries would take quadratic
-        // time.
-        constexpr int maxErrors = 20;
-        for (qsizetype at = 0; at >= 0 && m_errorCount < maxErrors;) {
-            try {
-                readFrom(at);
-                return;
-            } catch (const e4x::ScriptSyntaxError &error) {
-                ++m_errorCount;
-                at = script.indexOf('\n', std::max(at + 1, error.position));
-            }
-        }
-    }
-
-    bool hasErrors() const { return m_errorCount > 0; }
-
-    size_t size() const { return m_tokens.size(); }
-    const e4x::Token &operator[](size_t i) const
-    {
-        return i < m_tokens.size() ? m_tokens[i] : m_end;
-    }
-    bool is(size_t i, const char *text) const { return (*this)[i].is(text); }
-
-    // The text of a plain string literal.
-    std::optional<QString> text(size_t i) const
-    {
-        const e4x::Token &token = (*this)[i];
-        const bool isQuoted = token.kind == e4x::TokenKind::String
-            && (token.text.front() == '\'' || token.text.front() == '"');
-        if (!isQuoted || token.text.contains('\\'))
-            return std::nullopt;
-        return QString::fromUtf8(token.text.sliced(1, token.text.size() - 2));
-    }
-
-    // The parenthesis or bracket that closes the one at `open`; size() where none does.
-    size_t closing(size_t open) const
-    {
-        int depth = 0;
-        for (size_t i = open; i < size(); ++i) {
-            if (is(i, "(") || is(i, "[") || is(i, "{"))
-                ++depth;
-            else if ((is(i, ")") || is(i, "]") || is(i, "}")) && --depth == 0)
-                return i;
-        }
-        return size();
-    }
-
-private:
-    void readFrom(qsizetype &at)
-    {
-        for (e4x::Token token = m_lexer.next(at); token.kind != e4x::TokenKind::End;
-             token = m_lexer.next(at)) {
-            if (const std::optional<qsizetype> end = literalEnd(token)) {
-                token.kind = e4x::TokenKind::String;
-                token.end = *end;
-                token.text = m_lexer.source().sliced(token.start, token.end - token.start);
-            }
-            at = token.end;
-            m_tokens.push_back(token);
-        }
-    }
-
-    // Whether a value may begin here, which decides what `/` and `<` are.
-    bool isOperandPosition() const
-    {
-        if (m_tokens.empty())
-            return true;
-        const e4x::Token &last = m_tokens.back();
-        if (last.kind == e4x::TokenKind::Name)
-            return isKeyword(last.text);
-        if (last.kind != e4x::TokenKind::Punctuator)
-            return false;
-        return !(last.is(")") || last.is("]") || last.is("}") || last.is("++") || last.is("--"));
-    }
-
-    std::optional<qsizetype> literalEnd(const e4x::Token &token) const
-    {
-        const QByteArrayView source = m_lexer.source();
-        if (token.kind != e4x::TokenKind::Punctuator)
-            return std::nullopt;
-        if (token.text.front() == '`')
-            return templateEnd(token.start);
-        if (!isOperandPosition())
-            return std::nullopt;
-        if (token.text.front() == '/')
-            return m_lexer.regularExpressionEnd(token.start);
-        const char next = token.start + 1 < source.size() ? source[token.start + 1] : '\0';
-        if (token.is("<")
-            && (e4x::isNameStart(next) || next == '>' || next == '!' || next == '?' || next == '{'))
-            return xmlEnd(token.start);
-        return std::nullopt;
-    }
-
-    qsizetype templateEnd(qsizetype start) const
-    {
-        const QByteArrayView source = m_lexer.source();
-        int depth = 0;
-        for (qsizetype i = start + 1; i < source.size(); ++i) {
-            if (source[i] == '\\')
-                ++i;
-            else if (source[i] == '$' && i + 1 < source.size() && source[i + 1] == '{')
-                ++depth;
-            else if (source[i] == '}' && depth > 0)
-                --depth;
-            else if (source[i] == '`' && depth == 0)
-                return i + 1;
-        }
-        throw e4x::ScriptSyntaxError{start, {}};
-    }
-
-    qsizetype after(const char *text, qsizetype from) const
-    {
-        const qsizetype found = m_lexer.source().indexOf(QByteArrayView(text), from);
-        if (found < 0)
-            throw e4x::ScriptSyntaxError{from, {}};
-        return found + qsizetype(qstrlen(text));
-    }
-
-    qsizetype bracesEnd(qsizetype start) const
-    {
-        const QByteArrayView source = m_lexer.source();
-        int depth = 0;
-        for (qsizetype i = start; i < source.size(); ++i) {
-            if (source[i] == '{')
-                ++depth;
-            else if (source[i] == '}' && --depth == 0)
-                return i + 1;
-        }
-        throw e4x::ScriptSyntaxError{start, {}};
-    }
-
-    qsizetype xmlEnd(qsizetype start) const
-    {
-        const QByteArrayView source = m_lexer.source();
-        const auto startsWith = [&](qsizetype at, const char *text) {
-            return source.sliced(at).startsWith(QByteArrayView(text));
-        };
-        int depth = 0;
-        for (qsizetype i = start; i < source.size();) {
-            if (startsWith(i, "<!--")) {
-                i = after("-->", i);
-            } else if (startsWith(i, "<![CDATA[")) {
-                i = after("]]>", i);
-            } else if (startsWith(i, "<?")) {
-                i = after("?>", i);
-            } else if (source[i] == '<') {
-                const bool closes = startsWith(i, "</");
-                const qsizetype end = tagEnd(i);
-                if (closes)
-                    --depth;
-                else if (source[end - 2] != '/')
-                    ++depth;
-                i = end;
-            } else if (source[i] == '{') {
-                i = bracesEnd(i);
-                continue;
-            } else {
-                ++i;
-                continue;
-            }
-            if (depth == 0)
-                return i;
-        }
-        throw e4x::ScriptSyntaxError{start, {}};
-    }
-
-    qsizetype tagEnd(qsizetype start) const
-    {
-        const QByteArrayView source = m_lexer.source();
-        char quote = '\0';
-        for (qsizetype i = start; i < source.size(); ++i) {
-            const char c = source[i];
-            if (quote != '\0')
-                quote = c == quote ? '\0' : quote;
-            else if (c == '"' || c == '\'')
-                quote = c;
-            else if (c == '{')
-                i = bracesEnd(i) - 1;
-            else if (c == '>')
-                return i + 1;
-        }
-        throw e4x::ScriptSyntaxError{start, {}};
-    }
-
-    mutable e4x::Lexer m_lexer;
-    std::vector<e4x::Token> m_tokens;
-    const e4x::Token m_end;
-    int m_errorCount = 0;
-};
 
 using In = NameUse::In;
 
@@ -262,7 +52,8 @@ const MapName *mapNamed(const Table &table, QByteArrayView name)
 class NameFinder
 {
 public:
-    NameFinder(const QByteArray &script, const Tokens &tokens) : m_script(script), m_tokens(tokens)
+    NameFinder(const QByteArray &script, const ScriptTokens &tokens)
+        : m_script(script), m_tokens(tokens)
     {}
 
     NameUses find()
@@ -294,7 +85,7 @@ private:
         }
         if (m_tokens.is(i, "with") || m_tokens.is(i, "eval") || m_tokens.is(i, "Function"))
             m_names.mayPutAnything = m_names.mayDefineAnything = true;
-        if (isKeyword(text))
+        if (ScriptTokens::isKeyword(text))
             return;
         if (const MapName *map = mapNamed(mapObjects, text))
             mapObject(i + 1, map->reads);
@@ -432,7 +223,7 @@ private:
     void use(In in, const QString &what) { m_names.uses.push_back({in, what, m_line}); }
 
     const QByteArrayView m_script;
-    const Tokens &m_tokens;
+    const ScriptTokens &m_tokens;
     NameUses m_names;
     int m_line = 1;
     qsizetype m_lineAt = 0;
@@ -441,7 +232,7 @@ private:
 };
 
 // Recognizes `$c('key'` and `someMap.get('key'` at the name token `i`.
-void addMapKey(const Tokens &tokens, size_t i, ScriptSymbols &symbols)
+void addMapKey(const ScriptTokens &tokens, size_t i, ScriptSymbols &symbols)
 {
     constexpr std::array methods{"get",    "put",          "containsKey",
                                  "remove", "getOrDefault", "putIfAbsent"};
@@ -464,7 +255,7 @@ void addMapKey(const Tokens &tokens, size_t i, ScriptSymbols &symbols)
 }
 
 // Recognizes `function name(parameters)` at the keyword token `i`.
-void addDeclaredFunction(QByteArrayView script, const Tokens &tokens, size_t i,
+void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size_t i,
                          ScriptSymbols &symbols)
 {
     if (tokens[i + 1].kind != e4x::TokenKind::Name || !tokens.is(i + 2, "("))
@@ -502,7 +293,7 @@ void NameUses::add(const NameUses &other)
 
 NameUses namesIn(const QByteArray &script)
 {
-    const Tokens tokens(script);
+    const ScriptTokens tokens(script);
     if (!tokens.hasErrors())
         return NameFinder(script, tokens).find();
     NameUses unknown;
@@ -512,7 +303,7 @@ NameUses namesIn(const QByteArray &script)
 
 ScriptSymbols symbolsIn(const QByteArray &script)
 {
-    const Tokens tokens(script);
+    const ScriptTokens tokens(script);
     ScriptSymbols symbols;
     for (size_t i = 0; i < tokens.size(); ++i) {
         if (tokens.is(i, "function"))

@@ -33,6 +33,7 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config) const
     services.scriptLimits = m_workspace.scriptLimits();
     services.globalScripts = m_globalScripts.texts();
     services.codeTemplates = codeTemplatesOf(config.id, libraries);
+    services.resources = m_workspace.locatedResources();
     return services;
 }
 
@@ -116,7 +117,16 @@ QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
 
 std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &config) const
 {
-    return checkChannelSettings(config, m_services.connectors, m_services.dataTypes);
+    std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
+                                                                m_services.dataTypes);
+    std::ranges::move(checkResourceIds(config, m_workspace.resources()),
+                      std::back_inserter(problems));
+    return problems;
+}
+
+JavaPlan ChannelCompiler::javaPlan(const ChannelConfig &config) const
+{
+    return planJava(config, servicesFor(config));
 }
 
 std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(

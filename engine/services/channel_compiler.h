@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
+#include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/model/import_review.h"
 #include "engine/services/shared_code.h"
@@ -27,8 +28,8 @@ public:
         std::shared_ptr<const SharedCode> code;
     };
 
-    /// `services` is the part common to all channels; script limits, global scripts and code
-    /// templates are added for each one. The objects referred to must outlive the channels.
+    /// `services` is the part common to all channels; script limits, global scripts, resources and
+    /// code templates are added for each one. The objects referred to must outlive the channels.
     ChannelCompiler(ChannelServices services, const ChannelRepository &repository,
                     const DeploymentRegistry &deployments, const WorkspaceRepository &workspace,
                     const GlobalScripts &globalScripts);
@@ -47,6 +48,8 @@ public:
                                                 const std::vector<ChannelId> &undeployed,
                                                 const std::vector<ChannelId> &deployed) const;
 
+    /// Returns the Java that the channel would be compiled with now.
+    JavaPlan javaPlan(const ChannelConfig &config) const;
     /// Returns what each of these channels uses, omitting those that need no review.
     std::vector<ChannelReview> review(const std::vector<ChannelId> &ids) const;
 

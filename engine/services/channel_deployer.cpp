@@ -320,6 +320,11 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
     if (scope == Scope::Alone)
         m_globalScripts.runDeploy();
     publishState(config, ChannelState::Deploying);
+    const JavaChoice java = output.build.parts.java;
+    for (const ChannelProblem &problem : output.build.problems) {
+        if (problem.kind == ProblemKind::Java && !problem.isError())
+            Log::warning("engine", problem.sentence(), {{"channel", config.name}});
+    }
     auto opened = Channel::open(std::move(output.build));
     if (!opened)
         return fail(opened.error());
@@ -353,7 +358,9 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
             started.error().code,
             u"Channel \"%1\" was not started. %2"_s.arg(config.name, started.error().message)};
     Log::info("engine", u"Channel deployed"_s,
-              {{"channel", config.name}, {"revision", QString::number(config.revision)}});
+              {{"channel", config.name},
+               {"revision", QString::number(config.revision)},
+               {"java", java.text()}});
     return {};
 }
 

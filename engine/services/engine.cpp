@@ -179,7 +179,8 @@ struct Engine::Components
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
-    WorkspaceRepository workspace{store->configuration(), accessProtectingSecrets(options)};
+    WorkspaceRepository workspace{store->configuration(), accessProtectingSecrets(options),
+                                  options.dataDir};
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
     AttemptJournal attempts;

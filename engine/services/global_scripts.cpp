@@ -5,7 +5,9 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/java/java_plan.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/model/script_text.h"
 
 #include <QDateTime>
 
@@ -96,8 +98,8 @@ void GlobalScripts::runUndeploy()
 void GlobalScripts::run(const QString &place, CodeContext codeContext, const QString &text,
                         ErrorEventType errorType)
 {
-    const std::shared_ptr<ScriptPool> pool = ScriptPool::create(
-        u"Global scripts"_s, m_workspace.scriptLimits(), codeTemplatesOf(m_workspace.libraries()));
+    if (isEmptyScript(text))
+        return;
     const auto report = [this](ErrorEventType type, const QString &error) {
         ErrorEvent event;
         event.time = QDateTime::currentMSecsSinceEpoch();
@@ -109,13 +111,23 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
         Log::error("engine", error);
         report(errorType, error);
     };
+    const ScriptLimits limits = m_workspace.scriptLimits();
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_workspace.libraries());
+    const JavaPlan java = planGlobalJava(findJavaNeeds(place, text, codeContext, templates),
+                                         m_workspace.locatedResources(), limits.access);
+    if (const ChannelProblem *problem = firstError(java.problems)) {
+        failed(u"%1 was not run. %2"_s.arg(place, problem->sentence()));
+        return;
+    }
+    for (const ChannelProblem &problem : java.problems)
+        Log::warning("engine", problem.sentence());
+    const std::shared_ptr<ScriptPool> pool = ScriptPool::create(u"Global scripts"_s, limits,
+                                                                templates, java.jvm);
     const auto script = pool->compileScript(place, text, codeContext);
     if (!script) {
         failed(script.error().message);
         return;
     }
-    if (!script->valid())
-        return;
     ScriptContext context;
     context.maps.global = &m_globalMap;
     context.maps.configuration = m_workspace.configurationValues().current();

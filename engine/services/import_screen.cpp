@@ -57,6 +57,15 @@ QString reviewText(const PrunerSettings &settings)
                                                      : u"unlimited"_s);
 }
 
+QString reviewText(const LibraryResource &resource)
+{
+    const auto answer = [](bool isOn) { return isOn ? u"yes"_s : u"no"_s; };
+    return u"Name: %1\nDirectory: %2\nInclude all subdirectories: %3\nGlobal scripts: %4\n"
+           "Load parent-first: %5"_s.arg(
+               resource.name, resource.directory, answer(resource.includesSubdirectories),
+               answer(resource.isIncludedWithGlobalScripts), answer(resource.loadsParentFirst));
+}
+
 QByteArrayList globalCodeOf(const ImportScreen::Libraries &libraries, CodeContext context)
 {
     QByteArrayList code;
@@ -199,6 +208,21 @@ std::optional<Alert> ImportScreen::alert(const std::vector<Alert> &current, Aler
     if (known)
         return std::nullopt;
     setEnabled(proposed, false);
+    return proposed;
+}
+
+// Even a new resource is held back, because any channel that refers to its ID or name, now or
+// later, would run the code in its directory.
+std::optional<LibraryResource> ImportScreen::resource(const std::vector<LibraryResource> &current,
+                                                      LibraryResource proposed)
+{
+    const LibraryResource *known = findResource(current, proposed.id, proposed.name);
+    if (known)
+        proposed.id = known->id;
+    const QString ours = known ? reviewText(*known) : QString();
+    const QString theirs = reviewText(proposed);
+    if (ours == theirs || !allows({ImportPart::Resources, proposed.name, ours, theirs}))
+        return std::nullopt;
     return proposed;
 }
 

@@ -4,6 +4,7 @@
 #include "engine/model/alert.h"
 #include "engine/model/code_template.h"
 #include "engine/model/import_review.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/workspace.h"
 
@@ -36,6 +37,9 @@ public:
     ConfigurationMap configurationMap(const ConfigurationMap &current, ConfigurationMap proposed);
     /// Unless alerts are accepted, a new one is returned disabled.
     std::optional<Alert> alert(const std::vector<Alert> &current, Alert proposed);
+    /// Returns the resource to store, with the ID of the one that it replaces, or nothing.
+    std::optional<LibraryResource> resource(const std::vector<LibraryResource> &current,
+                                            LibraryResource proposed);
     WorkspaceSettings settings(WorkspaceSettings current, const WorkspaceSettings &proposed);
     PrunerSettings pruner(const PrunerSettings &current, const PrunerSettings &proposed);
 

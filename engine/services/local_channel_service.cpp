@@ -37,6 +37,7 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     add(u"channelGroups"_s, outcome.groups);
     add(u"channelTags"_s, outcome.tags);
     add(u"codeTemplateLibraries"_s, outcome.libraries);
+    add(u"resources"_s, outcome.resources);
     if (outcome.configurationEntries > 0)
         add(u"configurationMap"_s, {QString::number(outcome.configurationEntries)});
     if (outcome.globalScripts)
@@ -130,6 +131,11 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkChannel(const Cha
     return m_runner.run(work, {});
 }
 
+QFuture<JavaChoice> LocalChannelService::chooseJava(const ChannelConfig &channel)
+{
+    return m_runner.run([this, channel] { return m_compiler.javaPlan(channel).choice; }, {});
+}
+
 QFuture<std::vector<ChannelProblem>> LocalChannelService::checkDestinations(
     const ChannelConfig &channel)
 {
@@ -146,7 +152,8 @@ QFuture<Result<ActionOutcome>> LocalChannelService::runConnectorAction(const Cha
         const ThreadName name(u"Connector Action Thread"_s);
         ScriptMaps maps = m_compiler.workspaceMaps();
         maps.globalChannel = m_deployer.globalChannelMap(channel.id);
-        return millrace::runConnectorAction(channel, call, m_connectors, maps, stop);
+        return millrace::runConnectorAction(channel, call, m_connectors, maps,
+                                            m_compiler.javaPlan(channel).jvm, stop);
     };
     return m_runner.runCancelable({u"Run connector action"_s,
                                    {{u"channelId"_s, channel.id},

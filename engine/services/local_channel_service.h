@@ -35,6 +35,7 @@ public:
     QFuture<Result<void>> removeChannel(const ChannelId &id) override;
     QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override;
     QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override;
+    QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) override;
     QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,
                                                       const ActionCall &call) override;
     QFuture<int> findFreePort(int first) override;

@@ -2,6 +2,7 @@
 #include "engine/services/local_configuration_service.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/java/resource_files.h"
 #include "engine/services/alert_manager.h"
 #include "engine/services/certificate_store.h"
 #include "engine/services/channel_compiler.h"
@@ -28,6 +29,14 @@ std::map<QString, QString> valuesByName(const ConfigurationMap &map)
     std::map<QString, QString> values;
     for (const ConfigurationEntry &entry : map)
         values[entry.key] = entry.value;
+    return values;
+}
+
+std::map<QString, QString> valuesByName(const std::vector<LibraryResource> &resources)
+{
+    std::map<QString, QString> values;
+    for (const LibraryResource &resource : resources)
+        values[resource.name] = resource.directory;
     return values;
 }
 
@@ -95,6 +104,33 @@ QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(const Conf
     };
     return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s, {}, changes},
                            [this, map] { return m_workspace.saveConfigurationMap(map); });
+}
+
+std::vector<LibraryResource> LocalConfigurationService::resources() const
+{
+    return m_workspace.resources();
+}
+
+QFuture<Result<void>> LocalConfigurationService::saveResources(
+    const std::vector<LibraryResource> &resources)
+{
+    const auto changes = [this, resources] {
+        return describeChanges(valuesByName(m_workspace.resources()), valuesByName(resources),
+                               ChangedValues::Quoted);
+    };
+    return m_runner.change(u"resources"_s, {u"Save resources"_s, {}, changes},
+                           [this, resources] { return m_workspace.saveResources(resources); });
+}
+
+QFuture<Result<ResourceLibraries>> LocalConfigurationService::resourceLibraries(const QString &id)
+{
+    return m_runner.run([this, id]() -> Result<ResourceLibraries> {
+        for (const LibraryResource &resource : m_workspace.locatedResources()) {
+            if (resource.id == id)
+                return listLibraries(resource);
+        }
+        return Error{ErrorCode::NotFound, u"There is no resource with the id %1"_s.arg(id)};
+    });
 }
 
 std::vector<CertificateInfo> LocalConfigurationService::certificates() const

@@ -36,6 +36,9 @@ public:
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override;
     ConfigurationMap configurationMap() const override;
     QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override;
+    std::vector<LibraryResource> resources() const override;
+    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) override;
+    QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) override;
     std::vector<CertificateInfo> certificates() const override;
     QFuture<Result<void>> importCertificate(const CertificateImport &request) override;
     QFuture<Result<void>> createCertificate(const QString &alias,

@@ -47,7 +47,7 @@ QStringList namesOf(const std::vector<T> &items)
 bool importedNothing(const ImportOutcome &outcome)
 {
     return outcome.channels.empty() && outcome.alerts.isEmpty() && outcome.groups.isEmpty()
-        && outcome.tags.isEmpty() && outcome.libraries.isEmpty()
+        && outcome.tags.isEmpty() && outcome.libraries.isEmpty() && outcome.resources.isEmpty()
         && outcome.configurationEntries == 0 && !outcome.globalScripts && outcome.held.empty();
 }
 
@@ -170,6 +170,11 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         const std::optional<Alert> alert = screen.alert(m_alerts.alerts(), proposed);
         if (alert && succeeded(m_alerts.save(*alert)))
             outcome.alerts << alert->name;
+    }
+    for (const LibraryResource &proposed : file->resources) {
+        const auto resource = screen.resource(m_workspace.resources(), proposed);
+        if (resource && succeeded(m_workspace.importResource(*resource)))
+            outcome.resources << resource->name;
     }
     succeeded(importSettings(*file, screen));
     for (const ChannelConfig &config : file->channels) {
@@ -371,6 +376,7 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
     file.groups = m_workspace.groups();
     file.tags = m_workspace.tags();
     file.libraries = m_workspace.libraries();
+    file.resources = m_workspace.resources();
     file.configurationMap = m_workspace.configurationMap();
     file.globalScripts = m_globalScripts.texts();
     file.clearGlobalMap = settings.clearGlobalMapAtRedeploy;

@@ -5,6 +5,8 @@
 #include "engine/base/log.h"
 #include "engine/channel_xml/revision.h"
 
+#include <QDir>
+
 #include <algorithm>
 
 namespace millrace {
@@ -16,6 +18,7 @@ const QString partsCategory = u"workspace"_s;
 const QString groupsName = u"channelGroups"_s;
 const QString tagsName = u"channelTags"_s;
 const QString librariesName = u"codeTemplateLibraries"_s;
+const QString resourcesName = u"resources"_s;
 const QString configurationName = u"configurationMap"_s;
 
 ValueMap valuesOf(const ConfigurationMap &map)
@@ -100,6 +103,7 @@ Result<void> WorkspaceRepository::load()
     loadPart(&Parts::groups, *stored, groupsName, readStoredGroups);
     loadPart(&Parts::tags, *stored, tagsName, readStoredTags);
     loadPart(&Parts::libraries, *stored, librariesName, readStoredLibraries);
+    loadPart(&Parts::resources, *stored, resourcesName, readStoredResources);
     loadPart(&Parts::configurationMap, *stored, configurationName, readStoredConfiguration);
     m_configurationValues.replace(valuesOf(configurationMap()));
     return {};
@@ -165,6 +169,19 @@ std::vector<CodeTemplateLibrary> WorkspaceRepository::libraries() const
     return get(&Parts::libraries);
 }
 
+std::vector<LibraryResource> WorkspaceRepository::resources() const
+{
+    return withDefaultResource(get(&Parts::resources));
+}
+
+std::vector<LibraryResource> WorkspaceRepository::locatedResources() const
+{
+    std::vector<LibraryResource> all = resources();
+    for (LibraryResource &resource : all)
+        resource.directory = QDir::cleanPath(QDir(m_folder).absoluteFilePath(resource.directory));
+    return all;
+}
+
 ConfigurationMap WorkspaceRepository::configurationMap() const
 {
     return get(&Parts::configurationMap);
@@ -206,6 +223,13 @@ Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries
                             : store(&Parts::libraries, std::move(libraries), librariesName);
 }
 
+Result<void> WorkspaceRepository::put(std::vector<LibraryResource> resources)
+{
+    if (auto checked = checkResources(resources); !checked || resources == this->resources())
+        return checked;
+    return store(&Parts::resources, std::move(resources), resourcesName);
+}
+
 Result<void> WorkspaceRepository::put(ConfigurationMap map)
 {
     if (auto checked = checkConfiguration(map); !checked)
@@ -235,6 +259,12 @@ Result<void> WorkspaceRepository::saveLibraries(std::vector<CodeTemplateLibrary>
 {
     const std::lock_guard saving(m_saveMutex);
     return put(std::move(libraries));
+}
+
+Result<void> WorkspaceRepository::saveResources(std::vector<LibraryResource> resources)
+{
+    const std::lock_guard saving(m_saveMutex);
+    return put(std::move(resources));
 }
 
 Result<void> WorkspaceRepository::saveConfigurationMap(ConfigurationMap map)
@@ -301,6 +331,12 @@ Result<void> WorkspaceRepository::saveUnreviewedCode(const QStringList &digests)
     return digests.isEmpty()
         ? m_store.removeSetting(u"unreviewedCode"_s, u"digests"_s)
         : m_store.saveSetting(u"unreviewedCode"_s, u"digests"_s, digests.join(u' '));
+}
+
+Result<void> WorkspaceRepository::importResource(const LibraryResource &resource)
+{
+    const std::lock_guard saving(m_saveMutex);
+    return put(withResource(resources(), resource));
 }
 
 Result<void> WorkspaceRepository::importConfigurationMap(const ConfigurationMap &others)

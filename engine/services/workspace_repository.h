@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/code_template.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/workspace.h"
 #include "engine/script/script_context.h"
 #include "engine/script/script_pool.h"
@@ -13,8 +14,8 @@
 
 namespace millrace {
 
-/// Stores the workspace's settings, channel groups, tags, code template libraries and configuration
-/// map. Reads are served from memory; writes block until they are stored.
+/// Stores the workspace's settings, channel groups, tags, code template libraries, resources and
+/// configuration map. Reads are served from memory; writes block until they are stored.
 ///
 /// Writes fail with Invalid if a check in model/workspace.h or model/code_template.h rejects the
 /// value, or with Io. Thread-safe.
@@ -23,8 +24,9 @@ class WorkspaceRepository
 public:
     /// `store` must outlive this object.
     /// `access` has the paths that are protected from sandboxed scripts.
-    WorkspaceRepository(ConfigurationStore &store, ScriptAccess access)
-        : m_store(store), m_scriptAccess(std::move(access))
+    /// Relative directories of resources start at `folder`.
+    WorkspaceRepository(ConfigurationStore &store, ScriptAccess access, QString folder)
+        : m_store(store), m_scriptAccess(std::move(access)), m_folder(std::move(folder))
     {}
 
     /// Loads everything from the store. Unreadable items are logged and skipped, and later saves
@@ -41,6 +43,10 @@ public:
     std::vector<ChannelGroup> groups() const;
     std::vector<ChannelTag> tags() const;
     std::vector<CodeTemplateLibrary> libraries() const;
+    /// Returns the resources, including the default one.
+    std::vector<LibraryResource> resources() const;
+    /// Like resources(), with absolute directories.
+    std::vector<LibraryResource> locatedResources() const;
     ConfigurationMap configurationMap() const;
     /// Returns the configuration map in the form that scripts read.
     const ConfigurationValues &configurationValues() const { return m_configurationValues; }
@@ -49,6 +55,7 @@ public:
     Result<void> saveGroups(std::vector<ChannelGroup> groups);
     Result<void> saveTags(std::vector<ChannelTag> tags);
     Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries);
+    Result<void> saveResources(std::vector<LibraryResource> resources);
     Result<void> saveConfigurationMap(ConfigurationMap map);
 
     // These methods merge imported items into the existing ones.
@@ -59,6 +66,8 @@ public:
     Result<QStringList> importBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries);
     /// Returns the warnings of mergeReviewedLibrary().
     Result<QStringList> importReviewedLibrary(const CodeTemplateLibrary &library);
+    /// Replaces the resource that has the same ID, or adds it.
+    Result<void> importResource(const LibraryResource &resource);
     Result<void> importConfigurationMap(const ConfigurationMap &map);
     /// Removes a deleted channel from all groups, tags and libraries.
     Result<void> removeChannel(const ChannelId &channel);
@@ -73,6 +82,7 @@ private:
     Result<void> put(std::vector<ChannelGroup> groups);
     Result<void> put(std::vector<ChannelTag> tags);
     Result<void> put(std::vector<CodeTemplateLibrary> libraries);
+    Result<void> put(std::vector<LibraryResource> resources);
     Result<void> put(ConfigurationMap map);
 
     struct Parts
@@ -81,6 +91,7 @@ private:
         StoredList<ChannelGroup> groups;
         StoredList<ChannelTag> tags;
         StoredList<CodeTemplateLibrary> libraries;
+        StoredList<LibraryResource> resources;
         StoredList<ConfigurationEntry> configurationMap;
     };
     template<typename T>
@@ -93,6 +104,7 @@ private:
 
     ConfigurationStore &m_store;
     const ScriptAccess m_scriptAccess;
+    const QString m_folder;
     ConfigurationValues m_configurationValues;
     /// Serializes changes. Held while writing to the store; locked before m_mutex.
     std::mutex m_saveMutex;

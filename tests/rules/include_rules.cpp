@@ -59,7 +59,7 @@ const std::vector<Module> modules = {
      foundation + QStringList{"engine/db/", "engine/script/"},
      {"QtCore", "QtSql"}},
     {"engine/channel/spi/", belowSpi, {"QtCore"}},
-    {"engine/channel/", belowChannel, {"QtCore"}},
+    {"engine/channel/", belowChannel + QStringList{"engine/db/jdbc_url.h"}, {"QtCore"}},
     {"engine/connectors/database/",
      belowConnectors + QStringList{"engine/db/jdbc_url.h", "engine/script_database/"},
      {"QtCore", "QtSql"}},

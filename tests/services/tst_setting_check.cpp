@@ -160,7 +160,13 @@ void TestSettingCheck::classifiesEdits_data()
     row("</initialState>", "X", "E");
     row("</respondOnNewConnection>", "7", "E");
     row("</originalMessageControlId>", "X", "E");
-    row("</resourceIds>", "<entry><string>1</string><string>JARs</string></entry>", "W");
+    row("</resourceIds>", "<entry><string>1</string><string>JARs</string></entry>", "");
+    const QByteArray javaMode =
+        "<entry><string>millrace.javaMode</string><string>%</string></entry>";
+    const QByteArray endOfChannelList = "</resourceIds>\n  </properties>";
+    row(endOfChannelList, QByteArray(javaMode).replace('%', "[Java: JVM]"), "");
+    row(endOfChannelList, QByteArray(javaMode).replace('%', "jvm"), "E");
+    row("</resourceIds>", QByteArray(javaMode).replace('%', "[Java: JVM]"), "E");
 }
 
 void TestSettingCheck::classifiesEdits()

@@ -49,6 +49,12 @@ public:
         return {};
     }
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &) override { return {}; }
+    std::vector<LibraryResource> resources() const override { return {}; }
+    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &) override
+    {
+        return {};
+    }
+    QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &) override { return {}; }
     std::vector<CertificateInfo> certificates() const override { return {}; }
     QFuture<Result<void>> importCertificate(const CertificateImport &) override { return {}; }
     QFuture<Result<void>> createCertificate(const QString &, const QStringList &) override

@@ -7,9 +7,9 @@
 namespace millrace {
 
 ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig config,
-                                   ConnectorLimits limits)
+                                   ConnectorLimits limits, std::optional<ClassPath> jvm)
     : m_channelId(channel.id), m_channelName(channel.name), m_config(std::move(config)),
-      m_limits(limits)
+      m_limits(limits), m_jvm(std::move(jvm))
 {}
 
 Value ConnectorContext::variable(const ConnectorMessage &message, const QString &name) const

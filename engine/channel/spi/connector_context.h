@@ -5,6 +5,7 @@
 #include "engine/channel/spi/dispatch_result.h"
 #include "engine/channel/spi/outgoing_message.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/jvm/class_path.h"
 #include "engine/model/certificate.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
@@ -51,11 +52,13 @@ enum class Splitting {
 /// own context at construction, and the context outlives it.
 ///
 /// Connectors are also constructed just to validate a channel, so until it is started a connector
-/// may call only channelId(), channelName(), config() and limits(). All methods are thread-safe.
+/// may call only channelId(), channelName(), config(), limits() and jvm(). All methods are
+/// thread-safe.
 class ConnectorContext
 {
 public:
-    ConnectorContext(const ChannelConfig &channel, ConnectorConfig config, ConnectorLimits limits);
+    ConnectorContext(const ChannelConfig &channel, ConnectorConfig config, ConnectorLimits limits,
+                     std::optional<ClassPath> jvm = {});
     virtual ~ConnectorContext() = default;
     ConnectorContext(const ConnectorContext &) = delete;
     ConnectorContext &operator=(const ConnectorContext &) = delete;
@@ -64,6 +67,8 @@ public:
     const QString &channelName() const { return m_channelName; }
     const ConnectorConfig &config() const { return m_config; }
     const ConnectorLimits &limits() const { return m_limits; }
+    /// Returns the channel's class path if it uses the JVM.
+    const std::optional<ClassPath> &jvm() const { return m_jvm; }
 
     // Dispatching, for sources
 
@@ -153,6 +158,7 @@ private:
     const QString m_channelName;
     const ConnectorConfig m_config;
     const ConnectorLimits m_limits;
+    const std::optional<ClassPath> m_jvm;
 };
 
 } // namespace millrace

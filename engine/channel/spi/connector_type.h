@@ -15,8 +15,8 @@ namespace millrace {
 /// The input of a connector action. Valid only during the call.
 struct ActionRequest
 {
-    /// Belongs to no running channel: use only config(), limits(), encode() and the channel's ID
-    /// and name.
+    /// Belongs to no running channel: use only config(), limits(), jvm(), encode() and the
+    /// channel's ID and name.
     ConnectorContext &context;
     /// The properties of `context`. Variables of the shared maps are resolved, except in multi-line
     /// settings. Those that need a message remain as written.
@@ -31,6 +31,14 @@ using ActionHandler = std::function<Result<ActionOutcome>(const ActionRequest &)
 
 /// Tells from a connector's properties whether a setting has an effect.
 using SettingCondition = std::function<bool(const PropertyTree &)>;
+
+/// The settings with which a connector opens a database. They may contain variables.
+struct JdbcSettings
+{
+    QString driver;
+    QString url;
+    QByteArray key; ///< The property at which problems are reported.
+};
 
 /// A connector's complete descriptor: its description for the UI, plus the functions that the
 /// engine needs to create and validate it. They may be called from any thread.
@@ -50,6 +58,8 @@ struct ConnectorType : ConnectorTypeInfo
     SettingSchema otherSettings = {};
     /// Returns a warning for each setting that another one makes ineffective. May be null.
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
+    /// Returns the database that the connector opens, if any, which may need the JVM. May be null.
+    std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
     /// The conditions of showWhile(), by key.

@@ -2,6 +2,7 @@
 #include "engine/channel/validation/channel_access.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/model/credentials.h"
 
@@ -21,6 +22,11 @@ public:
     {
         m_found.push_back({kindOf(resource.use.kind), targetOf(resource),
                            describeConnector(*resource.connector)});
+    }
+
+    void addLibrary(const QString &path)
+    {
+        m_found.push_back({Kind::HiddenCode, path, u"Resources"_s});
     }
 
     void addScript(const QString &script, const QString &where)
@@ -166,6 +172,10 @@ std::vector<ChannelAccess> findChannelAccesses(const ChannelConfig &config,
     finder.addScripts(services.globalScripts, u"Global"_s);
     for (const CodeTemplate &codeTemplate : services.codeTemplates)
         finder.addScript(QString::fromUtf8(codeTemplate.code), codeTemplate.name);
+    if (const std::optional<ClassPath> jvm = planJava(config, services).jvm) {
+        for (const QString &path : jvm->files)
+            finder.addLibrary(path);
+    }
     return finder.take();
 }
 

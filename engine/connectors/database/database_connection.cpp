@@ -28,16 +28,20 @@ QByteArray trustedCertificatesOf(const TlsConfig &tls)
     return tls.trustedCertificates + '\n' + system.readAll();
 }
 
+Error tlsNotSupported()
+{
+    return {ErrorCode::Invalid,
+            u"The TLS settings apply only to PostgreSQL, MySQL and MariaDB. For other "
+            "servers, request encryption in the URL."_s};
+}
+
 // The drivers do their own handshake, so the settings become connection properties.
 Result<void> addTlsProperties(ScriptDatabases::Address &address, JdbcUrl::Driver driver,
                               const TlsConfig &tls)
 {
     const bool isPostgres = driver == JdbcUrl::Driver::PostgreSql;
-    if (!isPostgres && driver != JdbcUrl::Driver::MySql) {
-        return Error{ErrorCode::Invalid,
-                     u"The TLS settings apply only to PostgreSQL, MySQL and MariaDB. For other "
-                     "servers, request encryption in the URL."_s};
-    }
+    if (!isPostgres && driver != JdbcUrl::Driver::MySql)
+        return tlsNotSupported();
     if (tls.verifiesPeer && tls.allowsExpired)
         return Error{ErrorCode::Invalid, u"Database drivers cannot allow expired certificates"_s};
     if (tls.verifiesPeer && !tls.verifiesHostName && !isPostgres)
@@ -70,6 +74,19 @@ Result<void> addTlsProperties(ScriptDatabases::Address &address, JdbcUrl::Driver
 
 Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorContext &context)
 {
+    address.fileFilter = [check = context.limits().checkPath](const QByteArray &path) {
+        return check(path).ok();
+    };
+    address.requiresCommit = true;
+    address.maxResultBytes = size_t(context.limits().maxFrameBytes);
+    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    if (!*tls) // Only the built-in drivers are known to honor the TLS settings.
+        address.jvm = context.jvm();
+    if (context.jvm() && JdbcUrl::needsJdbcDriver(address.url))
+        return *tls ? Result<void>(tlsNotSupported()) : Result<void>();
+
     const Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
     if (!url)
         return url.error();
@@ -79,14 +96,6 @@ Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorCon
         address.password = u"none"_s;
     if (url->property("sslkey").contains(u':')) // libpq would load an OpenSSL engine.
         return Error{ErrorCode::Invalid, u"The connection property \"sslkey\" must name a file"_s};
-    address.fileFilter = [check = context.limits().checkPath](const QByteArray &path) {
-        return check(path).ok();
-    };
-    address.requiresCommit = true;
-    address.maxResultBytes = size_t(context.limits().maxFrameBytes);
-    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
     return *tls ? addTlsProperties(address, url->driver, (*tls)->config()) : Result<void>();
 }
 

@@ -127,7 +127,7 @@ ConnectorType DatabaseReader::descriptor()
 Result<std::unique_ptr<SourceConnector>> DatabaseReader::create(ConnectorContext &context)
 {
     const PropertyTree &settings = context.config().properties;
-    if (const Result<void> checked = checkDatabaseSettings(settings); !checked)
+    if (const Result<void> checked = checkDatabaseSettings(context); !checked)
         return checked.error();
     Result<PollSchedule> schedule = PollSchedule::from(settings);
     if (!schedule)

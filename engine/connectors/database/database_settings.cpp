@@ -94,6 +94,13 @@ std::vector<ExternalResource> databaseResources(const PropertyTree &properties)
     return {resource};
 }
 
+std::optional<JdbcSettings> jdbcSettingsOf(const PropertyTree &properties)
+{
+    if (properties.flag("useScript", false))
+        return std::nullopt;
+    return JdbcSettings{properties.trimmed("driver"), properties.trimmed("url"), "url"};
+}
+
 std::vector<SettingProblem> connectionWarnings(const PropertyTree &properties)
 {
     if (properties.flag("useScript", false))
@@ -155,6 +162,7 @@ void addDatabaseFeatures(ConnectorType &type)
     type.iconName = u"database"_s;
     type.summary = databaseSummary;
     type.externalResources = databaseResources;
+    type.jdbcSettings = jdbcSettingsOf;
     type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
         std::vector<SettingProblem> problems = connectionWarnings(properties);
         if (others)
@@ -185,8 +193,9 @@ void addDatabaseFeatures(ConnectorType &type)
     });
 }
 
-Result<void> checkDatabaseSettings(const PropertyTree &properties)
+Result<void> checkDatabaseSettings(const ConnectorContext &context)
 {
+    const PropertyTree &properties = context.config().properties;
     const bool usesScript = properties.flag("useScript", false);
     if (usesScript && isTlsEnabled(properties)) {
         return Error{ErrorCode::Invalid,
@@ -194,7 +203,7 @@ Result<void> checkDatabaseSettings(const PropertyTree &properties)
                      "TLS in its URL instead."_s};
     }
     const QString text = fixedText(properties, "url");
-    if (usesScript || text.isEmpty())
+    if (usesScript || text.isEmpty() || (context.jvm() && JdbcUrl::needsJdbcDriver(text)))
         return {};
     const Result<JdbcUrl> url = JdbcUrl::parse(text, properties.trimmed("driver"));
     return url ? Result<void>()

@@ -15,7 +15,7 @@ PropertySpec useScriptSpec();
 /// Adds the icon, summary, resources, actions and TLS settings to an otherwise complete descriptor.
 void addDatabaseFeatures(ConnectorType &type);
 /// Checks the shared settings, for a factory. Fails with Invalid, naming the property.
-Result<void> checkDatabaseSettings(const PropertyTree &properties);
+Result<void> checkDatabaseSettings(const ConnectorContext &context);
 /// Returns the URL without credentials, or an empty string if a script makes the connection.
 QString databaseSummary(const PropertyTree &properties);
 

@@ -40,7 +40,7 @@ ConnectorType DatabaseWriter::descriptor()
 
 Result<std::unique_ptr<DestinationConnector>> DatabaseWriter::create(ConnectorContext &context)
 {
-    if (const Result<void> checked = checkDatabaseSettings(context.config().properties); !checked)
+    if (const Result<void> checked = checkDatabaseSettings(context); !checked)
         return checked.error();
     return std::unique_ptr<DestinationConnector>(std::make_unique<DatabaseWriter>(context));
 }

@@ -6,7 +6,6 @@
 #include "engine/script/host/runtime_js.h"
 
 #include <QRegularExpression>
-#include <QSet>
 
 namespace millrace {
 
@@ -61,24 +60,31 @@ const QByteArray &RuntimeCode::part(const QByteArray &name)
     return none;
 }
 
+QStringList javaPackageNames()
+{
+    static const QRegularExpression quotedPackage(u"'([a-z]+(?:\\.[a-z0-9]+)+)'"_s);
+    QStringList packages;
+    for (const RuntimePart &part : runtimeParts) {
+        if (QByteArrayView(part.name) != "javaClasses")
+            continue;
+        const QString source = QString::fromUtf8(part.source, qsizetype(part.size));
+        for (auto matches = quotedPackage.globalMatch(source); matches.hasNext();)
+            packages << matches.next().captured(1);
+    }
+    return packages;
+}
+
 const QStringList &javaClassNames()
 {
-    // Each class is the key of a table, or the name of an enumeration, in the file of its package;
-    // classes.js lists the packages.
+    // Each class is the key of a table, or the name of an enumeration, in the file of its package.
     static const QStringList names = [] {
-        static const QRegularExpression quotedPackage(
-            u"'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)'"_s);
         static const QRegularExpression definition(
             u"(enumeration\\(\\s*)?'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)\\.([A-"
             "Z]\\w*)'(\\s*:)?"_s);
         QStringList found;
-        QSet<QString> packages;
+        const QStringList packages = javaPackageNames();
         for (const RuntimePart &part : runtimeParts) {
             const QString source = QString::fromUtf8(part.source, qsizetype(part.size));
-            if (QByteArrayView(part.name) == "javaClasses") {
-                for (auto matches = quotedPackage.globalMatch(source); matches.hasNext();)
-                    packages.insert(matches.next().captured(1));
-            }
             for (auto matches = definition.globalMatch(source); matches.hasNext();) {
                 const QRegularExpressionMatch match = matches.next();
                 if ((match.hasCaptured(1) || match.hasCaptured(4))

@@ -29,5 +29,7 @@ private:
 
 /// Returns the sorted, qualified names of the built-in Java classes.
 const QStringList &javaClassNames();
+/// Returns the packages that have built-in classes.
+QStringList javaPackageNames();
 
 } // namespace millrace

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/java/java_needs.h"
+
+#include "engine/channel/validation/channel_check.h"
+#include "engine/db/jdbc_url.h"
+#include "engine/model/property_values.h"
+#include "engine/model/script_text.h"
+#include "engine/script/built_in_classes.h"
+#include "engine/script/element_check.h"
+#include "engine/script/java_uses.h"
+#include "engine/script/step_generator.h"
+
+#include <QRegularExpression>
+
+#include <map>
+
+namespace millrace {
+
+namespace {
+
+// Returns the qualified names that a class may have, or none if it is built in.
+QStringList missingClasses(const JavaUse &use)
+{
+    QStringList names;
+    for (const auto &[outer, nested] : use.classes) {
+        if (!isBuiltInJavaClass(outer)) {
+            names << outer;
+            continue;
+        }
+        const QString name = outer + u'.' + nested;
+        return nested.isEmpty() || isBuiltInJavaClass(name) ? QStringList() : QStringList(name);
+    }
+    return names;
+}
+
+// The URL decides, as it does when connecting. The driver class counts if the URL is computed.
+std::optional<JavaNeed> missingDriver(const JavaUse &use)
+{
+    static const QRegularExpression className(uR"(^\w+(\.\w+)+$)"_s);
+    static const QRegularExpression scheme(uR"(^jdbc:[\w.+-]+:)"_s);
+    // Whether a built-in driver takes such a URL depends on the rest of it.
+    static const QRegularExpression undecided(u"^jdbc:(oracle|sqlserver|jtds:sqlserver):"_s);
+    const QStringList classes = className.match(use.driver).hasMatch() ? QStringList(use.driver)
+                                                                       : QStringList();
+    const bool isMissing = scheme.match(use.url).hasMatch()
+        ? JdbcUrl::needsJdbcDriver(use.url)
+            && (use.isUrlComplete || !undecided.match(use.url).hasMatch())
+        : !classes.isEmpty() && !isBuiltInJavaClass(use.driver);
+    if (!isMissing)
+        return std::nullopt;
+    return JavaNeed{
+        JavaNeed::Kind::Driver, classes.value(0, JdbcUrl::scheme(use.url)), classes, {}, {}};
+}
+
+class JavaNeedFinder
+{
+public:
+    explicit JavaNeedFinder(const std::vector<CodeTemplate> &templates) : m_templates(templates) {}
+
+    void addScript(const ProblemLocation &location, const QString &where, const QString &text,
+                   CodeContext context)
+    {
+        if (!isEmptyScript(text))
+            addProgram({{location, where, text.toUtf8()}}, context);
+    }
+
+    void addConnector(const ConnectorConfig &connector, const ConnectorType *type)
+    {
+        using enum CodeContext;
+        const MetaDataId id = connector.metaDataId;
+        const QString where = describeConnector(connector);
+        std::vector<Code> program;
+        collect(connector.filter.rules, {id, ProblemPart::Filter}, where, program);
+        collect(connector.transformer.steps, {id, ProblemPart::Transformer}, where, program);
+        addProgram(program,
+                   connector.isSource() ? SourceFilterTransformer : DestinationFilterTransformer);
+        if (connector.responseTransformer) {
+            program.clear();
+            collect(connector.responseTransformer->steps, {id, ProblemPart::ResponseTransformer},
+                    u"Response of "_s + where, program);
+            addProgram(program, ResponseTransformer);
+        }
+        if (!type)
+            return;
+        const PropertyTree &properties = connector.properties;
+        for (const PropertySpec &spec : effectiveSpecs(type->properties, properties)) {
+            if (spec.kind == PropertyKind::Script && isShown(spec, type->properties, properties)) {
+                addScript({id, ProblemPart::Properties, QString::fromUtf8(spec.key)}, where,
+                          properties.string(spec.key),
+                          connector.isSource() ? SourceReceiver : DestinationDispatcher);
+            }
+        }
+        if (const auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt) {
+            add(missingDriver({.driver = jdbc->driver,
+                               .url = jdbc->url,
+                               .isUrlComplete = !jdbc->url.contains(u'$')}),
+                {id, ProblemPart::Properties, QString::fromUtf8(jdbc->key)},
+                u"%1 (%2)"_s.arg(where, connector.transportName));
+        }
+    }
+
+    std::vector<JavaNeed> take() { return std::move(m_needs); }
+
+private:
+    struct Code
+    {
+        ProblemLocation location;
+        QString where;
+        QByteArray text;
+        bool isGenerated = false;
+    };
+
+    static void collect(const std::vector<ScriptElement> &elements, ProblemLocation location,
+                        const QString &owner, std::vector<Code> &program)
+    {
+        const ElementList list = location.part == ProblemPart::Filter ? ElementList::Rules
+                                                                      : ElementList::Steps;
+        for (size_t i = 0; i < elements.size(); ++i) {
+            if (!elements[i].enabled)
+                continue;
+            location.item = elements[i].sequenceNumber;
+            const QString where = owner + u", "_s + elementName(list, i, elements[i]);
+            // An Iterator's script includes its children, which come first to get their own lines.
+            collect(childElements(elements[i]), location, where, program);
+            if (const Result<QByteArray> text = elementScript(elements[i]))
+                program.push_back({location, where, *text, !hasOwnScript(elements[i])});
+        }
+    }
+
+    // `program` is code that runs together, after the code templates of `context`.
+    void addProgram(const std::vector<Code> &program, CodeContext context)
+    {
+        if (program.empty())
+            return;
+        std::vector<JavaSource> own;
+        own.reserve(program.size());
+        std::vector<const JavaSource *> sources;
+        for (const Code &code : program)
+            sources.push_back(&own.emplace_back(code.text, JavaSource::Role::Script));
+        std::vector<const CodeTemplate *> templates;
+        for (const CodeTemplate &each : m_templates) {
+            if (!each.contexts.contains(context))
+                continue;
+            templates.push_back(&each);
+            sources.push_back(
+                &m_analyzed.try_emplace(&each, each.code, JavaSource::Role::CodeTemplate)
+                     .first->second);
+        }
+        for (const JavaUse &use : findJavaUses(sources)) {
+            const bool isOwn = use.source < program.size();
+            const Code &code = program[isOwn ? use.source : 0];
+            ProblemLocation location = code.location;
+            QString where = isOwn
+                ? code.where
+                : u"Code template \"%1\""_s.arg(templates[use.source - program.size()]->name);
+            if (!isOwn || !code.isGenerated)
+                where += u", line %1"_s.arg(use.line);
+            if (isOwn && !code.isGenerated)
+                location.line = use.line;
+            add(needOf(use), location, where);
+        }
+    }
+
+    static std::optional<JavaNeed> needOf(const JavaUse &use)
+    {
+        if (use.classes.empty())
+            return missingDriver(use);
+        const QStringList classes = missingClasses(use);
+        if (classes.isEmpty())
+            return std::nullopt;
+        const QString name = classes.size() == 1 ? classes.front()
+                                                 : classes.front().section(u'.', -1);
+        return JavaNeed{JavaNeed::Kind::Class, name, classes, {}, {}};
+    }
+
+    void add(std::optional<JavaNeed> need, const ProblemLocation &location, const QString &where)
+    {
+        if (!need || !m_names.insert(need->name).second)
+            return;
+        need->location = location;
+        need->where = where;
+        m_needs.push_back(std::move(*need));
+    }
+
+    const std::vector<CodeTemplate> &m_templates;
+    std::map<const CodeTemplate *, JavaSource> m_analyzed;
+    std::set<QString> m_names;
+    std::vector<JavaNeed> m_needs;
+};
+
+} // namespace
+
+std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
+{
+    JavaNeedFinder finder(services.codeTemplates);
+    for (const ChannelScript &script : channelScripts(config, services))
+        finder.addScript(script.location, script.where, script.text, script.context);
+    if (config.attachmentHandler.type == "JavaScript"_L1) {
+        finder.addScript({{}, ProblemPart::Attachments}, u"Attachment handler"_s,
+                         config.attachmentHandler.properties.value(u"javascript.script"_s),
+                         CodeContext::Attachment);
+    }
+    const DataTypeConfig &inbound = config.source.transformer.inbound;
+    const DataTypeInfo *type = services.dataTypes.find(inbound.name);
+    if (SourceSettings::from(config.source.properties).processBatch && type && type->batchFormat) {
+        if (const auto format = type->batchFormat(inbound.properties);
+            format && !format->createSplitter) {
+            finder.addScript({sourceMetaDataId, ProblemPart::DataTypes}, u"Batch script"_s,
+                             format->script, CodeContext::Batch);
+        }
+    }
+    for (const ConnectorConfig *connector : runningConnectors(config))
+        finder.addConnector(*connector,
+                            services.connectors.find(connector->transportName, connector->mode));
+    return finder.take();
+}
+
+std::vector<JavaNeed> findJavaNeeds(const QString &where, const QString &script,
+                                    CodeContext context, const std::vector<CodeTemplate> &templates)
+{
+    JavaNeedFinder finder(templates);
+    finder.addScript({}, where, script, context);
+    return finder.take();
+}
+
+} // namespace millrace

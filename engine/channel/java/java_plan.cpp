@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/java/java_plan.h"
+
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/java/resource_files.h"
+#include "engine/channel/validation/problem_report.h"
+#include "engine/jvm/java_installation.h"
+#include "engine/model/script_text.h"
+
+namespace millrace {
+
+namespace {
+
+ProblemLocation javaSettingLocation()
+{
+    return {{}, ProblemPart::Summary, u"java"_s};
+}
+
+ProblemLocation resourcesLocation()
+{
+    return {{}, ProblemPart::Summary, u"resources"_s};
+}
+
+class JavaPlanner
+{
+public:
+    JavaPlanner(JavaMode mode, const ScriptAccess &access) : m_mode(mode), m_access(access) {}
+
+    void addResource(const LibraryResource &resource)
+    {
+        if (!m_resourceIds.insert(resource.id).second)
+            return;
+        const QString where = u"Resource \"%1\""_s.arg(resource.name);
+        const Result<ResourceLibraries> libraries = listLibraries(resource);
+        if (!libraries) {
+            if (m_mode != JavaMode::BuiltIn)
+                m_report.error(ProblemKind::Java, resourcesLocation(), where,
+                               libraries.error().message + u'.');
+            return;
+        }
+        if (!libraries->exists && resource.id != defaultResourceId) {
+            m_report.warning(ProblemKind::Java, resourcesLocation(), where,
+                             u"the folder %1 does not exist."_s.arg(resource.directory));
+        }
+        if (libraries->files.isEmpty())
+            return;
+        if (m_classPath.files.isEmpty())
+            m_firstResource = resource.name;
+        m_classPath.files << libraries->files;
+        m_classPath.files.removeDuplicates();
+        if (resource.loadsParentFirst) // As in OIE, one such resource decides for all.
+            m_classPath.order = ClassPath::Order::ParentFirst;
+    }
+
+    void addGlobalResources(const std::vector<LibraryResource> &resources)
+    {
+        for (const LibraryResource &resource : resources) {
+            if (resource.isIncludedWithGlobalScripts)
+                addResource(resource);
+        }
+    }
+
+    JavaPlan plan(const std::vector<JavaNeed> &needs)
+    {
+        constexpr size_t maxWarnings = 20;
+        const QString obstacle = whyNoJvm();
+        JavaPlan plan{chooseReason(needs)};
+        JavaChoice &choice = plan.choice;
+        const bool isRequired = m_mode == JavaMode::Jvm || hasLibraries();
+        const bool isWanted = isRequired || std::ranges::any_of(needs, selectsJvm);
+        choice.usesJvm = m_mode != JavaMode::BuiltIn && isWanted && obstacle.isEmpty();
+        if (choice.usesJvm)
+            plan.jvm = m_classPath;
+        else if (isRequired)
+            reportUnmetRequirement(obstacle);
+        for (size_t i = 0, count = 0; i < needs.size() && count < maxWarnings; ++i) {
+            const JavaNeed &need = needs[i];
+            const QString advice = adviceFor(need, obstacle);
+            if (advice.isEmpty())
+                continue;
+            ++count;
+            const QString kind = need.kind == JavaNeed::Kind::Class ? u"Java class"_s
+                                                                    : u"JDBC driver"_s;
+            m_report.warning(ProblemKind::Java, need.location, need.where,
+                             u"the %1 %2 is not built in%3."_s.arg(kind, need.name, advice));
+        }
+        plan.problems = m_report.take();
+        return plan;
+    }
+
+private:
+    bool hasLibraries() const { return !m_classPath.files.isEmpty(); }
+
+    static bool isInstalled(const JavaNeed &need)
+    {
+        return std::ranges::any_of(need.classes, [](const QString &name) {
+            const JavaLibrary *library = libraryOf(name);
+            return library ? library->isInstalled() : isJdkClass(name);
+        });
+    }
+
+    static const JavaLibrary *libraryFor(const JavaNeed &need)
+    {
+        const auto found = std::ranges::find_if(need.classes, libraryOf);
+        return found == need.classes.end() ? nullptr : libraryOf(*found);
+    }
+
+    // A driver may register itself under any URL, so only the JVM can tell whether it has one.
+    static bool selectsJvm(const JavaNeed &need)
+    {
+        return isInstalled(need) || (need.kind == JavaNeed::Kind::Driver && !libraryFor(need));
+    }
+
+    // Returns an empty string if the JVM can be used.
+    QString whyNoJvm() const
+    {
+        if (m_access.isSandboxed()) {
+            return u"Script permissions are restricted in Settings, and the JVM cannot enforce "
+                   "them"_s;
+        }
+        const Result<QString> jvm = findJvm();
+        return jvm ? QString() : jvm.error().message;
+    }
+
+    JavaChoice chooseReason(const std::vector<JavaNeed> &needs) const
+    {
+        using Reason = JavaChoice::Reason;
+        if (m_mode != JavaMode::Automatic)
+            return {.reason = Reason::Setting};
+        if (hasLibraries())
+            return {.reason = Reason::Libraries, .subject = m_firstResource};
+        if (needs.empty())
+            return {};
+        const auto found = std::ranges::find_if(needs, selectsJvm);
+        const JavaNeed &need = found == needs.end() ? needs.front() : *found;
+        return {.reason = need.kind == JavaNeed::Kind::Class ? Reason::Class : Reason::Driver,
+                .subject = need.name};
+    }
+
+    void reportUnmetRequirement(const QString &obstacle)
+    {
+        const QString resource = u"Resource \"%1\""_s.arg(m_firstResource);
+        if (m_mode == JavaMode::BuiltIn) {
+            m_report.warning(ProblemKind::Java, resourcesLocation(), resource,
+                             u"its libraries are not loaded, because the Java setting is "
+                             "Built-in."_s);
+        } else if (m_mode == JavaMode::Jvm) {
+            m_report.error(
+                ProblemKind::Java, javaSettingLocation(), {},
+                u"The Java setting is JVM, but the JVM cannot be used. %1."_s.arg(obstacle));
+        } else {
+            m_report.error(ProblemKind::Java, resourcesLocation(), resource,
+                           u"its libraries need the JVM. %1."_s.arg(obstacle));
+        }
+    }
+
+    // Continues the sentence "… is not built in". Returns an empty string if the need is met.
+    QString adviceFor(const JavaNeed &need, const QString &obstacle) const
+    {
+        if (m_mode == JavaMode::BuiltIn)
+            return u", and the Java setting is Built-in. Choose Automatic or JVM"_s;
+        QStringList sentences{obstacle};
+        if (!m_access.isSandboxed() && !hasLibraries() && !isInstalled(need)) {
+            const JavaLibrary *library = libraryFor(need);
+            sentences << (library
+                              ? u"Install the package %1, or add the library to a resource"_s.arg(
+                                    library->debianPackage)
+                              : u"Add its JAR file to one of the channel's resources"_s);
+        }
+        sentences.removeAll(QString());
+        return sentences.isEmpty() ? QString()
+                                   : u" and needs the JVM. "_s + sentences.join(u". "_s);
+    }
+
+    const JavaMode m_mode;
+    const ScriptAccess &m_access;
+    std::set<QString> m_resourceIds;
+    ClassPath m_classPath;
+    QString m_firstResource; // The first that has libraries.
+    ProblemReport m_report;
+};
+
+} // namespace
+
+JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services)
+{
+    JavaPlanner planner(config.javaMode, services.scriptLimits.access);
+    for (const QString &id : config.resourceIds) {
+        if (const auto *resource = findResource(services.resources, id, resourceName(config, id)))
+            planner.addResource(*resource);
+    }
+    // These two scripts run with the channel's classes.
+    if (!isEmptyScript(services.globalScripts.preprocessing)
+        || !isEmptyScript(services.globalScripts.postprocessing))
+        planner.addGlobalResources(services.resources);
+    JavaPlan plan = planner.plan(findJavaNeeds(config, services));
+    std::ranges::move(checkResourceIds(config, services.resources),
+                      std::back_inserter(plan.problems));
+    return plan;
+}
+
+JavaPlan planGlobalJava(const std::vector<JavaNeed> &needs,
+                        const std::vector<LibraryResource> &resources, const ScriptAccess &access)
+{
+    JavaPlanner planner(JavaMode::Automatic, access);
+    planner.addGlobalResources(resources);
+    return planner.plan(needs);
+}
+
+std::vector<ChannelProblem> checkResourceIds(const ChannelConfig &config,
+                                             const std::vector<LibraryResource> &resources)
+{
+    ProblemReport report;
+    for (const QString &id : config.resourceIds) {
+        const QString name = resourceName(config, id);
+        if (id != defaultResourceId && !findResource(resources, id, name)) {
+            report.warning(ProblemKind::Java, resourcesLocation(), u"Resource \"%1\""_s.arg(name),
+                           u"this workspace has no such resource, so its libraries are not loaded. "
+                           "Add one with this name, or remove it from the channel."_s);
+        }
+    }
+    return report.take();
+}
+
+} // namespace millrace
