@@ -24,6 +24,7 @@ millrace_add_module(millrace_app AUTOMOC
         commands/console.cpp
         commands/events.cpp
         commands/import.cpp
+        commands/java.cpp
         commands/message_jobs.cpp
         commands/open_workspace.cpp
         commands/pruner.cpp

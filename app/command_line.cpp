@@ -163,6 +163,7 @@ private:
     void addMessageCommands();
     void addWorkspaceCommands();
     void addCertificateCommands();
+    void addJavaCommands();
     QString selectedCommand() const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
@@ -188,6 +189,7 @@ CommandParser::CommandParser()
     addMessageCommands();
     addWorkspaceCommands();
     addCertificateCommands();
+    addJavaCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
 
@@ -217,7 +219,7 @@ void CommandParser::addChannelCommands()
         .flag("--response", "With --destination: import as its response transformer")
         .option("--accept", "PART",
                 "Apply changes that affect other channels: code-templates, global-scripts, "
-                "configuration-map, alerts, settings, pruner, all of these, or "
+                "configuration-map, alerts, settings, pruner, resources, all of these, or "
                 "script-permissions (repeatable)");
     add("export", "Print a channel as XML").channel();
     add("deploy", "Deploy a channel").channel();
@@ -323,6 +325,26 @@ void CommandParser::addCertificateCommands()
         .option("--host", "NAME", "A host name or address instead of localhost (repeatable)");
     add("export-certificate", "Print a certificate as PEM, without its key").alias();
     add("remove-certificate", "Remove a certificate and its key").alias();
+}
+
+void CommandParser::addJavaCommands()
+{
+    add("resources", "Print the resources and their JAR files, one JSON object per line");
+    add("add-resource", "Add a folder of JAR files as a resource")
+        .option("--name", "NAME", "The resource (required)")
+        .option("--directory", "DIR", "The folder (required)")
+        .option("--description", "TEXT", "Notes about the resource")
+        .flag("--no-subdirectories", "Do not search subdirectories")
+        .flag("--global-scripts", "Include the libraries with global scripts")
+        .flag("--parent-first", "Prefer installed libraries to those of the resource")
+        .flag("--replace", "Replace the resource that has this name");
+    add("remove-resource", "Remove a resource, but not its files")
+        .option("--name", "NAME", "The resource (required)");
+    add("java", "Print or change a channel's Java setting and resources")
+        .channel()
+        .option("--mode", "MODE", "automatic, built-in or jvm")
+        .option("--add-resource", "NAME", "Use this resource (repeatable)")
+        .option("--remove-resource", "NAME", "Stop using this resource (repeatable)");
 }
 
 QString CommandParser::selectedCommand() const

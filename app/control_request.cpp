@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/control_request.h"
 
+#include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_status.h"
 
@@ -75,6 +76,9 @@ std::map<QString, RequestMembers> membersByCommand()
     const JsonTest verb = [](const QJsonValue &value) {
         return QStringList{u"enable"_s, u"disable"_s, u"remove"_s}.contains(value.toString());
     };
+    const JsonTest javaMode = [](const QJsonValue &value) {
+        return javaModeNames().contains(value.toString());
+    };
     const JsonTest connectors = nonEmptyListOf(int32);
     const JsonTest statuses = nonEmptyListOf(
         [](const QJsonValue &value) { return statusFromName(value.toString()).has_value(); });
@@ -128,6 +132,20 @@ std::map<QString, RequestMembers> membersByCommand()
     add("create-certificate",
         {{"alias", name, required}, {"hosts", nonEmptyListOf(name), required}});
     add("remove-certificate", {{"alias", name, required}});
+    add("add-resource",
+        {{"name", name, required},
+         {"directory", name, required},
+         {"description", text},
+         {"subdirectories", flag},
+         {"globalScripts", flag},
+         {"parentFirst", flag},
+         {"replace", flag}});
+    add("remove-resource", {{"name", name, required}});
+    add("java",
+        {channel,
+         {"mode", javaMode},
+         {"add", nonEmptyListOf(name)},
+         {"remove", nonEmptyListOf(name)}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

@@ -223,6 +223,11 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                       reply);
     } else if (command.endsWith(QLatin1String("-certificate"))) {
         replyWhenDone(changeCertificates(m_services.configuration, request), reply);
+    } else if (command.endsWith(QLatin1String("-resource"))) {
+        replyWhenDone(changeResources(m_services.configuration, request), reply);
+    } else if (command == QLatin1String("java")) {
+        replyWhenDone(changeChannelJava(m_services.channels, m_services.configuration, request),
+                      reply);
     } else if (command == QLatin1String("record-event")) {
         const QJsonObject given = request.value(QLatin1String("attributes")).toObject();
         QMap<QString, QString> attributes;

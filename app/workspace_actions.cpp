@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/workspace_actions.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
 #include <QJsonArray>
+#include <QUuid>
 
 #include <algorithm>
 
@@ -15,6 +17,27 @@ namespace {
 QFuture<Result<void>> refused(const Error &error)
 {
     return QtFuture::makeReadyFuture(Result<void>(error));
+}
+
+Error noSuchResource(const QString &name)
+{
+    return {ErrorCode::NotFound, u"there is no resource named \"%1\""_s.arg(name)};
+}
+
+// The channel may know a resource by an earlier name, or use one that the workspace lacks.
+Result<void> removeResourceByName(ChannelConfig &channel, const QString &name,
+                                  const std::vector<LibraryResource> &resources)
+{
+    std::vector<QString> ids = channel.resourceIds;
+    std::erase_if(ids, [&](const QString &id) {
+        const LibraryResource *resource = findResource(resources, id, resourceName(channel, id));
+        return resourceName(channel, id) != name && (!resource || resource->name != name);
+    });
+    if (ids.empty())
+        return Error{ErrorCode::NotFound, u"the channel has no resource named \"%1\""_s.arg(name)};
+    for (const QString &id : ids)
+        removeResource(channel.document, id);
+    return {};
 }
 
 } // namespace
@@ -78,6 +101,65 @@ QFuture<Result<void>> changeCertificates(ConfigurationService &configurationServ
          .files = files,
          .access = {text("password"), text("keyPassword"), text("entry")},
          .replaces = request.value("replace"_L1).toBool()});
+}
+
+QFuture<Result<void>> changeResources(ConfigurationService &configurationService,
+                                      const QJsonObject &request)
+{
+    std::vector<LibraryResource> resources = configurationService.resources();
+    const QString name = request["name"_L1].toString();
+    const auto known = std::ranges::find(resources, name, &LibraryResource::name);
+    if (request["command"_L1].toString() == u"remove-resource") {
+        if (known == resources.end())
+            return refused(noSuchResource(name));
+        resources.erase(known);
+        return configurationService.saveResources(resources);
+    }
+    const bool replaces = known != resources.end() && request["replace"_L1].toBool();
+    return configurationService.saveResources(withResource(
+        resources,
+        {.id = replaces ? known->id : QUuid::createUuid().toString(QUuid::WithoutBraces),
+         .name = name,
+         .description = request["description"_L1].toString(),
+         .directory = request["directory"_L1].toString(),
+         .includesSubdirectories = request["subdirectories"_L1].toBool(true),
+         .isIncludedWithGlobalScripts = request["globalScripts"_L1].toBool(),
+         .loadsParentFirst = request["parentFirst"_L1].toBool()}));
+}
+
+QFuture<Result<void>> changeChannelJava(ChannelService &channelService,
+                                        const ConfigurationService &configurationService,
+                                        const QJsonObject &request)
+{
+    const QString channelName = request["channel"_L1].toString();
+    Result<ChannelConfig> channel = channelService.channelConfig(
+        channelService.channelIdByName(channelName));
+    if (!channel)
+        return refused(
+            {ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(channelName)});
+    const std::vector<LibraryResource> resources = configurationService.resources();
+    const QStringList added = request["add"_L1].toVariant().toStringList();
+    for (const QString &name : request["remove"_L1].toVariant().toStringList()) {
+        if (added.contains(name))
+            return refused({ErrorCode::Invalid, u"\"%1\" is both added and removed"_s.arg(name)});
+        if (const Result<void> removed = removeResourceByName(*channel, name, resources); !removed)
+            return refused(removed.error());
+    }
+    for (const QString &name : added) {
+        const LibraryResource *resource = findResource(resources, {}, name);
+        if (!resource)
+            return refused(noSuchResource(name));
+        addResource(channel->document, *resource);
+    }
+    if (const qsizetype mode = javaModeNames().indexOf(request["mode"_L1].toString()); mode >= 0)
+        setJavaMode(channel->document, JavaMode(mode));
+    const Result<ChannelConfig> changed = authoring::readChannel(channel->document);
+    return changed ? channelService.saveChannel(*changed) : refused(changed.error());
+}
+
+QStringList javaModeNames()
+{
+    return {u"automatic"_s, u"built-in"_s, u"jvm"_s};
 }
 
 QJsonObject settingsJson(const WorkspaceSettings &settings)

@@ -23,6 +23,16 @@ QFuture<Result<void>> changeSettings(ConfigurationService &configurationService,
 QFuture<Result<void>> changeCertificates(ConfigurationService &configurationService,
                                          const QJsonObject &request);
 
+/// Applies the control request "add-resource" or "remove-resource". Fails with NotFound or Invalid.
+QFuture<Result<void>> changeResources(ConfigurationService &configurationService,
+                                      const QJsonObject &request);
+/// Applies the control request "java" to the saved channel. Fails with NotFound or Invalid.
+QFuture<Result<void>> changeChannelJava(ChannelService &channelService,
+                                        const ConfigurationService &configurationService,
+                                        const QJsonObject &request);
+/// Returns the names of the Java settings on the command line, in the order of JavaMode.
+QStringList javaModeNames();
+
 /// These return the output of `millrace settings`, `alerts` and `events`.
 QJsonObject settingsJson(const WorkspaceSettings &settings);
 QJsonObject alertJson(const Alert &alert);
