@@ -321,10 +321,6 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
         m_globalScripts.runDeploy();
     publishState(config, ChannelState::Deploying);
     const JavaChoice java = output.build.parts.java;
-    for (const ChannelProblem &problem : output.build.problems) {
-        if (problem.kind == ProblemKind::Java && !problem.isError())
-            Log::warning("engine", problem.sentence(), {{"channel", config.name}});
-    }
     auto opened = Channel::open(std::move(output.build));
     if (!opened)
         return fail(opened.error());
