@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests which classes and JDBC drivers are found in scripts and count as not built in.
+#include "engine/channel/java/java_needs.h"
+#include "tests/support/test_main.h"
+
+namespace tst_java_needs {
+
+using namespace millrace;
+
+class TestJavaNeeds : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void findsNames_data();
+    void findsNames();
+    void namesTheLine();
+    void survivesHostileScripts();
+};
+
+std::vector<JavaNeed> needsOf(const QString &script, const QByteArray &library = {})
+{
+    return findJavaNeeds(u"Deploy"_s, script, CodeContext::Deploy,
+                         {{u"Library"_s, library, {CodeContext::Deploy}},
+                          {u"Elsewhere"_s, "new org.other.Context();", {CodeContext::Batch}}});
+}
+
+void TestJavaNeeds::findsNames_data()
+{
+    QTest::addColumn<QString>("script");
+    QTest::addColumn<QByteArray>("library");
+    QTest::addColumn<QString>("expected");
+    int count = 0;
+    const auto row = [&count](const char *script, const char *expected, const char *library = "") {
+        QTest::addRow("%d %s", ++count, script)
+            << QString::fromUtf8(script) << QByteArray(library) << QString::fromUtf8(expected);
+    };
+    row("new java.util.ArrayList(); java.lang.Integer.MAX_VALUE; java.lang.Double.NaN", "");
+    // These are registered under computed names.
+    row("java.time.temporal.ChronoUnit.DAYS; new org.apache.http.client.methods.HttpPost(u)", "");
+    row("Packages.com.mirth.connect.server.userutil.DateUtil.getCurrentDate('y')", "");
+    row("com.mirth.connect.server.controllers.ControllerFactory.getFactory()", "");
+    row("java.text.Normalizer.Form.NFD", "");
+    row("java.lang.Character.UnicodeScript.of(65)", "java.lang.Character.UnicodeScript");
+    row("new javax.naming.Foo.Bar(); javax.naming.Foo.x()", "javax.naming.Foo");
+    row("new Packages.ca.uhn.A(); new Packages.Top(); net.sf.B.c(); edu.x.C",
+        "Top ca.uhn.A edu.x.C net.sf.B");
+    row("Packages['org.a'].b['C'].d()", "org.a.b.C");
+    row("x = 'org.a.B'; // org.a.C\n/org.a.D/.test(<a>org.a.E</a>); /* org.a.F */ y.org.a.G", "");
+    row("var org = msg.org; org.unit.Name", "");
+    row("var a = 1, com = {}; com.unit.Name", "");
+    row("function f(org) { return org.unit.Name; } new org.a.B()", "org.a.B");
+    row("list.map(org => org.unit.Name).map((a, com) => com.unit.Name)", "");
+    row("try {} catch (net) { net.unit.Name } for each (var edu in x) edu.unit.Name", "");
+    row("msg.(org.Name == 1)", "");
+    row("var p = Packages.org.a, q = p.b; new q.C()", "org.a.b.C");
+    row("var com = Packages.com; new com.a.B()", "com.a.B");
+    row("importPackage(java.util); new ArrayList(); JSON.parse(DateUtil.x); String(Math.PI)", "");
+    row("importPackage(java.util); function Own() {} var Mine = {Key: new Own()}; A_B", "");
+    row("importPackage(javax.naming); new InitialContext()", "javax.naming.InitialContext");
+    row("importPackage(java.io, java.util); new ArrayList(); new Nope()", "Nope");
+    row("new Nope()", "");
+    row("importClass(Packages.a.B)", "a.B");
+    row("with (new JavaImporter(org.a)) { B.c(); }", "org.a.B");
+    row("var i = JavaImporter(org.a); new i.B()", "org.a.B");
+
+    const char *functions = "function a() { return b(); } function b() { new org.x.B(); }\n"
+                            "var c = function () { new org.x.C(); }; function d() { d(); org.x.D }";
+    row("x = 1", "", functions);
+    row("a()", "org.x.B", functions);
+    row("list.map(c)", "org.x.C", functions);
+    const char *object = "var Lib = {a: function () { org.x.A }}; Lib.b = function () { org.x.B };";
+    row("Lib.a()", "org.x.A", object);
+    row("Lib[type]()", "org.x.A org.x.B", object);
+    row("x = 1", "org.x.A", "var a = new org.x.A();");
+    row("x = 1", "org.x.A", "var a = function () { org.x.A.init(); }();");
+    row("x = 1", "org.x.A", "(function init() { org.x.A.init(); })();");
+    row("f()", "org.x.A", "function f() { run({go: function () { org.x.A.b(); }}); }");
+    const char *aliases = "var A = org.x.A; importClass(org.x.B); importPackage(org.y);";
+    row("x = 1", "", aliases);
+    row("new A(); new B(); new C()", "org.x.A org.x.B org.y.C", aliases);
+    row("return;", "", "new org.x.A();");
+
+    const auto connection = [&row](const QByteArray &arguments, const char *expected) {
+        row(QByteArray("DatabaseConnectionFactory.createDatabaseConnection(" + arguments + ')')
+                .constData(),
+            expected);
+    };
+    connection("'org.postgresql.Driver', 'jdbc:postgresql://h/d'", "");
+    connection("'net.sourceforge.jtds.jdbc.Driver', url", "");
+    connection("'oracle.jdbc.OracleDriver', 'jdbc:oracle:thin:@' + host", "");
+    connection("'org.h2.Driver', 'jdbc:h2:mem:'", "org.h2.Driver");
+    connection("'org.h2.Driver', $('url')", "org.h2.Driver");
+    connection("settings.driver, 'jdbc:db2://me:secret@' + host", "jdbc:db2");
+    row("java.sql.DriverManager.getConnection('jdbc:h2:mem:')", "jdbc:h2");
+}
+
+void TestJavaNeeds::findsNames()
+{
+    QFETCH(QString, script);
+    QFETCH(QByteArray, library);
+    QFETCH(QString, expected);
+    QStringList names;
+    for (const JavaNeed &need : needsOf(script, library))
+        names << need.name;
+    names.sort();
+    QCOMPARE(names.join(u' '), expected);
+}
+
+void TestJavaNeeds::namesTheLine()
+{
+    const auto needs = needsOf(u"f();\nnew org.a.B();\nnew org.a.B();"_s,
+                               "function f() {\n\norg.a.C.d(); }");
+    QCOMPARE(needs.size(), size_t(2));
+    QCOMPARE(needs[0].where, u"Deploy, line 2"_s);
+    QCOMPARE(needs[0].location.line, 2);
+    QCOMPARE(needs[1].where, u"Code template \"Library\", line 3"_s);
+    QCOMPARE(needs[1].location.line, 0);
+}
+
+void TestJavaNeeds::survivesHostileScripts()
+{
+    for (const char *piece :
+         {"function f(a) {", "function(", ")}", "a = b; b = a; a.B;", "(a) => (", "a['b'].", "var",
+          "importClass(", "DatabaseConnectionFactory.x("}) {
+        const QByteArray code = QByteArray(piece).repeated(5000);
+        QCOMPARE(needsOf(u"new org.a.B();"_s + QString::fromUtf8(code), code).size(), size_t(1));
+    }
+}
+
+MILLRACE_TEST(TestJavaNeeds)
+
+} // namespace tst_java_needs
+
+#include "tst_java_needs.moc"
