@@ -7135,6 +7135,10 @@
         <source>Migration report</source>
         <translation>Migrationsbericht</translation>
     </message>
+    <message>
+        <source>Resources (folders of Java code)</source>
+        <translation>Ressourcen (Ordner mit Java-Code)</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Importer</name>
@@ -7145,6 +7149,57 @@
     <message>
         <source>Global scripts</source>
         <translation>Globale Skripte</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::JavaModeField</name>
+    <message>
+        <source>Java</source>
+        <translation>Java</translation>
+    </message>
+    <message>
+        <source>Automatic uses the JVM only if the built-in Java classes and database drivers are not enough.</source>
+        <translation>„Automatisch“ verwendet die JVM nur, wenn die integrierten Java-Klassen und Datenbanktreiber nicht ausreichen.</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Built-in</source>
+        <translation>Integriert</translation>
+    </message>
+    <message>
+        <source>JVM</source>
+        <translation>JVM</translation>
+    </message>
+    <message>
+        <source>Change Java setting</source>
+        <translation>Java-Einstellung ändern</translation>
+    </message>
+    <message>
+        <source>Uses the built-in classes.</source>
+        <translation>Verwendet die integrierten Klassen.</translation>
+    </message>
+    <message>
+        <source>The JVM cannot be used. See Problems.</source>
+        <translation>Die JVM ist nicht verwendbar. Siehe „Probleme“.</translation>
+    </message>
+    <message>
+        <source>Uses the JVM for the libraries of %1.</source>
+        <translation>Verwendet die JVM für die Bibliotheken von %1.</translation>
+    </message>
+    <message>
+        <source>Uses the JVM for the class %1.</source>
+        <translation>Verwendet die JVM für die Klasse %1.</translation>
+    </message>
+    <message>
+        <source>Uses the JVM for the JDBC driver %1.</source>
+        <translation>Verwendet die JVM für den JDBC-Treiber %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not available. See Problems.</source>
+        <translation>%1 ist nicht verfügbar. Siehe „Probleme“.</translation>
     </message>
 </context>
 <context>
@@ -9253,6 +9308,128 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::ResourceDialog</name>
+    <message>
+        <source>Add resource</source>
+        <translation>Ressource hinzufügen</translation>
+    </message>
+    <message>
+        <source>Edit resource</source>
+        <translation>Ressource bearbeiten</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Absolute, or relative to the workspace</source>
+        <translation>Absolut oder relativ zum Arbeitsbereich</translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation>Ordner wählen</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Include all subdirectories</source>
+        <translation>Auch Unterordner</translation>
+    </message>
+    <message>
+        <source>Include with global scripts</source>
+        <translation>Auch für globale Skripte</translation>
+    </message>
+    <message>
+        <source>Load parent-first</source>
+        <translation>Installierte Klassen zuerst</translation>
+    </message>
+    <message>
+        <source>Prefers the classes of installed libraries to those of the channel&apos;s resources.</source>
+        <translation>Klassen installierter Bibliotheken haben Vorrang vor denen aus den Ressourcen des Kanals.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ResourcesPage</name>
+    <message>
+        <source>Add resource…</source>
+        <translation>Ressource hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>Load parent-first</source>
+        <translation>Installierte Klassen zuerst</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Loaded libraries</source>
+        <translation>Geladene Bibliotheken</translation>
+    </message>
+    <message>
+        <source>The resource was not removed.</source>
+        <translation>Die Ressource wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Remove the resource %1?</source>
+        <translation>Ressource %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Channels lose its libraries when they are next deployed. No files are deleted.</source>
+        <translation>Kanäle verlieren ihre Bibliotheken bei der nächsten Bereitstellung. Dateien werden nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Channels that use this resource load the JAR files in %1 when they are deployed.</source>
+        <translation>Kanäle mit dieser Ressource laden bei der Bereitstellung die JAR-Dateien in %1.</translation>
+    </message>
+    <message>
+        <source>The folder %1 does not exist. Create it and put JAR files into it.</source>
+        <translation>Der Ordner %1 existiert nicht. Ordner anlegen und JAR-Dateien darin ablegen.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RowsField</name>
     <message>
         <source>Remove</source>
@@ -9971,6 +10148,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The test email was not sent.</source>
         <translation>Die Test-E-Mail wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Warn about features that do not work on OIE</source>
+        <translation>Vor Funktionen warnen, die in OIE nicht laufen</translation>
     </message>
 </context>
 <context>
@@ -11172,6 +11353,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Change metadata columns</source>
         <translation>Metadatenspalten ändern</translation>
     </message>
+    <message>
+        <source>Java</source>
+        <translation>Java</translation>
+    </message>
+    <message>
+        <source>Folders of Java libraries that this channel can use</source>
+        <translation>Ordner mit Java-Bibliotheken, die dieser Kanal verwenden kann</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Change resources</source>
+        <translation>Ressourcen ändern</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TagsDialog</name>
@@ -11434,6 +11631,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Certificates</source>
         <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressourcen</translation>
     </message>
 </context>
 <context>

@@ -250,7 +250,7 @@ void Monkey::goSomewhere()
 {
     static const QStringList ofAll{u"dashboard"_s,     u"start"_s,         u"keys"_s,
                                    u"globalScripts"_s, u"codeTemplates"_s, u"configurationMap"_s,
-                                   u"certificates"_s,  u"settings"_s};
+                                   u"certificates"_s,  u"resources"_s,     u"settings"_s};
     static const QList<NavigationTarget> ofChannels{
         {u"messages"_s, {}, {}},
         {u"messages"_s, {}, {}},

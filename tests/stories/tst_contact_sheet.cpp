@@ -362,6 +362,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"global-scripts", {u"globalScripts"_s, {}, {u"deploy"_s}}},
         {"configuration-map", {u"configurationMap"_s, {}, {}}},
         {"certificates", {u"certificates"_s, {}, {}}},
+        {"resources", {u"resources"_s, {}, {}}},
         {"settings", {u"settings"_s, {}, {}}},
         {"keys", {u"keys"_s, {}, {}}},
     };

@@ -232,6 +232,7 @@ void tst_German::screens_data()
                                "codeTemplates",
                                "configurationMap",
                                "certificates",
+                               "resources",
                                "settings",
                                "channel/summary",
                                "channel/source",

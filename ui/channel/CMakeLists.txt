@@ -28,6 +28,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         destination_table_model.cpp
         destinations_view.cpp
         flow_strip.cpp
+        java_mode_field.cpp
         raw_settings_view.cpp
         storage_meter.cpp
         storage_slider.cpp

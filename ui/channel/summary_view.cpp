@@ -6,6 +6,7 @@
 #include "ui/channel/attachment_settings.h"
 #include "ui/channel/chip_row.h"
 #include "ui/channel/data_types_dialog.h"
+#include "ui/channel/java_mode_field.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/channel/storage_view.h"
 #include "ui/core/channel_list.h"
@@ -170,6 +171,8 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
     connect(&document, &ChannelDocument::changed, this, &SummaryView::syncWithDocument);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SummaryView::showTags);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &SummaryView::showResources);
     connect(&channels, &ChannelList::listChanged, this, &SummaryView::showDependencies);
     syncWithDocument();
     showTags();
@@ -240,6 +243,7 @@ QWidget *SummaryView::makeLeft()
     m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
+    addJavaRows(*layout);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
     m_columns->setColumns(m_document.channel().metaDataColumns);
@@ -274,6 +278,46 @@ QWidget *SummaryView::makeLeft()
     return left;
 }
 
+void SummaryView::addJavaRows(QBoxLayout &layout)
+{
+    m_java = new JavaModeField(m_document, m_configurationService, this);
+    layout.addWidget(makeRow(tr("Java"), m_java));
+    m_resources = new ChipRow(u"resources"_s, ChipRow::FreeText::No, this);
+    m_resources->setToolTip(tr("Folders of Java libraries that this channel can use"));
+    layout.addWidget(makeRow(tr("Resources"), m_resources));
+    const auto edit = [this](const ChannelDocument::Change &change) {
+        [[maybe_unused]] const auto done = m_document.edit(tr("Change resources"), change);
+        Q_ASSERT(done.ok());
+    };
+    connect(m_resources, &ChipRow::added, this, [this, edit](const QString &id) {
+        const std::vector<LibraryResource> all = m_configurationService.resources();
+        if (const LibraryResource *resource = findResource(all, id, {}))
+            edit([resource](PropertyTree &document) { addResource(document, *resource); });
+    });
+    connect(m_resources, &ChipRow::removed, this, [edit](const QString &id) {
+        edit([&id](PropertyTree &document) { removeResource(document, id); });
+    });
+}
+
+void SummaryView::showResources()
+{
+    const std::vector<LibraryResource> all = m_configurationService.resources();
+    std::vector<ChipRow::Chip> on;
+    std::set<const LibraryResource *> used;
+    for (const QString &id : m_document.channel().resourceIds) {
+        const QString name = resourceName(m_document.channel(), id);
+        const LibraryResource *resource = findResource(all, id, name);
+        used.insert(resource);
+        on.push_back({id, resource ? resource->name : tr("missing: %1").arg(name)});
+    }
+    std::vector<ChipRow::Chip> off;
+    for (const LibraryResource &resource : all) {
+        if (!used.contains(&resource))
+            off.push_back({resource.id, resource.name});
+    }
+    m_resources->setChips(on, off);
+}
+
 void SummaryView::openDataTypes()
 {
     auto *dialog = new DataTypesDialog(m_document, m_channels, this);
@@ -285,6 +329,7 @@ void SummaryView::syncWithDocument()
     m_dataTypes->setText(dataTypesText(m_document.channel(), m_types));
     m_columns->setColumns(m_document.channel().metaDataColumns);
     showDependencies();
+    showResources();
 }
 
 void SummaryView::showTags()
@@ -395,7 +440,9 @@ void SummaryView::goTo(const QString &item)
     }
     const std::pair<QLatin1String, QWidget *> others[] = {
         {QLatin1String("attachments"), m_attachments},
-        {QLatin1String("dependencies"), m_dependencies}};
+        {QLatin1String("dependencies"), m_dependencies},
+        {QLatin1String("java"), m_java},
+        {QLatin1String("resources"), m_resources}};
     for (const auto &[name, widget] : others) {
         if (item != name)
             continue;

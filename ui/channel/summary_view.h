@@ -8,6 +8,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 
 namespace millrace::ui {
@@ -19,9 +20,10 @@ class MetaDataColumnsTable;
 class PropertyForm;
 class StorageView;
 
-/// The Summary tab: name, initial state, data types, attachments, tags, dependencies, metadata
-/// columns, pruning and storage. Tags are saved to the workspace immediately; everything else is an
-/// undoable edit of the document. Errors appear next to the field concerned. UI thread only.
+/// The Summary tab: name, initial state, data types, attachments, tags, dependencies, Java,
+/// resources, metadata columns, pruning and storage. Tags are saved to the workspace immediately;
+/// everything else is an undoable edit of the document. Errors appear next to the field concerned.
+/// UI thread only.
 class SummaryView : public QWidget
 {
     Q_OBJECT
@@ -39,7 +41,8 @@ public:
     static int problemCount(const ChannelDocument &document);
     /// Shows the warnings about pruning that are among `problems`.
     void setProblems(const std::vector<ChannelProblem> &problems);
-    /// Navigates to "storage", "dataTypes", "attachments", "dependencies" or a property key.
+    /// Navigates to "storage", "dataTypes", "attachments", "dependencies", "java", "resources" or a
+    /// property key.
     void goTo(const QString &item);
 
 protected:
@@ -48,10 +51,12 @@ protected:
 private:
     QWidget *makeLeft();
     QWidget *makeRow(const QString &label, QWidget *field);
+    void addJavaRows(QBoxLayout &layout);
     void openDataTypes();
     void syncWithDocument();
     void showTags();
     void showDependencies();
+    void showResources();
     void setTag(const QString &id, bool on);
     void writeTag(const QString &name);
     void saveTags(std::vector<ChannelTag> tags);
@@ -70,6 +75,8 @@ private:
     ChipRow *m_dependencies = nullptr;
     QWidget *m_dependenciesRow = nullptr;
     QWidget *m_attachments = nullptr;
+    QWidget *m_java = nullptr;
+    ChipRow *m_resources = nullptr;
     StorageView *m_storage;
 };
 

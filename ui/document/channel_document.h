@@ -53,6 +53,9 @@ public:
         return m_channelService.runConnectorAction(m_channel, call);
     }
 
+    /// Returns the Java that the channel would use with the unsaved edits.
+    QFuture<JavaChoice> chooseJava() const { return m_channelService.chooseJava(m_channel); }
+
     /// Makes views commit the input that they buffer during typing. Call this before acting on
     /// isModified().
     void flush() { Q_EMIT flushRequested(); }

@@ -2,6 +2,7 @@
 #include "ui/document/channel_edits.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/java_settings.h"
 #include "engine/model/property_values.h"
 
 #include <algorithm>
@@ -106,7 +107,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
     }
-    // Millrace does not use this setting, but OIE does not deploy a connector without it.
+    // OIE does not deploy a connector without this setting.
     for (const char *part : {"sourceConnectorProperties", "destinationConnectorProperties"}) {
         if (PropertyTree *shared = properties.child(part))
             shared->children.push_back({"resourceIds",
@@ -193,6 +194,7 @@ MetaDataId addDestination(PropertyTree &document, const QString &name,
     connector.set("metaDataId", QByteArray::number(id));
     connector.set("name", name.toUtf8());
     connector.children.push_back(defaultProperties(type));
+    inheritResources(connector, document);
     const QByteArray dataType =
         document.value("sourceConnector/transformer/outboundDataType", "HL7V2").trimmed();
     const PropertyTree *properties = document.find(

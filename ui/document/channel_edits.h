@@ -26,7 +26,8 @@ enum class DataSide { Inbound, Outbound };
 /// Sets a data type, with default settings, on a `<transformer>` or `<responseTransformer>`.
 void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type);
 
-/// Appends a destination that uses the source's outbound data type. Returns its ID.
+/// Appends a destination that uses the source's outbound data type and the channel's resources.
+/// Returns its ID.
 MetaDataId addDestination(PropertyTree &document, const QString &name,
                           const ConnectorTypeInfo &type);
 /// Inserts a copy after the destination. Returns the new ID, or 0 if there is no such destination.

@@ -13,6 +13,9 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         certificates_page.cpp
         configuration_model.cpp
         configuration_page.cpp
+        resource_dialog.cpp
+        resources_page.cpp
         settings_page.cpp
         storage_panel.cpp
+        tool_command.cpp
 )

@@ -5,8 +5,8 @@
 #include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/settings/certificate_dialog.h"
+#include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/message_bar.h"
 
@@ -17,7 +17,6 @@
 #include <QFileInfo>
 #include <QHeaderView>
 #include <QLabel>
-#include <QToolButton>
 #include <QTreeWidget>
 
 namespace millrace::ui {
@@ -47,11 +46,12 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     auto *row = new QHBoxLayout;
     row->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
     row->setSpacing(scaled(8, this));
-    QAction *choose = addCommand(row, u"certificates.import"_s, tr("Import…"), u"import"_s);
-    QAction *generate = addCommand(row, u"certificates.create"_s, tr("Create for development…"),
-                                   u"plus"_s);
-    m_export = addCommand(row, u"certificates.export"_s, tr("Export…"), u"export"_s);
-    m_remove = addCommand(row, u"certificates.remove"_s, tr("Remove"), u"trash"_s);
+    QAction *choose = addToolCommand(this, row, u"certificates.import"_s, tr("Import…"),
+                                     u"import"_s);
+    QAction *generate = addToolCommand(this, row, u"certificates.create"_s,
+                                       tr("Create for development…"), u"plus"_s);
+    m_export = addToolCommand(this, row, u"certificates.export"_s, tr("Export…"), u"export"_s);
+    m_remove = addToolCommand(this, row, u"certificates.remove"_s, tr("Remove"), u"trash"_s);
     row->addStretch();
 
     m_table->setObjectName(u"certificateTable"_s);
@@ -89,22 +89,6 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     connect(m_table, &QTreeWidget::currentItemChanged, this, &CertificatesPage::showSelection);
     connect(&service, &ConfigurationService::workspaceChanged, this, &CertificatesPage::reload);
     reload();
-}
-
-QAction *CertificatesPage::addCommand(QBoxLayout *row, const QString &id, const QString &text,
-                                      const QString &symbol)
-{
-    auto *action = new QAction(icon(symbol), text, this);
-    action->setObjectName(id);
-    addAction(action);
-    auto *button = new QToolButton(this);
-    button->setObjectName(u"tool."_s + id);
-    button->setAccessibleName(text);
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    button->setFocusPolicy(Qt::TabFocus);
-    row->addWidget(button);
-    return action;
 }
 
 NavigationTarget CertificatesPage::location() const

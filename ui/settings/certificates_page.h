@@ -4,7 +4,6 @@
 #include "engine/api/configuration_service.h"
 #include "ui/core/page.h"
 
-class QBoxLayout;
 class QLabel;
 class QTreeWidget;
 
@@ -31,8 +30,6 @@ public:
     void importFiles(const QStringList &fileNames);
 
 private:
-    QAction *addCommand(QBoxLayout *row, const QString &id, const QString &text,
-                        const QString &symbol);
     const CertificateInfo *selected() const;
     void exportSelected();
     void confirmRemoval();

@@ -246,6 +246,8 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
                                tr("Restore deployed channels when the workspace is opened"));
     m_clearGlobalMap = addCheck(layout, u"clearGlobalMap"_s,
                                 tr("Clear global map on redeploy of all channels"));
+    m_portability = addCheck(layout, u"portabilityWarnings"_s,
+                             tr("Warn about features that do not work on OIE"));
 }
 
 void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
@@ -401,6 +403,7 @@ SettingsPage::State SettingsPage::formState() const
     WorkspaceSettings &workspace = state.workspace;
     workspace.deployAtStart = m_deployAtStart->isChecked();
     workspace.clearGlobalMapAtRedeploy = m_clearGlobalMap->isChecked();
+    workspace.portabilityWarnings = m_portability->isChecked();
     workspace.newChannelColumns = m_columns->columns();
     workspace.scriptsMayUseFiles = m_files->isChecked();
     workspace.scriptsMayUseNetwork = m_network->isChecked();
@@ -430,6 +433,7 @@ void SettingsPage::showState(const State &state)
     m_state = state;
     m_deployAtStart->setChecked(state.workspace.deployAtStart);
     m_clearGlobalMap->setChecked(state.workspace.clearGlobalMapAtRedeploy);
+    m_portability->setChecked(state.workspace.portabilityWarnings);
     m_columns->setColumns(state.workspace.newChannelColumns);
     m_files->setChecked(state.workspace.scriptsMayUseFiles);
     m_network->setChecked(state.workspace.scriptsMayUseNetwork);

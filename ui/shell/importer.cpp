@@ -216,7 +216,7 @@ void Importer::next(Import import)
                 outcome.channels.insert(outcome.channels.end(), result->channels.begin(),
                                         result->channels.end());
                 outcome.parts << result->groups << result->libraries << result->tags
-                              << result->alerts;
+                              << result->alerts << result->resources;
                 outcome.migration << result->migration;
                 if (result->configurationEntries > 0)
                     outcome.parts << tr("Configuration map");

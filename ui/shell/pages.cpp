@@ -15,6 +15,7 @@
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_page.h"
+#include "ui/settings/resources_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/keys_page.h"
 #include "ui/start/start_page.h"
@@ -108,6 +109,11 @@ Page *makeCertificates(const NavigationTarget &, const PageContext &context, QWi
     return new CertificatesPage(context.services.configuration, parent);
 }
 
+Page *makeResources(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new ResourcesPage(context.services.configuration, parent);
+}
+
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new SettingsPage(context.services.messages, context.services.configuration,
@@ -140,6 +146,7 @@ const std::vector<PageType> &pageTypes()
         {u"configurationMap"_s, makeConfiguration,
          [] { return ConfigurationPage::tr("Configuration map"); }},
         {u"certificates"_s, makeCertificates, [] { return CertificatesPage::tr("Certificates"); }},
+        {u"resources"_s, makeResources, [] { return ResourcesPage::tr("Resources"); }},
         {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
         {u"steps"_s, makeSteps},
     };

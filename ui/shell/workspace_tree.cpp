@@ -167,6 +167,7 @@ void WorkspaceModel::addPageItems()
         {u"globalScripts"_s, tr("Global scripts"), u"script"_s},
         {u"configurationMap"_s, tr("Configuration map"), u"braces"_s},
         {u"certificates"_s, tr("Certificates"), u"lock"_s},
+        {u"resources"_s, tr("Resources"), u"folder"_s},
         {u"settings"_s, tr("Settings"), u"settings"_s},
     };
     for (const auto &place : places) {

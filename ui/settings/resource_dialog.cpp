@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/settings/resource_dialog.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/error_line.h"
+
+#include <QAction>
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QLineEdit>
+
+namespace millrace::ui {
+
+ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResource &resource,
+                               QWidget *parent)
+    : QDialog(parent), m_service(service), m_id(resource.id)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(resource.name.isEmpty() ? tr("Add resource") : tr("Edit resource"));
+    setMinimumWidth(scaled(520, this));
+    auto *form = new QFormLayout(this);
+    const auto addLine = [&](const QString &name, const QString &label, const QString &text) {
+        auto *line = new QLineEdit(text, this);
+        line->setObjectName(name);
+        line->setAccessibleName(label);
+        form->addRow(label, line);
+        return line;
+    };
+    const auto addBox = [&](const QString &name, const QString &label, bool isChecked) {
+        auto *box = new QCheckBox(label, this);
+        box->setObjectName(name);
+        box->setChecked(isChecked);
+        form->addRow(QString(), box);
+        return box;
+    };
+    m_name = addLine(u"resourceName"_s, tr("Name"), resource.name);
+    m_name->setEnabled(m_id != defaultResourceId);
+    m_directory = addLine(u"resourceDirectory"_s, tr("Directory"), resource.directory);
+    m_directory->setPlaceholderText(tr("Absolute, or relative to the workspace"));
+    QAction *browse = m_directory->addAction(icon(u"folder"_s), QLineEdit::TrailingPosition);
+    browse->setText(tr("Choose a folder"));
+    m_description = addLine(u"resourceDescription"_s, tr("Description"), resource.description);
+    m_subdirectories = addBox(u"resourceSubdirectories"_s, tr("Include all subdirectories"),
+                              resource.includesSubdirectories);
+    m_globalScripts = addBox(u"resourceGlobalScripts"_s, tr("Include with global scripts"),
+                             resource.isIncludedWithGlobalScripts);
+    m_parentFirst = addBox(u"resourceParentFirst"_s, tr("Load parent-first"),
+                           resource.loadsParentFirst);
+    m_parentFirst->setToolTip(tr("Prefers the classes of installed libraries to those of the "
+                                 "channel's resources."));
+    m_error = new ErrorLine(this);
+    m_error->setWordWrap(true);
+    m_error->hide();
+    form->addRow(m_error);
+    m_buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
+    form->addRow(m_buttons);
+
+    connect(browse, &QAction::triggered, this, [this, browse] {
+        const QString folder = QFileDialog::getExistingDirectory(this, browse->text(),
+                                                                 m_directory->text());
+        if (!folder.isEmpty())
+            m_directory->setText(folder);
+    });
+    connect(m_buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+void ResourceDialog::accept()
+{
+    const LibraryResource resource{.id = m_id,
+                                   .name = m_name->text().trimmed(),
+                                   .description = m_description->text(),
+                                   .directory = m_directory->text().trimmed(),
+                                   .includesSubdirectories = m_subdirectories->isChecked(),
+                                   .isIncludedWithGlobalScripts = m_globalScripts->isChecked(),
+                                   .loadsParentFirst = m_parentFirst->isChecked()};
+    m_buttons->setEnabled(false);
+    whenReady(this, m_service.saveResources(withResource(m_service.resources(), resource)),
+              [this](const Result<void> &saved) {
+                  m_buttons->setEnabled(true);
+                  m_error->setVisible(!saved.ok());
+                  if (saved)
+                      QDialog::accept();
+                  else
+                      m_error->setText(saved.error().message);
+              });
+}
+
+} // namespace millrace::ui
+
+#include "moc_resource_dialog.cpp"
