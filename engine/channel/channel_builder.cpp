@@ -119,7 +119,7 @@ private:
 
     void scripts()
     {
-        for (const ChannelScript &script : channelScripts(m_parts.config, m_services))
+        for (const ChannelLevelScript &script : channelScripts(m_parts.config, m_services))
             m_parts.*script.compiled = compile(script.location, script.where, script.text,
                                                script.context);
     }
@@ -384,8 +384,8 @@ ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &se
     return Builder(config, services, globalChannelMap).build();
 }
 
-std::vector<ChannelScript> channelScripts(const ChannelConfig &config,
-                                          const ChannelServices &services)
+std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
+                                               const ChannelServices &services)
 {
     const auto at = [](const QString &item) {
         return ProblemLocation{{}, ProblemPart::Scripts, item};

@@ -20,7 +20,7 @@ ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &se
                           SharedMap &globalChannelMap);
 
 /// One of the scripts that run for the channel as a whole.
-struct ChannelScript
+struct ChannelLevelScript
 {
     ProblemLocation location;
     QString where;
@@ -29,8 +29,8 @@ struct ChannelScript
     ScriptId CompiledChannel::*compiled;
 };
 /// Returns the channel's four scripts and the global preprocessor and postprocessor.
-std::vector<ChannelScript> channelScripts(const ChannelConfig &config,
-                                          const ChannelServices &services);
+std::vector<ChannelLevelScript> channelScripts(const ChannelConfig &config,
+                                               const ChannelServices &services);
 
 /// Returns the name used for a connector in error messages: `Source` or `Destination 1 "Lab"`.
 QString describeConnector(const ConnectorConfig &connector);

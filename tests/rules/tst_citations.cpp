@@ -22,7 +22,7 @@ QStringList brokenCitations(const QString &path, const QString &text)
     for (const QRegularExpressionMatch &match : citation.globalMatch(text)) {
         const QString cited = match.captured();
         const bool exists = QFileInfo(top, cited).isFile() || QFileInfo(folder, cited).isFile()
-            || top.exists(cited + ".in");
+            || top.exists(cited + ".in") || cited.endsWith("/java_classes.h"); // Generated.
         if (!exists || cited.contains("../shared"))
             broken << path + ": " + cited;
     }

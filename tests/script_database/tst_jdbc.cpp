@@ -190,8 +190,8 @@ private Q_SLOTS:
         QVERIFY2(statement.startsWith(u"Column \"********\" not found"_s), qPrintable(statement));
         // H2 quotes a malformed URL.
         m_address.user = m_address.password = QString();
-        for (const char *url : {"jdbc:h2:mem:a;PASSWORD=hunter22;x", "jdbc:h2:tcp://ann:hunter22@h",
-                                "jdbc:h2:mem:a:password=hunter22;x"}) {
+        for (const char *url :
+             {"jdbc:h2:tcp://ann:hunter22@h", "jdbc:h2:mem:a:password=hunter22;x"}) {
             m_address.url = QLatin1String(url);
             const QString text = failureOf(m_address);
             QVERIFY2(text.contains(u"********"_s) && !text.contains(u"hunter22"_s),

@@ -136,6 +136,10 @@ private Q_SLOTS:
     void userApi();
     void scriptsControlOtherChannels();
     void globalScriptsHaveTheUserApi();
+    void scriptsHaveTheGlobalsOfTheirContext();
+    void lifecycleScriptsRoute();
+    void lifecycleScriptsDoNotWaitForAStart();
+    void scriptsRecognizeTheInitialDeploy();
 
 private:
     void open(EngineOptions::Access access = EngineOptions::Access::Run)
@@ -685,6 +689,70 @@ void tst_Operations::globalScriptsHaveTheUserApi()
                             {}));
     QVERIFY(m_engine->deployment().deployAll().result().empty());
     QCOMPARE(said(), u"[a]G1, G"_s);
+}
+
+void tst_Operations::scriptsHaveTheGlobalsOfTheirContext()
+{
+    const QByteArray script =
+        "logger.info(logger.getName() + ':' + ['channelId', 'connectorMessage', 'template']"
+        ".filter(n => n in globalThis).join('+'));";
+    make({.name = u"a"_s,
+          .step = script,
+          .deploy = script,
+          .undeploy = script,
+          .postprocessor = script});
+    import(globalScriptsXml(script, script));
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QVERIFY(send(u"a"_s));
+    QVERIFY(m_engine->deployment().undeployAll().result());
+    QCOMPARE(said(),
+             u"deploy:, deploy:channelId, transformer:channelId+connectorMessage+template, "
+             "postprocessor:channelId, undeploy:channelId, undeploy:"_s);
+}
+
+void tst_Operations::lifecycleScriptsRoute()
+{
+    const auto routing = [](const QByteArray &text) -> QByteArray {
+        return "router.routeMessage('log', '" + text + "');";
+    };
+    make({.name = u"log"_s, .step = "logger.info(msg);", .deploy = {}, .undeploy = {}});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    make({.name = u"a"_s, .deploy = routing("up"), .undeploy = routing("down")});
+    import(globalScriptsXml(routing("all up"), routing("all down")));
+    for (const ChannelAction action : {ChannelAction::Deploy, ChannelAction::Undeploy})
+        QVERIFY(m_engine->deployment().applyToSet(action, {u"a"_s}).result().empty());
+    QCOMPARE(said(), u"all up, up, down, all down"_s);
+}
+
+// The start of "b" waits for the scripts, so neither their messages nor a relayed one may wait for
+// it.
+void tst_Operations::lifecycleScriptsDoNotWaitForAStart()
+{
+    const QByteArray toB = "logger.info(router.routeMessage('b', 'm').getStatus());";
+    const QByteArray script = toB + "router.routeMessage('relay', 'm');";
+    make({.name = u"relay"_s, .step = toB, .deploy = {}, .undeploy = {}});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    make({.name = u"a"_s, .deploy = script, .undeploy = script});
+    make({.name = u"b"_s, .needs = {u"a"_s}, .deploy = "logger.info('b');", .undeploy = {}});
+    import(globalScriptsXml(script, script));
+    for (const int failures : {4, 8}) { // The second deployment undeploys first.
+        QVERIFY(m_engine->deployment()
+                    .applyToSet(ChannelAction::Deploy, {u"a"_s, u"b"_s})
+                    .result()
+                    .empty());
+        QCOMPARE(said(), u"ERROR, "_s.repeated(failures) + u'b');
+    }
+}
+
+void tst_Operations::scriptsRecognizeTheInitialDeploy()
+{
+    make({.name = u"a"_s,
+          .deploy = "var C = com.mirth.connect.server.controllers.ConfigurationController; "
+                    "logger.info(C.getInstance().getStatus() == C.STATUS_INITIAL_DEPLOY);",
+          .undeploy = {}});
+    QVERIFY(m_engine->deployment().deployAtStartup({{u"a"_s}}).result().empty());
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    QCOMPARE(said(), u"true, false"_s);
 }
 
 void tst_Operations::anAlertIsSentToAChannel()

@@ -193,7 +193,7 @@ private:
 std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
 {
     JavaNeedFinder finder(services.codeTemplates);
-    for (const ChannelScript &script : channelScripts(config, services))
+    for (const ChannelLevelScript &script : channelScripts(config, services))
         finder.addScript(script.location, script.where, script.text, script.context);
     if (config.attachmentHandler.type == "JavaScript"_L1) {
         finder.addScript({{}, ProblemPart::Attachments}, u"Attachment handler"_s,

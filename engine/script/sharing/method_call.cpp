@@ -38,7 +38,7 @@ Result<std::optional<Value>> callInRealm(ScriptRealm &realm, const PortableValue
     };
     if (!append(realm.exchange().unpack(object)) || !append(js::newUtf8(context, method))
         || !std::ranges::all_of(arguments, [&](const Value &argument) {
-               return append(mapValueToScript(realm.host(), argument));
+               return append(mapValueToScript(realm.host(), argument, {}));
            }))
         return takeCallError(context);
     const js::Owned result(context, realm.exchange().callHelper("callMethod", {list}));
