@@ -163,6 +163,8 @@ void deleteXml(XmlNode &node, const XmlKey &key)
     appendMatches(node, key, *matches);
     for (qsizetype i = 0; i < matches->size(); ++i)
         matches->at(i)->remove();
+    if (!key.isAttribute && key.isAnything() && node.originalValue())
+        node.removeChildren(); // Discards the original value of an element without text.
 }
 
 // --- XmlListRef, XmlList ---

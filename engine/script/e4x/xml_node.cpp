@@ -201,6 +201,7 @@ void XmlNode::remove()
 
 void XmlNode::removeChildren()
 {
+    noteChange();
     m_originalValue = {};
     while (m_firstChild)
         m_firstChild->remove();
