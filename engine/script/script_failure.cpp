@@ -292,7 +292,8 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
         position.offset = call->position;
         failure.location.line = e4x::lineOf(position.map->source, position.offset);
         suggestion = suggestedFunction(context, *call, *position.map);
-        if (mayBeJavaObject(context, call->object, *position.map))
+        if (!Host::of(context).environment().jvm
+            && mayBeJavaObject(context, call->object, *position.map))
             advice = u" If it is a Java method, set the channel's Java setting to JVM."_s;
     } else if (const auto match = undefinedName.match(failure.message); match.hasMatch()) {
         suggestion = suggestedVariable(context, match.captured(1), *position.map);

@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
-#include "engine/channel/script_contexts.h"
 #include "engine/channel/java/java_plan.h"
+#include "engine/channel/script_contexts.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/script_text.h"
 

@@ -245,7 +245,8 @@ const isGiven = (value) =>
 // class, has no parameter.
 const guarded = (name, method, signatures, finish = unchanged, parameters = method) => {
     let overloads = null, most = null;
-    return function(...args) {
+    return function(...given) {
+        const args = kit.builtInValues(given);
         try {
             if (signatures !== undefined)
                 return finish(method.apply(

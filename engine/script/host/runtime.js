@@ -82,6 +82,8 @@ let jvm = null;
 kit.jvm = () => jvm ??= native.part('jvm')(kit);
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.
 kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
+// Converts the dates, numbers and bytes among `values`. A collection keeps its identity.
+kit.builtInValues = (values) => (jvm === null ? values : values.map(jvm.builtInValue));
 parts.javaCalls(kit);
 parts.javaValues(kit);
 parts.variableMaps(kit);

@@ -145,6 +145,9 @@ final class ScriptBridge extends ContextFactory {
                 : rest[0].equals("number")           ? Number.class
                                                      : null;
             return transfer.encode(target.getDefaultValue(hint));
+        case "bytes":
+            Object array = ((Wrapper) target).unwrap();
+            return array instanceof byte[] ? array : null;
         case "content": return content(transfer, ((Wrapper) target).unwrap());
         default: throw new IllegalArgumentException(operation);
         }
@@ -174,10 +177,8 @@ final class ScriptBridge extends ContextFactory {
         return ScriptRuntime.getObjectElem(target, key, Context.getCurrentContext());
     }
 
-    // Returns the data of the classes that OIE's API accepts, and otherwise null.
+    // Returns the kind and the items of a map or collection, and otherwise null.
     private static Object content(Transfer transfer, Object object) {
-        if (object instanceof byte[])
-            return Transfer.tagged("bytes", object);
         List<Object> items = new ArrayList<>();
         if (object instanceof Map) {
             items.add("map");

@@ -93,7 +93,6 @@ const decoders = {
     method: () => method,
     box: (kind, primitive) => native['java' + kind](primitive),
     date: (time) => new Date(time),
-    bytes: (bytes) => bytes,
     script: (value) => value,
     thrown(value) { throw decode(value); },
     exception(throwable) { throw kit.javaExceptionOf(throwable); },
@@ -242,25 +241,29 @@ const answer = (object, [operation, ...operands]) => {
     }
 };
 
+const isJvmObject = (value) => typeof value === 'object' && handles.has(value);
 // Returns the built-in equivalent of a JVM object, for OIE's API and for storing. The items of a
 // collection are not converted. Any other value is returned itself.
 const builtInCopy = (value) => {
-    if (!handles.has(value) || typeof value === 'function')
-        return value;
-    const content = perform('content', value);
-    if (content instanceof JavaBytes)
-        return content;
-    if (content?.[0] === 'list')
-        return kit.listOf(content.slice(1));
-    const use = kit.java().use;
-    if (content?.[0] === 'map') {
-        const map = use('java.util.LinkedHashMap')();
-        for (let i = 1; i < content.length; i += 2)
-            map.put(content[i], content[i + 1]);
+    const [kind, ...items] = isJvmObject(value) && perform('content', value) || [];
+    if (kind === 'list')
+        return kit.listOf(items);
+    if (kind === 'map') {
+        const map = kit.java().use('java.util.LinkedHashMap')();
+        for (let i = 0; i < items.length; i += 2)
+            map.put(items[i], items[i + 1]);
         return map;
     }
+    const copy = builtInValue(value);
+    return isJvmObject(copy) && copy instanceof JavaArray ? new JavaArray(Array.from(copy)) : copy;
+};
+// Like builtInCopy(), but only for bytes, dates, numbers and files.
+const builtInValue = (value) => {
+    if (!isJvmObject(value))
+        return value;
     if (value instanceof JavaArray)
-        return new JavaArray(Array.from(value));
+        return perform('bytes', value) ?? value;
+    const use = kit.java().use;
     const isA = (name) => perform('hasInstance', findClass(name), value);
     const dateClass =
         ['java.sql.Timestamp', 'java.sql.Date', 'java.sql.Time', 'java.util.Date'].find(isA);
@@ -302,6 +305,7 @@ const packageClasses = new Map();
 return {
     answer,
     builtInCopy,
+    builtInValue,
     proxyOf,
     useForBoxes,
     findClass,

@@ -98,10 +98,11 @@ private:
     const std::shared_ptr<ScriptRealm> m_realm; // Runs the methods, if any.
 };
 
-Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0, std::shared_ptr<ScriptRealm> realm = {})
+Value sharedValue(PortableValue portable, Value data, qint64 realmBytes = 0,
+                  std::shared_ptr<ScriptRealm> realm = {})
 {
-    return Value(std::shared_ptr<const ScriptObject>(
-        std::make_shared<SharedValue>(std::move(portable), std::move(data), realmBytes, std::move(realm))));
+    return Value(std::shared_ptr<const ScriptObject>(std::make_shared<SharedValue>(
+        std::move(portable), std::move(data), realmBytes, std::move(realm))));
 }
 
 // Returns what stands for the identity of the Java object for `value`, or nullopt if `value` is
