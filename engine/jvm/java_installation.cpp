@@ -36,7 +36,6 @@ const std::vector<JavaLibrary> &libraries()
         library("libcommons-collections4-java", "org.apache.commons.collections4.",
                 "commons-collections4"),
         library("libcommons-compress-java", "org.apache.commons.compress.", "commons-compress"),
-        library("libcommons-dbutils-java", "org.apache.commons.dbutils.", "commons-dbutils"),
         library("libcommons-email-java", "org.apache.commons.mail.", "commons-email"),
         library("libcommons-httpclient-java", "org.apache.commons.httpclient.",
                 "commons-httpclient commons-logging"),

@@ -2,6 +2,7 @@
 #include "engine/jvm/jvm.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/thread_name.h"
 #include "engine/jvm/java_classes.h"
 #include "engine/jvm/java_installation.h"
 
@@ -116,6 +117,7 @@ Result<RunningJvm *> RunningJvm::instance()
         std::promise<Result<void>> promise;
         std::future<Result<void>> outcome = promise.get_future();
         std::thread([jvm, path = *library, promise = std::move(promise)]() mutable {
+            const ThreadName name(u"JVM Interrupt Thread"_s);
             const Result<void> result = jvm->start(path);
             promise.set_value(result);
             if (result)

@@ -91,7 +91,7 @@ void XmlNode::setText(std::string text)
     m_text = std::move(text);
     m_pool.count(heapBytes(m_text));
     if (m_parent && !isAttribute())
-        m_parent->m_originalValue = {};
+        m_parent->setOriginalValue({});
 }
 
 XmlNode *XmlNode::root()
@@ -150,7 +150,7 @@ void XmlNode::insert(XmlNode *child, XmlNode *before)
 {
     assert(isElement() && !child->m_parent && (!before || before->m_parent == this));
     noteChange();
-    m_originalValue = {};
+    setOriginalValue({});
     child->m_parent = this;
     child->m_next = before;
     child->m_previous = before ? before->m_previous : m_lastChild;
@@ -172,7 +172,7 @@ void XmlNode::unlink()
     } else {
         (m_previous ? m_previous->m_next : m_parent->m_firstChild) = m_next;
         (m_next ? m_next->m_previous : m_parent->m_lastChild) = m_previous;
-        m_parent->m_originalValue = {};
+        m_parent->setOriginalValue({});
     }
     m_parent = m_previous = m_next = nullptr;
 }
@@ -202,7 +202,7 @@ void XmlNode::remove()
 void XmlNode::removeChildren()
 {
     noteChange();
-    m_originalValue = {};
+    setOriginalValue({});
     while (m_firstChild)
         m_firstChild->remove();
 }
@@ -249,29 +249,29 @@ void XmlNode::insertAttribute(XmlNode *attribute)
 const std::vector<XmlNamespace> &XmlNode::declarations() const
 {
     static const std::vector<XmlNamespace> none;
-    return m_declarations ? *m_declarations : none;
+    return m_extras ? m_extras->declarations : none;
 }
 
 void XmlNode::declare(const XmlNamespace &ns)
 {
     noteChange();
-    if (!m_declarations)
-        m_declarations = std::make_unique<std::vector<XmlNamespace>>();
-    const auto place = std::lower_bound(m_declarations->begin(), m_declarations->end(), ns,
+    std::vector<XmlNamespace> &all = extras().declarations;
+    const auto place = std::lower_bound(all.begin(), all.end(), ns,
                                         [](const XmlNamespace &a, const XmlNamespace &b) {
                                             return a.prefix.text() < b.prefix.text();
                                         });
-    if (place != m_declarations->end() && place->prefix == ns.prefix)
+    if (place != all.end() && place->prefix == ns.prefix)
         *place = ns;
     else
-        m_declarations->insert(place, ns);
+        all.insert(place, ns);
 }
 
 void XmlNode::undeclare(const XmlSymbolRef &prefix)
 {
     noteChange();
-    if (m_declarations)
-        std::erase_if(*m_declarations, [&](const XmlNamespace &ns) { return ns.prefix == prefix; });
+    if (m_extras)
+        std::erase_if(m_extras->declarations,
+                      [&](const XmlNamespace &ns) { return ns.prefix == prefix; });
 }
 
 XmlSymbolRef XmlNode::uriOfPrefix(const XmlSymbolRef &prefix) const
@@ -371,8 +371,8 @@ XmlNode *XmlPool::newNode(XmlKind kind, XmlName &&name, std::string &&text)
 XmlNode *XmlPool::copy(const XmlNode &node)
 {
     XmlNode *result = newNode(node.m_kind, XmlName(node.m_name), std::string(node.m_text));
-    if (node.m_declarations)
-        result->m_declarations = std::make_unique<std::vector<XmlNamespace>>(*node.m_declarations);
+    if (!node.declarations().empty())
+        result->extras().declarations = node.declarations();
     XmlNode **link = &result->m_firstAttribute;
     XmlNode *previous = nullptr;
     for (const XmlNode *attribute = node.m_firstAttribute; attribute;
@@ -389,7 +389,7 @@ XmlNode *XmlPool::copy(const XmlNode &node)
         result->insert(copy(*child), nullptr);
         result->m_lastChild->m_isFollowedBySpace = child->m_isFollowedBySpace;
     }
-    result->m_originalValue = node.m_originalValue;
+    result->setOriginalValue(node.originalValue());
     return result;
 }
 
@@ -418,8 +418,8 @@ void XmlPool::destroy(XmlNode *top)
 void XmlPool::free(XmlNode *node)
 {
     uncount(sizeof(XmlNode) + heapBytes(node->m_text));
-    if (node->link)
-        sharedNodes.erase(node->link->node.get());
+    if (node->link())
+        sharedNodes.erase(node->link()->node.get());
     node->~XmlNode();
     if constexpr (nodesPerSlab > 1) {
         Slot *slot = reinterpret_cast<Slot *>(node);

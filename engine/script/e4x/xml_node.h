@@ -125,8 +125,15 @@ public:
 
     /// Returns the element's originalValueAttribute, or null. It is not among the attributes, and
     /// any change to the element's content discards it.
-    const XmlSymbolRef &originalValue() const { return m_originalValue; }
-    void setOriginalValue(XmlSymbolRef value) { m_originalValue = std::move(value); }
+    XmlSymbolRef originalValue() const
+    {
+        return m_extras ? m_extras->originalValue : XmlSymbolRef();
+    }
+    void setOriginalValue(XmlSymbolRef value)
+    {
+        if (m_extras || value)
+            extras().originalValue = std::move(value);
+    }
 
     /// Returns whether the parser dropped white space after this element that may separate words.
     /// Scripts do not see it as a node, but the markup of the parent has a space there.
@@ -166,11 +173,20 @@ public:
 
     /// The JavaScript object for this node, which preserves its identity. Not owned.
     void *wrapper = nullptr;
-    std::unique_ptr<XmlLink> link; ///< Null for most nodes.
+    XmlLink *link() const { return m_extras ? m_extras->link.get() : nullptr; } ///< Mostly null.
+    void setLink(std::unique_ptr<XmlLink> link) { extras().link = std::move(link); }
 
 private:
     friend class XmlPool;
     friend class XmlRef;
+
+    /// What few nodes have. A large message has millions of nodes.
+    struct Extras
+    {
+        std::vector<XmlNamespace> declarations;
+        XmlSymbolRef originalValue;
+        std::unique_ptr<XmlLink> link;
+    };
 
     XmlNode(XmlPool &pool, XmlKind kind, XmlName &&name, std::string &&text)
         : m_pool(pool), m_name(std::move(name)), m_text(std::move(text)), m_kind(kind)
@@ -178,9 +194,10 @@ private:
     ~XmlNode() = default;
     void noteChange()
     {
-        for (XmlNode *at = this; at && at->link && !at->link->isChanged; at = at->m_parent)
-            at->link->isChanged = true;
+        for (XmlNode *at = this; at && at->link() && !at->link()->isChanged; at = at->m_parent)
+            at->link()->isChanged = true;
     }
+    Extras &extras() { return m_extras ? *m_extras : *(m_extras = std::make_unique<Extras>()); }
     void unlink();
     size_t handlesBelow() const;
 
@@ -193,8 +210,7 @@ private:
     XmlNode *m_firstAttribute = nullptr;
     XmlName m_name;
     std::string m_text;
-    XmlSymbolRef m_originalValue;
-    std::unique_ptr<std::vector<XmlNamespace>> m_declarations;
+    std::unique_ptr<Extras> m_extras;
     uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
     uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.
     XmlKind m_kind;
