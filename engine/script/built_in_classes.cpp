@@ -22,8 +22,7 @@ QSet<QString> registeredClasses()
             Object.getOwnPropertyNames(classes).forEach(function (name) {
                 names.push(path + '.' + name);
                 Object.getOwnPropertyNames(classes[name]).forEach(function (member) {
-                    if (/^[A-Z].*[a-z]/.test(member))
-                        names.push(path + '.' + name + '.' + member);
+                    names.push(path + '.' + name + '.' + member);
                 });
             });
         });
@@ -44,6 +43,8 @@ QSet<QString> registeredClasses()
 
 bool isBuiltInJavaClass(const QString &name)
 {
+    if (name.endsWith(".new"_L1))
+        return name != "java.lang.Thread.new"_L1; // Only its static methods are built in.
     if (std::ranges::binary_search(javaClassNames(), name))
         return true;
     static const QSet<QString> registered = registeredClasses();

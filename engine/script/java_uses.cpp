@@ -46,15 +46,13 @@ bool isScriptGlobal(const QString &name)
     return others.contains(name) || isKnownFunction(name);
 }
 
-// Returns the class in a qualified name, and the next member if it is not a constant.
+// Returns the class in a qualified name, and the member that follows it, if any.
 std::optional<std::pair<QString, QString>> classIn(const QStringList &path)
 {
     const qsizetype index = std::ranges::find_if(path, isCapitalized) - path.begin();
     if (index == path.size())
         return std::nullopt;
-    const QString next = path.value(index + 1);
-    return std::pair(path.first(index + 1).join(u'.'),
-                     isCapitalized(next) && next != next.toUpper() ? next : QString());
+    return std::pair(path.first(index + 1).join(u'.'), path.value(index + 1));
 }
 
 } // namespace
@@ -261,7 +259,8 @@ private:
         }
         // Giving a missing class a name is harmless, and libraries do it for all their functions.
         if (!isBinding || m_role == Role::Script || m_open.size() > 1)
-            scope().paths.try_emplace(path, m_line);
+            scope().paths.try_emplace(m_tokens.is(i - 1, "new") ? path + Path{u"new"_s} : path,
+                                      m_line);
     }
 
     void connection(size_t method)

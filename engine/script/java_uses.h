@@ -17,7 +17,8 @@ namespace millrace {
 struct JavaUse
 {
     /// The qualified names that the class may have; several if several packages are imported. Each
-    /// is followed by the next member if that may be a nested class. Empty for a connection.
+    /// is followed by the member that is used, which is "new" for a constructor. Empty for a
+    /// connection.
     std::vector<std::pair<QString, QString>> classes = {};
     QString driver = {}; ///< The driver class of a connection, if it is a literal.
     QString url = {}; ///< The literal start of a connection's URL.

@@ -105,6 +105,15 @@ private Q_SLOTS:
              "var r = new java.util.Random(42); return r.nextInt() + ',' + r.nextInt(100) + ',' + "
              "r.nextInt();",
              "-1170105035,63,-1360544799"},
+            {"Properties escapes what it stores",
+             "var p = new java.util.Properties(), w = new java.io.StringWriter();"
+             "p.setProperty('a b#', ' =:\\u00e9 !'); p.store(w, null); return "
+             "String(w).split('\\n')[1];",
+             "a\\ b\\#=\\ \\=\\:\u00e9 \\!"},
+            {"bytes map to a script array",
+             "return new java.lang.String('\\u00ff').getBytes('UTF-8').slice(0).map("
+             "function (b) { return (b & 255).toString(16); }).join('');",
+             "c3bf"},
             {"Properties",
              "var p = new java.util.Properties(); p.load(new java.io.StringReader('# c\\na=1\\nb : "
              "two\\\\\\n  more\\nc\\\\=d = e')); return p.getProperty('a') + p.getProperty('b') + "

@@ -52,6 +52,15 @@ private Q_SLOTS:
             u"2,2,1,Ann,1.5,false,2,O'Hara,0,true"_s);
     }
 
+    void bindsBytesAsBinaryData()
+    {
+        QCOMPARE(returned("var r = db.executeCachedQuery('SELECT hex(?), ?', "
+                          "[FileUtil.decode('aGk='), undefined]);"
+                          "r.next(); return r.getString(1) + r.getString(2);"),
+                 u"6869null"_s);
+        QVERIFY(returned("db.executeCachedQuery('SELECT 1', 'x');").contains(u"must be a list"));
+    }
+
     void aConnectionInAGlobalMapServesOtherChannels()
     {
         ScriptFixture reader;

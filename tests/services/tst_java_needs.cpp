@@ -42,6 +42,10 @@ void TestJavaNeeds::findsNames_data()
     row("com.mirth.connect.server.controllers.ControllerFactory.getFactory()", "");
     row("java.text.Normalizer.Form.NFD", "");
     row("java.lang.Character.UnicodeScript.of(65)", "java.lang.Character.UnicodeScript");
+    row("java.lang.Math.max(1, 2); java.lang.System.out.println(); java.lang.Thread.sleep(1)", "");
+    row("java.lang.Math.sinh(1)", "java.lang.Math");
+    row("var T = java.lang.Thread; new T(f).start()", "java.lang.Thread");
+    row("com.mirth.connect.server.userutil.DateUtil.nope()", "");
     row("new javax.naming.Foo.Bar(); javax.naming.Foo.x()", "javax.naming.Foo");
     row("new Packages.ca.uhn.A(); new Packages.Top(); net.sf.B.c(); edu.x.C",
         "Top ca.uhn.A edu.x.C net.sf.B");

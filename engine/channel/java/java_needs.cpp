@@ -3,6 +3,7 @@
 
 #include "engine/channel/validation/channel_check.h"
 #include "engine/db/jdbc_url.h"
+#include "engine/jvm/java_installation.h"
 #include "engine/model/property_values.h"
 #include "engine/model/script_text.h"
 #include "engine/script/built_in_classes.h"
@@ -18,19 +19,26 @@ namespace millrace {
 
 namespace {
 
-// Returns the qualified names that a class may have, or none if it is built in.
-QStringList missingClasses(const JavaUse &use)
+// Returns the need for a class or for its static member, unless that is built in.
+std::optional<JavaNeed> missingClass(const JavaUse &use)
 {
     QStringList names;
-    for (const auto &[outer, nested] : use.classes) {
-        if (!isBuiltInJavaClass(outer)) {
-            names << outer;
+    for (const auto &[name, member] : use.classes) {
+        if (!isBuiltInJavaClass(name)) {
+            names << name;
             continue;
         }
-        const QString name = outer + u'.' + nested;
-        return nested.isEmpty() || isBuiltInJavaClass(name) ? QStringList() : QStringList(name);
+        // The JVM has no more members of OIE's own classes than we do.
+        const QString qualified = name + u'.' + member;
+        if (member.isEmpty() || !(isJdkClass(name) || libraryOf(name))
+            || isBuiltInJavaClass(qualified))
+            return std::nullopt;
+        if (member.front().isUpper() && member != member.toUpper())
+            return JavaNeed{JavaNeed::Kind::Class, qualified, {qualified}, {}, {}};
+        return JavaNeed{JavaNeed::Kind::Class, name, {name}, {}, {}, member};
     }
-    return names;
+    const QString name = names.size() == 1 ? names.front() : names.front().section(u'.', -1);
+    return JavaNeed{JavaNeed::Kind::Class, name, names, {}, {}};
 }
 
 // The URL decides, as it does when connecting. The driver class counts if the URL is computed.
@@ -157,20 +165,8 @@ private:
                 where += u", line %1"_s.arg(use.line);
             if (isOwn && !code.isGenerated)
                 location.line = use.line;
-            add(needOf(use), location, where);
+            add(use.classes.empty() ? missingDriver(use) : missingClass(use), location, where);
         }
-    }
-
-    static std::optional<JavaNeed> needOf(const JavaUse &use)
-    {
-        if (use.classes.empty())
-            return missingDriver(use);
-        const QStringList classes = missingClasses(use);
-        if (classes.isEmpty())
-            return std::nullopt;
-        const QString name = classes.size() == 1 ? classes.front()
-                                                 : classes.front().section(u'.', -1);
-        return JavaNeed{JavaNeed::Kind::Class, name, classes, {}, {}};
     }
 
     void add(std::optional<JavaNeed> need, const ProblemLocation &location, const QString &where)

@@ -25,6 +25,8 @@ struct JavaNeed
     QStringList classes; ///< The qualified names that it may have. Empty for an unnamed driver.
     ProblemLocation location;
     QString where;
+    QString member =
+        {}; ///< Set if the class is built in but this is not. "new" is its constructor.
 };
 
 /// Searches the channel's enabled scripts, steps and connectors, the global preprocessor and

@@ -81,8 +81,12 @@ public:
             ++count;
             const QString kind = need.kind == JavaNeed::Kind::Class ? u"Java class"_s
                                                                     : u"JDBC driver"_s;
-            m_report.warning(ProblemKind::Java, need.location, need.where,
-                             u"the %1 %2 is not built in%3."_s.arg(kind, need.name, advice));
+            const QString part = need.member.isEmpty() ? QString()
+                : need.member == "new"_L1              ? u"the constructor of "_s
+                                                       : u"the member %1 of "_s.arg(need.member);
+            m_report.warning(
+                ProblemKind::Java, need.location, need.where,
+                u"%1the %2 %3 is not built in%4."_s.arg(part, kind, need.name, advice));
         }
         plan.problems = m_report.take();
         return plan;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Wraps a ScriptDatabase in a script object. services.js builds the OIE API on top of it.
 
+#include "engine/base/budget.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
-#include "engine/script/script_array.h"
 #include "engine/script/sharing/run_control.h"
 
 #include <QDeadlineTimer>
@@ -105,14 +105,22 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
         result.timeout = timeoutOf(context, argv[2]);
     if (argc < 2 || JS_IsUndefined(argv[1]) || JS_IsNull(argv[1]))
         return result;
-    const std::optional<Value> list = valueFromScript(Host::of(context), argv[1]);
-    if (!list)
+    const js::Owned length(context, JS_GetPropertyStr(context, argv[1], "length"));
+    uint32_t count = 0;
+    if (!JS_IsObject(argv[1]) || !JS_IsNumber(length) || JS_ToUint32(context, &count, length) < 0) {
+        JS_ThrowTypeError(context, "the parameters of a statement must be a list");
         return std::nullopt;
-    if (const ValueList *values = list->list())
-        result.parameters = *values;
-    else if (const auto *object = list->get<std::shared_ptr<const ScriptObject>>()) {
-        if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
-            result.parameters = *array->items().list();
+    }
+    // One at a time, because a byte[] inside a list would become a list of numbers.
+    for (uint32_t i = 0; i < count; ++i) {
+        const js::Owned item(context, JS_GetPropertyUint32(context, argv[1], i));
+        const std::optional<Value> value = item.isException() ? std::nullopt
+            : JS_IsUndefined(item)                            ? Value()
+                                   : valueFromScript(Host::of(context), item);
+        if (!value)
+            return std::nullopt;
+        Budget::charge(qint64(sizeof(Value)));
+        result.parameters.push_back(*value);
     }
     return result;
 }

@@ -398,13 +398,16 @@ define(JavaArray.prototype, {toString() { return Array.from(this).join(','); }})
 Object.setPrototypeOf(JavaArray.prototype, Array.prototype);
 // A byte[].
 class JavaBytes extends Int8Array {
-    static get[Symbol.species]() { return Int8Array; }
     toJSON() { return Array.from(this); }
 }
 // A char[].
 class JavaChars extends Uint16Array {
-    static get[Symbol.species]() { return Uint16Array; }
     toJSON() { return Array.from(this); }
+}
+// In Rhino, these return script arrays. The map() of a typed array would turn text into numbers.
+for (const {prototype} of [JavaBytes, JavaChars]) {
+    for (const name of ['map', 'filter', 'concat'])
+        define(prototype, {[name](...args) { return Array.from(this)[name](...args); }});
 }
 const listOf = (items) => {
     const list = new JavaList();

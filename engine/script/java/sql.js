@@ -289,6 +289,9 @@ class Timestamp extends JavaDate {
         return new Timestamp(
             readTime(/^\d{4}-\d\d?-\d\d? \d\d:\d\d:\d\d(\.\d{1,9})?$/, value, 'Timestamp'));
     }
+    toLocalDateTime() {
+        return java.use('java.time.LocalDateTime').parse(String(this).replace(' ', 'T'));
+    }
     toString() {
         return native.formatDate('yyyy-MM-dd HH:mm:ss.', this.getTime())
             + String(1000 + ((this.getTime() % 1000) + 1000) % 1000)
@@ -302,6 +305,7 @@ class Timestamp extends JavaDate {
 class SqlDate extends JavaDate {
     static valueOf(value) { return new SqlDate(readTime(/^\d{4}-\d\d?-\d\d?$/, value, 'Date')); }
     toString() { return native.formatDate('yyyy-MM-dd', this.getTime()); }
+    toLocalDate() { return java.use('java.time.LocalDate').parse(String(this)); }
     [Symbol.toPrimitive](hint) {
         return hint === 'number' ? this.getTime() : String(this.toString());
     }
@@ -335,23 +339,16 @@ java.define({
     'java.sql.Types': Object.assign(class { static construct = null; }, Types),
     'java.sql.Timestamp': Timestamp,
     'java.sql.Date': SqlDate,
-    // Placeholders for Class.forName() and registerDriver(); the drivers are built in.
-    'com.microsoft.sqlserver.jdbc.SQLServerDriver':
-        class extends BuiltInDriver{},
-                      'com.mysql.cj.jdbc.Driver':
-                          class extends BuiltInDriver{}, 'com.mysql.jdbc.Driver': class extends
-        BuiltInDriver{},
-        'net.sourceforge.jtds.jdbc.Driver': class extends BuiltInDriver{},
-                                                          'oracle.jdbc.OracleDriver': class extends
-            BuiltInDriver{},
-            'oracle.jdbc.driver.OracleDriver':
-                class extends BuiltInDriver{},
-                              'org.mariadb.jdbc.Driver': class extends BuiltInDriver{},
-                                                                       'org.postgresql.Driver':
-                                                                           class extends
-                BuiltInDriver{},
-                'org.sqlite.JDBC': class extends BuiltInDriver{},
-                                                 'org.postgresql.util.PGobject': PGobject,
+    'org.postgresql.util.PGobject': PGobject,
 });
+// Placeholders for Class.forName() and registerDriver(); the drivers are built in.
+const driverNames = [
+    'com.microsoft.sqlserver.jdbc.SQLServerDriver', 'com.mysql.cj.jdbc.Driver',
+    'com.mysql.jdbc.Driver', 'net.sourceforge.jtds.jdbc.Driver', 'oracle.jdbc.OracleDriver',
+    'oracle.jdbc.driver.OracleDriver', 'org.mariadb.jdbc.Driver', 'org.postgresql.Driver',
+    'org.sqlite.JDBC'
+];
+for (const name of driverNames)
+    java.define({[name]: class extends BuiltInDriver {}});
 return {Connection};
 })

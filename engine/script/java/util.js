@@ -346,25 +346,26 @@ class Properties extends ConcurrentHashMap {
         }
     }
     store(target, comment) {
-        const lines =
-            this.entries().map(([key, value]) => escaped(String(key)).replace(/[ =:]/g, '\\$&')
-                                   + '=' + escaped(String(value)));
-        const text = (comment ? '#' + comment + '\n' : '') + '#' + new JavaDate() + '\n'
-            + lines.join('\n') + '\n';
+        if (/[^\x20-\xff]/.test(comment ?? ''))
+            java.unsupported('java.util.Properties.store', [target, comment]);
+        const lines = this.entries()
+                          .map(([key, value]) => escaped(String(key)).replaceAll(' ', '\\ ') + '='
+                                   + escaped(String(value)).replace(/^ /, '\\ ') + '\n')
+                          .join('');
+        const head = (comment === null ? '' : '#' + comment + '\n') + '#' + new JavaDate() + '\n';
         target.write(java.implementsInterface(target, 'java.io.Writer')
-                         ? text
-                         : native.bytes(text, 'ISO-8859-1'));
+                         ? head + lines
+                         : native.bytes(head + unicodeEscaped(lines), 'ISO-8859-1'));
     }
 }
 const unescaped = (text) =>
     text.replace(/\\(?:u([0-9a-fA-F]{4})|(.))/g,
                  (all, code, c) => (code ? String.fromCharCode(Number('0x' + code))
                                          : {t: '\t', n: '\n', r: '\r', f: '\f'}[c] || c));
-const escaped = (text) =>
-    text.replace(/[\\\t\n\r\f]/g,
-                 (c) => ({'\\': '\\\\', '\t': '\\t', '\n': '\\n', '\r': '\\r', '\f': '\\f'}[c]))
-        .replace(/[^\x20-\x7e]/g,
-                 (c) => '\\u' + c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0'));
+const escaped = (text) => text.replace(
+    /[\\\t\n\r\f=:#!]/g, (c) => '\\' + ({'\t': 't', '\n': 'n', '\r': 'r', '\f': 'f'}[c] ?? c));
+const unicodeEscaped = (text) => text.replace(
+    /[^\n\x20-\x7e]/g, (c) => '\\u' + c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0'));
 
 // Sets
 class HashSet {

@@ -31,11 +31,8 @@ const jvmCopy = (value) => {
     }
     if (name === 'java.io.ByteArrayInputStream')
         return findClass(name)(value.readAllBytes());
-    if (kit.JavaDate.is(value)) {
-        const date = findClass(name)(value.getTime());
-        date.setNanos?.(value.getNanos());
-        return date;
-    }
+    if (kit.JavaDate.is(value))
+        return findClass(name)(value.getTime());
     const [kind, className, factory, text] = kit.sharing().javaRecipe(value, name) ?? [];
     const type = kind && findClass(className);
     if (!type || kind === 'javaClass')
@@ -265,13 +262,9 @@ const builtInValue = (value) => {
         return perform('bytes', value) ?? value;
     const use = kit.java().use;
     const isA = (name) => perform('hasInstance', findClass(name), value);
-    const dateClass =
-        ['java.sql.Timestamp', 'java.sql.Date', 'java.sql.Time', 'java.util.Date'].find(isA);
-    if (dateClass) {
-        const date = use(dateClass)(value.getTime());
-        date.setNanos?.(value.getNanos());
-        return date;
-    }
+    const dateClass = ['java.sql.Timestamp', 'java.sql.Date', 'java.util.Date'].find(isA);
+    if (dateClass)
+        return use(dateClass)(value.getTime());
     if (isA('java.util.Calendar')) {
         const zone = use('java.util.TimeZone').getTimeZone(value.getTimeZone().getID());
         const calendar = use('java.util.Calendar').getInstance(zone);
