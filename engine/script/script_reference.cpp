@@ -197,6 +197,7 @@ const std::vector<Group> &groups()
               "The [key, value] pairs of an object, array or map, or the items of a Java "
               "collection."},
              {"StopIteration", "", everywhere, "What next() of an Iterator throws at the end."},
+             {"getClass", "(object)", everywhere, "The class of a Java object."},
              {"uneval", "(value)", everywhere, "The value as source code, like toSource()."},
          }},
         {"Routing and channels",
@@ -423,6 +424,8 @@ const std::vector<Group> &groups()
              {"javax", "", everywhere, "The packages under javax."},
              {"org", "", everywhere, "The packages under org."},
              {"com", "", everywhere, "The packages under com."},
+             {"net", "", everywhere, "The packages under net."},
+             {"edu", "", everywhere, "The packages under edu."},
              {"Packages", "", everywhere, "Any package: Packages.org.apache …"},
              {"importPackage", "(package …)", everywhere,
               "Imports a package's classes for the rest of the run. Existing names are not "

@@ -18,9 +18,9 @@ class tst_UserApi : public QObject
 
     // Returns the type and text of the function's result, or the class of its Java exception. B, L
     // and M make bytes, a list and a map, and T renders a template with the given variables.
-    QString described(const QByteArray &body)
+    QString described(const QByteArray &body, const std::optional<ClassPath> &jvm = {})
     {
-        ScriptFixture f;
+        ScriptFixture f({}, {}, jvm);
         f.context.services.dataTypes = &m_types;
         f.context.replacer = replaceValues;
         return f.returned(R"(
@@ -62,6 +62,14 @@ private Q_SLOTS:
         QFETCH(const QString, script);
         QFETCH(const QString, result);
         QCOMPARE(described(script.toUtf8()), result);
+    }
+
+    void templatesCallObjectsOfTheJvm()
+    {
+        QCOMPARE(described("return T('$a.matcher(\"ab\").matches() $a.flags()', 'a',"
+                           "java.util.regex.Pattern.compile('a.'));",
+                           ClassPath()),
+                 u"object:true 0"_s);
     }
 
     void numbersKeepDigitsThatADoubleLacks()

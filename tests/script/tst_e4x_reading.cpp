@@ -291,8 +291,8 @@ void TestE4xReading::types_data()
               "isXMLName('')].join()",
               "true,false,false,true,false");
     scriptRow("for each of others",
-              "[E.values([1, 2]).join(), E.values({a: 3, b: 4}).join(), E.values(null).length, "
-              "E.values(new Set([5])).join()].join(';')",
+              "var V = (o) => Array.from(E.values(o)); [V([1, 2]), V({a: 3, b: 4}), "
+              "V(null).length, V(new Set([5]))].join(';')",
               "1,2;3,4;0;5");
     scriptRow("__e4x can't be changed", "'use strict'; __e4x.add = 1;", "threw");
 }

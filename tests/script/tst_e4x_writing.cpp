@@ -368,7 +368,7 @@ void TestE4xWriting::namespaces_data()
     scriptRow("set by QName",
               "var x = new XML('<r xmlns=\"\"/>'); x[E.key(new Namespace('p', 'urn:s'), 'a')] = 1; "
               "x[E.attributeKey(new Namespace('p', 'urn:t'), 'b')] = 2; x.toXMLString()",
-              "<r xmlns:ns0=\"urn:t\" ns0:b=\"2\"><a xmlns=\"urn:s\">1</a></r>");
+              "<r xmlns:p=\"urn:t\" p:b=\"2\"><p:a xmlns:p=\"urn:s\">1</p:a></r>");
     scriptRow("prefixes",
               "var x = E.xml(['<p:a xmlns:p=\"urn:p\"><p:b>1</p:b><c>2</c></p:a>'], [], []), p = "
               "new Namespace('urn:p'); E.setDefaultNamespace(''); x[E.key(p, 'b')] + x.c.length() "

@@ -168,12 +168,12 @@ private Q_SLOTS:
             {"package",
              "return [Packages.java.lang, typeof Packages.java, java.lang.String].join();",
              "[JavaPackage java.lang],object,[JavaClass java.lang.String]"},
-            {"unknown class", "new Packages.com.jcraft.jsch.JSch();",
-             "<TypeError: the Java class com.jcraft.jsch.JSch is not known>"},
+            {"unknown class", "new Packages.com.example.ssh.Client();",
+             "<TypeError: the Java class com.example.ssh.Client is not known; it needs the JVM>"},
             {"unknown class, a static",
              "com.amazonaws.services.s3.AmazonS3ClientBuilder.standard();",
              "<TypeError: the Java class com.amazonaws.services.s3.AmazonS3ClientBuilder is not "
-             "known>"},
+             "known; it needs the JVM>"},
             {"unknown class, of the server",
              "com.mirth.connect.server.controllers.MessageController.getInstance();",
              "<TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
@@ -198,8 +198,9 @@ private Q_SLOTS:
                                   u"edit"_s)}},
             "x");
         QVERIFY(outcome.failure);
-        QCOMPARE(outcome.failure->message,
-                 u"TypeError: the Java class ca.uhn.hl7v2.DefaultHapiContext is not known"_s);
+        QCOMPARE(
+            outcome.failure->message,
+            u"TypeError: the Java class ca.uhn.hl7v2.DefaultHapiContext is not known; it needs the JVM"_s);
         QVERIFY2(outcome.failure->where().contains(QLatin1String("line 2")),
                  qPrintable(outcome.failure->where()));
     }

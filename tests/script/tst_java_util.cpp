@@ -114,6 +114,10 @@ private Q_SLOTS:
              "return new java.lang.String('\\u00ff').getBytes('UTF-8').slice(0).map("
              "function (b) { return (b & 255).toString(16); }).join('');",
              "c3bf"},
+            {"Joda parses the names of zones",
+             "return org.joda.time.format.DateTimeFormat.forPattern('yyyyMMdd HH "
+             "zzz').parseDateTime('20200102 03 EST');",
+             "2020-01-02T03:00:00.000-05:00"},
             {"Properties",
              "var p = new java.util.Properties(); p.load(new java.io.StringReader('# c\\na=1\\nb : "
              "two\\\\\\n  more\\nc\\\\=d = e')); return p.getProperty('a') + p.getProperty('b') + "

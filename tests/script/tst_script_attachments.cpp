@@ -126,7 +126,8 @@ void TestScriptAttachments::expressions_data()
         "\"MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2\\r\\nNw=="
         "\\r\\n\"");
     row("add what is none", "try { addAttachment({}, 'a/b'); } catch (e) { return e.message; }",
-        "javax.activation.UnsupportedDataTypeException: Attachment can be of type String or "
+        "com.mirth.connect.donkey.server.controllers.UnsupportedDataTypeException: Attachment can "
+        "be of type String or "
         "byte[]");
     row("create, add to a list",
         "var l = new java.util.ArrayList(); AttachmentUtil.addAttachment(l, 'x', 'y'); "

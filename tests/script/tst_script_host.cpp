@@ -177,9 +177,10 @@ private Q_SLOTS:
         row("unknown class",
             "try { new Packages.com.example.Nope(); } catch (e) { return Packages.com.example + "
             "'|' + e.message; }",
-            "[JavaPackage com.example]|the Java class com.example.Nope is not known");
+            "[JavaPackage com.example]|the Java class com.example.Nope is not known; it needs the "
+            "JVM");
         row("unknown static", "try { java.util.Nope.foo(); } catch (e) { return e.message; }",
-            "the Java class java.util.Nope is not known");
+            "the Java class java.util.Nope is not known; it needs the JVM");
         row("sleep", "java.lang.Thread.sleep(1); return 'woke';", "woke");
         // The message
         row("connectorMessage",

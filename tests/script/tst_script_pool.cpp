@@ -392,9 +392,9 @@ private Q_SLOTS:
             {u"Source"_s, {ScriptFixture::rule("\n\nthrow 'no';")}, {}}, "x");
         QVERIFY(outcome.failure);
         QCOMPARE(outcome.failure->where(), u"rule 1, line 3"_s);
-        // A function that throws shows itself as it was written.
+        // A function that throws shows no trace of the rewriter.
         QCOMPARE(f.transformed({"function f() { throw 'x'; }\nmsg = f.toString();"}, "x"),
-                 u"function f() { throw 'x'; }"_s);
+                 u"\nfunction f() {\n    throw \"x\";\n}\n"_s);
     }
 
     void mapsAreKeptOnFailure()

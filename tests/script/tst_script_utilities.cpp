@@ -109,7 +109,7 @@ private Q_SLOTS:
         row("HTTP body", "return HTTPUtil.httpBodyToXml('a<b', 'text/plain; charset=UTF-8');",
             "<Content multipart=\"no\">a&lt;b</Content>\n");
         row("HTTP body, binary", "return HTTPUtil.httpBodyToXml('{\"a\":1}', 'application/json');",
-            "<Content encoding=\"Base64\" multipart=\"no\">eyJhIjoxfQ==</Content>\n");
+            "<Content encoding=\"Base64\" multipart=\"no\">eyJhIjoxfQ==&#13;\n</Content>\n");
         row("HTTP body, a stream",
             "return HTTPUtil.httpBodyToXml(new java.io.ByteArrayInputStream(new "
             "java.lang.String('\\u00e9').getBytes('UTF-8')), 'text/plain; charset=UTF-8');",
@@ -118,7 +118,7 @@ private Q_SLOTS:
             "return HTTPUtil.httpBodyToXml('pre\\r\\n--B\\r\\nContent-Type: text/plain\\r\\nX-A: "
             "1\\r\\n\\r\\none\\r\\n--B\\r\\n\\r\\ntwo\\r\\n--B--\\r\\n', 'multipart/mixed; "
             "boundary=\"B\"');",
-            "<Content boundary=\"B\" multipart=\"yes\">\n    <Preamble>pre</Preamble>\n    "
+            "<Content boundary=\"B\" multipart=\"yes\">\n    <Preamble>pre\n</Preamble>\n    "
             "<Part>\n        <Headers>\n            <Content-Type>text/plain</Content-Type>\n"
             "            <X-A>1</X-A>\n        </Headers>\n        <Content "
             "multipart=\"no\">one</Content>\n    </Part>\n    <Part>\n        <Headers/>\n"

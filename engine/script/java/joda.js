@@ -235,6 +235,12 @@ const printField = (time, run, locale, zeroOffset) => {
     }
 };
 const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|\/]/g, '\\$&');
+// Joda parses only UTC and the abbreviations of the contiguous United States, each as a whole zone.
+const zoneNamed = (name) => {
+    const city = {E: 'New_York', C: 'Chicago', M: 'Denver', P: 'Los_Angeles'}[name[0]];
+    return name !== name.toUpperCase() ? invalid('Invalid format: "' + name + '"')
+                                       : DateTimeZone.forID(city ? 'America/' + city : 'UTC');
+};
 // Returns the expression for a field and a function that converts what it matches.
 const fieldReader = (run, isAdjacent, locale) => {
     const [letter] = run, count = run.length, data = locale.data_();
@@ -258,6 +264,10 @@ const fieldReader = (run, isAdjacent, locale) => {
     case 'Z':
         if (count <= 2)
             return ['Z|[+-]\\d\\d(?::?\\d\\d)?', (text) => ZoneOffset.of(text.toUpperCase())];
+        break;
+    case 'z':
+        if (count <= 3)
+            return ['UTC?|GMT|[ECMP][SD]T', zoneNamed];
         break;
     case 'M':
         if (count >= 3) {
@@ -294,7 +304,7 @@ const readPattern = (tokens, text, locale) => {
     if ((E !== undefined && E !== local.getDayOfWeek().getValue() % 7)
         || ('H' in found && ('a' in found || 'h' in found)))
         refuse('the text has fields that compete');
-    return {local, offset: found.Z};
+    return {local, offset: found.Z, zone: found.z};
 };
 
 class JodaFormatter {
@@ -307,7 +317,9 @@ class JodaFormatter {
         return readPattern(tokens, text, locale);
     }
     parseDateTime(text) {
-        return new DateTime(inZone(this.#read(text), zoneOf(this.#options.zone)));
+        const parsed = this.#read(text), {zone} = this.#options;
+        const time = new DateTime(inZone(parsed, zoneOf(parsed.zone ?? zone)));
+        return parsed.zone && zone ? time.withZone(zone) : time;
     }
     parseLocalDate(text) { return new LocalDate(this.#read(text).local.toLocalDate()); }
     parseMillis(text) { return this.parseDateTime(text).getMillis(); }

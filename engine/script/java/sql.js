@@ -286,6 +286,8 @@ const readTime = (pattern, value, name) => {
 };
 class Timestamp extends JavaDate {
     static valueOf(value) {
+        if (java.isA(value, 'java.time.LocalDateTime'))
+            return new Timestamp(Date.parse(String(value).slice(0, 23)));
         return new Timestamp(
             readTime(/^\d{4}-\d\d?-\d\d? \d\d:\d\d:\d\d(\.\d{1,9})?$/, value, 'Timestamp'));
     }
