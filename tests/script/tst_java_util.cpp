@@ -118,6 +118,11 @@ private Q_SLOTS:
              "return org.joda.time.format.DateTimeFormat.forPattern('yyyyMMdd HH "
              "zzz').parseDateTime('20200102 03 EST');",
              "2020-01-02T03:00:00.000-05:00"},
+            {"a stack trace is written",
+             "var w = new java.io.StringWriter(); new java.lang.Exception('x', new "
+             "java.lang.Exception('y'))"
+             ".printStackTrace(new java.io.PrintWriter(w)); return String(w);",
+             "java.lang.Exception: x\nCaused by: java.lang.Exception: y\n"},
             {"Properties",
              "var p = new java.util.Properties(); p.load(new java.io.StringReader('# c\\na=1\\nb : "
              "two\\\\\\n  more\\nc\\\\=d = e')); return p.getProperty('a') + p.getProperty('b') + "

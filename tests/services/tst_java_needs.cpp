@@ -37,7 +37,8 @@ void TestJavaNeeds::findsNames_data()
     };
     row("new java.util.ArrayList(); java.lang.Integer.MAX_VALUE; java.lang.Double.NaN", "");
     // These are registered under computed names.
-    row("java.time.temporal.ChronoUnit.DAYS; new org.apache.http.client.methods.HttpPost(u)", "");
+    row("java.time.temporal.ChronoUnit.DAYS; new org.apache.http.client.methods.HttpPost(u)",
+        "(org.apache.http.client.methods.HttpPost)");
     row("Packages.com.mirth.connect.server.userutil.DateUtil.getCurrentDate('y')", "");
     row("com.mirth.connect.server.controllers.ControllerFactory.getFactory()", "");
     row("java.text.Normalizer.Form.NFD", "");
@@ -106,7 +107,7 @@ void TestJavaNeeds::findsNames()
     QFETCH(QString, expected);
     QStringList names;
     for (const JavaNeed &need : needsOf(script, library))
-        names << need.name;
+        names << (need.kind == JavaNeed::Kind::LibraryClass ? u'(' + need.name + u')' : need.name);
     names.sort();
     QCOMPARE(names.join(u' '), expected);
 }

@@ -222,6 +222,13 @@ void TestJavaSettings::namesTheMissingPackage()
         QCOMPARE(choiceFor(channel).usesJvm, library->isInstalled());
         QCOMPARE(problemText(channel).contains(library->debianPackage), !library->isInstalled());
     }
+    // A built-in class needs its library only together with the JVM.
+    const QByteArray script = "new org.jdom2.input.SAXBuilder();";
+    const JavaLibrary *library = libraryOf(u"org.jdom2.Element"_s);
+    QVERIFY(!problemText(channelWith(script)).contains(library->debianPackage));
+    QCOMPARE(problemText(channelWith(script + "new java.util.BitSet();"))
+                 .contains(library->debianPackage),
+             !library->isInstalled());
 }
 
 void TestJavaSettings::searchesEveryKindOfScript()

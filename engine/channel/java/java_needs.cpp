@@ -31,8 +31,11 @@ std::optional<JavaNeed> missingClass(const JavaUse &use)
         // The JVM has no more members of OIE's own classes than we do.
         const QString qualified = name + u'.' + member;
         if (member.isEmpty() || !(isJdkClass(name) || libraryOf(name))
-            || isBuiltInJavaClass(qualified))
-            return std::nullopt;
+            || isBuiltInJavaClass(qualified)) {
+            if (!libraryOf(name))
+                return std::nullopt;
+            return JavaNeed{JavaNeed::Kind::LibraryClass, name, {name}, {}, {}};
+        }
         if (member.front().isUpper() && member != member.toUpper())
             return JavaNeed{JavaNeed::Kind::Class, qualified, {qualified}, {}, {}};
         return JavaNeed{JavaNeed::Kind::Class, name, {name}, {}, {}, member};
@@ -171,7 +174,7 @@ private:
 
     void add(std::optional<JavaNeed> need, const ProblemLocation &location, const QString &where)
     {
-        if (!need || !m_names.insert(need->name).second)
+        if (!need || !m_names.emplace(need->kind, need->name).second)
             return;
         need->location = location;
         need->where = where;
@@ -180,7 +183,7 @@ private:
 
     const std::vector<CodeTemplate> &m_templates;
     std::map<const CodeTemplate *, JavaSource> m_analyzed;
-    std::set<QString> m_names;
+    std::set<std::pair<JavaNeed::Kind, QString>> m_names;
     std::vector<JavaNeed> m_needs;
 };
 

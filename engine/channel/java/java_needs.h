@@ -18,7 +18,8 @@ struct ChannelServices;
 /// A class or driver that only the JVM can supply, and the first place that names it.
 struct JavaNeed
 {
-    enum class Kind { Class, Driver };
+    /// LibraryClass is built in, and needs its library only if the channel uses the JVM anyway.
+    enum class Kind { Class, Driver, LibraryClass };
 
     Kind kind = Kind::Class;
     QString name; ///< For display. That of a driver may be the start of a URL, such as "jdbc:h2".

@@ -60,9 +60,12 @@ public:
         }
     }
 
-    JavaPlan plan(const std::vector<JavaNeed> &needs)
+    JavaPlan plan(const std::vector<JavaNeed> &all)
     {
         constexpr size_t maxWarnings = 20;
+        std::vector<JavaNeed> needs, libraryClasses;
+        for (const JavaNeed &need : all)
+            (need.kind == JavaNeed::Kind::LibraryClass ? libraryClasses : needs).push_back(need);
         const QString obstacle = whyNoJvm();
         JavaPlan plan{chooseReason(needs)};
         JavaChoice &choice = plan.choice;
@@ -88,6 +91,8 @@ public:
                 ProblemKind::Java, need.location, need.where,
                 u"%1the %2 %3 is not built in%4."_s.arg(part, kind, need.name, advice));
         }
+        if (choice.usesJvm && !hasLibraries())
+            reportMissingLibraries(libraryClasses);
         plan.problems = m_report.take();
         return plan;
     }
@@ -155,6 +160,20 @@ private:
         } else {
             m_report.error(ProblemKind::Java, resourcesLocation(), resource,
                            u"its libraries need the JVM. %1."_s.arg(obstacle));
+        }
+    }
+
+    void reportMissingLibraries(const std::vector<JavaNeed> &libraryClasses)
+    {
+        std::set<const JavaLibrary *> reported;
+        for (const JavaNeed &need : libraryClasses) {
+            const JavaLibrary *library = libraryFor(need);
+            if (library->isInstalled() || !reported.insert(library).second)
+                continue;
+            m_report.warning(
+                ProblemKind::Java, need.location, need.where,
+                u"the channel uses the JVM, which lacks the Java class %1. Install the package %2, or add the library to a resource."_s
+                    .arg(need.name, library->debianPackage));
         }
     }
 

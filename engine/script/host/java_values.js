@@ -56,8 +56,14 @@ class JavaThrowable {
         this.cause = cause;
         return this;
     }
-    addSuppressed() {}
-    printStackTrace() {}
+    // There are no Java frames to list.
+    printStackTrace(target) {
+        const lines = [];
+        for (let at = this; at && lines.length < 100; at = at.cause?.javaException ?? at.cause)
+            lines.push(String(at));
+        const trace = lines.join('\nCaused by: ');
+        return void (target === undefined ? kit.logger.error(trace) : target.println(trace));
+    }
     getStackTrace() { return []; }
     toString() { return this.hasMessage ? this.className + ': ' + this.message : this.className; }
 }

@@ -141,6 +141,9 @@ class Cipher extends Collected {
         this.#key = key.getEncoded();
         const [algorithm, kind] = this.#transformation.toUpperCase().split('/');
         const size = algorithm === 'AES' ? 16 : 8;
+        if (algorithm === 'AES' && ![16, 24, 32].includes(this.#key.length))
+            fail('java.security.InvalidKeyException',
+                 `Invalid AES key length: ${this.#key.length} bytes`);
         if (parameters !== undefined && parameters !== null)
             this.#iv = parameters.getIV();
         else if (kind === 'ECB')
