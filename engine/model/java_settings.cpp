@@ -235,7 +235,9 @@ QString JavaChoice::text() const
                                    : u"%1, because the JVM cannot supply %2 %3"_s;
     switch (reason) {
     case Reason::None: break;
-    case Reason::Setting: return java + u", by the channel's Java setting"_s;
+    case Reason::Setting:
+        return usesJvm || subject.isEmpty() ? java + u", by the channel's Java setting"_s
+                                            : u"None, because the JVM cannot be used"_s;
     case Reason::Libraries: return format.arg(java, u"the libraries of"_s, subject);
     case Reason::Class: return format.arg(java, u"the class"_s, subject);
     case Reason::Driver: return format.arg(java, u"the JDBC driver"_s, subject);

@@ -19,6 +19,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QScreen>
 #include <QShortcut>
 #include <QSortFilterProxyModel>
 #include <QTreeView>
@@ -162,7 +163,9 @@ void ProblemsPanel::makeView()
     m_view->setItemDelegate(new TextDelegate(m_view));
     m_view->header()->setHighlightSections(false);
     m_view->header()->setStretchLastSection(true);
-    m_view->header()->resizeSection(ProblemModel::ProblemColumn, scaled(720, this));
+    m_view->header()->resizeSection(
+        ProblemModel::ProblemColumn,
+        std::max(scaled(720, this), screen()->availableSize().width() * 11 / 20));
     restoreHeader(m_view->header(), headerKey);
     m_view->installEventFilter(this);
     connect(m_view, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {

@@ -135,7 +135,8 @@ private:
     {
         using Reason = JavaChoice::Reason;
         if (m_mode != JavaMode::Automatic)
-            return {.reason = Reason::Setting};
+            return {.reason = Reason::Setting,
+                    .subject = m_mode == JavaMode::Jvm ? u"JVM"_s : QString()};
         if (hasLibraries())
             return {.reason = Reason::Libraries, .subject = m_firstResource};
         if (needs.empty())
