@@ -161,19 +161,19 @@ Result<JNIEnv *> RunningJvm::attach()
 
 void RunningJvm::add(InterruptibleCall &call)
 {
-    if (!threadAttachment.vm)
-        return; // Java manages its own threads.
     JNIEnv *env = call.m_env;
-    if (!threadAttachment.thread) {
+    call.m_thread = threadAttachment.thread;
+    if (!call.m_thread) {
         const jni::Frame frame(env);
         const jobject thread = env->CallStaticObjectMethod(
             m_threadClass,
             env->GetStaticMethodID(m_threadClass, "currentThread", "()Ljava/lang/Thread;"));
         if (env->ExceptionCheck())
             return env->ExceptionClear();
-        threadAttachment.thread = env->NewGlobalRef(thread);
+        call.m_thread = env->NewGlobalRef(thread);
+        if (threadAttachment.vm)
+            threadAttachment.thread = call.m_thread;
     }
-    call.m_thread = threadAttachment.thread;
     const std::lock_guard lock(m_mutex);
     m_calls.push_back(&call);
 }
@@ -184,9 +184,11 @@ void RunningJvm::remove(InterruptibleCall &call)
         const std::lock_guard lock(m_mutex);
         std::erase(m_calls, &call);
     }
+    JNIEnv *env = call.m_env;
+    if (!threadAttachment.vm)
+        env->DeleteGlobalRef(call.m_thread);
     if (!call.m_wasInterrupted)
         return;
-    JNIEnv *env = call.m_env;
     const jthrowable pending = env->ExceptionOccurred();
     env->ExceptionClear();
     env->CallStaticBooleanMethod(m_threadClass,

@@ -2,6 +2,7 @@
 #include "engine/model/value.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/decimal_value.h"
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
@@ -14,6 +15,8 @@
 #include <QJsonObject>
 #include <QLocale>
 
+#include <algorithm>
+#include <cfloat>
 #include <cmath>
 
 namespace millrace {
@@ -44,7 +47,8 @@ QJsonObject responseObject(const Response &response)
 // The tags of the stored form. A plain JSON string, number, boolean or null is a String, Double,
 // Boolean or null.
 const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"),
-    tagList("a"), tagObject("o"), tagNumber("n"), tagHeaders("h"), tagParameters("p");
+    tagList("a"), tagObject("o"), tagNumber("n"), tagHeaders("h"), tagParameters("p"),
+    tagDecimal("m");
 
 void appendTagged(QByteArray &out, const Value &value);
 
@@ -71,6 +75,8 @@ void appendTagged(QByteArray &out, const Value &value)
     const auto text = [&out](QLatin1String tag, const QByteArray &ascii) {
         appendObjectOfOne(out, tag, [&] { appendJsonString(out, QByteArrayView(ascii)); });
     };
+    if (const DecimalValue *decimal = DecimalValue::in(value))
+        return text(tagDecimal, decimal->text().toLatin1());
     std::visit(
         Overloaded{
             [&](std::monostate) { out += "null"; },
@@ -134,6 +140,8 @@ Value fromTagged(const QJsonValue &json)
             return qint32(content.toInt());
         if (tag == tagLong)
             return content.toString().toLongLong();
+        if (tag == tagDecimal)
+            return DecimalValue::of(content.toString());
         if (tag == tagBytes)
             return QByteArray::fromBase64(content.toString().toLatin1());
         if (tag == tagDate)
@@ -210,6 +218,10 @@ void appendJson(QByteArray &out, const Value &value)
             appendJson(out, item);
         }
         out += '}';
+        return;
+    }
+    if (const DecimalValue *decimal = DecimalValue::in(value)) {
+        out += decimal->text().toLatin1();
         return;
     }
     // QJsonDocument writes arrays and objects only: write an array of one and take the brackets
@@ -335,6 +347,12 @@ QJsonValue valueToPlainJson(const Value &value)
     }
     if (const auto *number = value.get<double>(); number && !std::isfinite(*number))
         return javaDoubleText(*number);
+    if (const DecimalValue *decimal = DecimalValue::in(value)) {
+        const QString digits = decimal->text();
+        if (std::ranges::count_if(digits, [](QChar c) { return c.isDigit(); }) <= DBL_DIG
+            && std::isfinite(digits.toDouble()))
+            return digits.toDouble();
+    }
     return toScriptJson(value);
 }
 

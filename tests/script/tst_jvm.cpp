@@ -132,6 +132,20 @@ private Q_SLOTS:
                      LiveObject::dataOf(builtIn.channelMap.value(key)).toText());
     }
 
+    void storedValuesPrintAsTheirObjects()
+    {
+        JvmFixture jvm;
+        ScriptFixture builtIn;
+        for (ScriptFixture *f : {static_cast<ScriptFixture *>(&jvm), &builtIn}) {
+            f->returned("$c('v', new java.util.ArrayList([new java.math.BigDecimal('1.10'),"
+                        "new java.math.BigDecimal('12345678'), java.sql.Date.valueOf('2020-01-02'),"
+                        "java.sql.Timestamp.valueOf('2020-01-02 03:04:05.123')]))");
+            f->channelMap = *mapFromStored(mapToStored(f->channelMap));
+            QCOMPARE(f->returned("return $c('v').join('|') + ' ' + $c('v')[0].scale()"),
+                     u"1.10|12345678|2020-01-02|2020-01-02 03:04:05.123 2"_s);
+        }
+    }
+
     void eightThreadsShareAnObject()
     {
         JvmFixture f;
@@ -156,6 +170,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("script");
         QTest::newRow("sleep") << "for (;;) try { java.lang.Thread.sleep(1e9) } catch (e) {}"_ba;
         QTest::newRow("callback") << "java.util.Optional.of(1).map(function() { for (;;); })"_ba;
+        QTest::newRow("sleeping thread")
+            << "var t = new java.lang.Thread(function() { java.lang.Thread.sleep(1e9); }); t.start(); t.join()"_ba;
         QTest::newRow("thread")
             << "var t = new java.lang.Thread(function() { for (;;); }); t.start(); t.join()"_ba;
     }

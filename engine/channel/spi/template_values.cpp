@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/decimal_value.h"
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
@@ -101,9 +102,10 @@ public:
     }
     TemplateValue data() const override
     {
-        return m_data.get<QString>() || m_data.get<double>() || m_data.get<DateValue>()
-            ? toTemplateValue(m_data)
-            : TemplateValue();
+        if (DecimalValue::in(m_data))
+            return toTemplateValue(Value(m_data.toText().toDouble()));
+        return m_data.get<QString>() || m_data.get<DateValue>() ? toTemplateValue(m_data)
+                                                                : TemplateValue();
     }
 
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override

@@ -97,10 +97,11 @@ enum class HostHelper {
     Outgoing,
     LegacyRegExp,
     RawMessages,
+    SqlValue,
     Sharing,
     Jvm
 };
-inline constexpr int hostHelperCount = 18;
+inline constexpr int hostHelperCount = 19;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment

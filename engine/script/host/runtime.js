@@ -221,6 +221,8 @@ for (const [name] of kit.api.qualifiedNames())
 // As in OIE, an instance hides this class.
 lazily('DatabaseConnectionFactory', () => services().DatabaseConnectionFactory);
 
+const isDecimal =
+    (value) => ['java.math.BigDecimal', 'java.math.BigInteger'].includes(value[javaTag]);
 const kindOf = (value) => {
     if (value.isJavaMap === true)
         return 'JavaMap';
@@ -240,11 +242,11 @@ const kindOf = (value) => {
         return 'RegExp';
     if (value instanceof String || value instanceof Number || value instanceof Boolean)
         return 'Text';
-    if (JavaDate.is(value))
+    // Data must print as the object does. That of a java.sql.Date would not.
+    if (JavaDate.is(value) && value[javaTag] === 'java.util.Date')
         return 'JavaDate';
-    if (value[javaTag] === 'java.math.BigDecimal'
-        || value[javaTag] === 'java.math.BigInteger') // a number, unless a double cannot hold it
-        return String(value).replace(/\D/g, '').length <= 15 ? 'Number' : 'Text';
+    if (isDecimal(value))
+        return 'Decimal';
     if (isXml(value) || value[javaTag] !== undefined)
         return 'Text';
     if (value instanceof Error || value instanceof JavaThrowable || value instanceof Map
@@ -263,6 +265,14 @@ const outgoing = (value) => {
 return {
     destinationSet,
     legacyRegExp,
+    sqlValue(value) {
+        const plain = kit.builtInCopy(value);
+        if (JavaDate.is(plain))
+            return new JavaDate(plain.getTime());
+        const isNumber = Object(plain) === plain && !isXml(plain) && isDecimal(plain)
+            && String(plain).replace(/\D/g, '').length <= 15;
+        return isNumber ? Number(String(plain)) : plain;
+    },
     sharing: kit.sharing,
     jvm: kit.jvm,
     kindOf,

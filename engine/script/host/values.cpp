@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/decimal_value.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/script/e4x/e4x_runtime.h"
@@ -97,6 +98,17 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         const js::Owned flags(context, js::newString(context, pattern->flags()));
         JSValueConst arguments[] = {source, flags};
         return construct(context, "RegExp", 2, arguments);
+    }
+    if (dynamic_cast<const DecimalValue *>(&object)) {
+        js::Owned type(context, JS_GetGlobalObject(context));
+        for (const char *name : {"Packages", "java", "math", "BigDecimal"})
+            type = js::Owned(context,
+                             type.isException() ? JS_EXCEPTION
+                                                : JS_GetPropertyStr(context, type, name));
+        const js::Owned digits(context, js::newString(context, object.text()));
+        JSValueConst arguments[] = {digits};
+        return type.isException() ? JS_EXCEPTION
+                                  : JS_Call(context, type, JS_UNDEFINED, 1, arguments);
     }
     if (const auto *array = dynamic_cast<const ScriptArray *>(&object))
         return listToArray(host, *array->items().list());
@@ -227,8 +239,8 @@ private:
             return convertPattern(value);
         if (kind == QLatin1String("Text"))
             return text(value);
-        if (kind == QLatin1String("Number"))
-            return convertNumber(value);
+        if (kind == QLatin1String("Decimal"))
+            return convertDecimal(value);
         if (kind == QLatin1String("JavaMap"))
             return convertJavaMap(value);
         if (kind == QLatin1String("Headers"))
@@ -258,11 +270,10 @@ private:
         return std::nullopt;
     }
 
-    std::optional<Value> convertNumber(JSValueConst value)
+    std::optional<Value> convertDecimal(JSValueConst value)
     {
-        double number = 0;
-        return JS_ToFloat64(m_context, &number, value) < 0 ? std::nullopt
-                                                           : std::optional(Value(number));
+        const std::optional<Value> digits = text(value);
+        return digits ? std::optional(DecimalValue::of(digits->toText())) : std::nullopt;
     }
 
     std::optional<Value> convertJavaMap(JSValueConst value)

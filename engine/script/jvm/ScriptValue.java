@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.mozilla.javascript.Context;
 import org.mozilla.javascript.NativeArray;
@@ -156,10 +159,25 @@ interface ScriptValue {
         }
     }
 
-    /** An array with the items that it had when it was passed. Java cannot change a NativeArray. */
+    /**
+     * An array. Rhino converts it from the items that it had when it was passed. As a List, which
+     * Java may keep, it has the script's current items. Java cannot change a NativeArray.
+     */
     @SuppressWarnings("unchecked")
     final class Array extends NativeArray implements ScriptValue {
         private final ScriptReference reference;
+        private final List<Object> current = new AbstractList<>() {
+            @Override
+            public int size() {
+                return ((Number) reference.ask("get", "length")).intValue();
+            }
+
+            @Override
+            public Object get(int index) {
+                Object item = reference.ask("get", Objects.checkIndex(index, size()));
+                return Undefined.isUndefined(item) ? null : ScriptReference.unwrap(item);
+            }
+        };
 
         Array(ScriptReference reference, Object[] items) {
             super(items);
@@ -167,6 +185,34 @@ interface ScriptValue {
             setParentScope(reference.bridge.scope);
         }
 
+        @Override
+        public int size() {
+            return current.size();
+        }
+        @Override
+        public boolean isEmpty() {
+            return current.isEmpty();
+        }
+        @Override
+        public Object get(int index) {
+            return current.get(index);
+        }
+        @Override
+        public int indexOf(Object item) {
+            return current.indexOf(item);
+        }
+        @Override
+        public int lastIndexOf(Object item) {
+            return current.lastIndexOf(item);
+        }
+        @Override
+        public Object[] toArray(Object[] target) {
+            return current.toArray(target);
+        }
+        @Override
+        public ListIterator<Object> listIterator(int start) {
+            return current.listIterator(start);
+        }
         @Override
         public ScriptReference reference() {
             return reference;

@@ -262,7 +262,11 @@ const builtInValue = (value) => {
         return perform('bytes', value) ?? value;
     const use = kit.java().use;
     const isA = (name) => perform('hasInstance', findClass(name), value);
-    const dateClass = ['java.sql.Timestamp', 'java.sql.Date', 'java.util.Date'].find(isA);
+    const dateClass =
+        ['java.sql.Timestamp', 'java.sql.Time', 'java.sql.Date', 'java.util.Date'].find(isA);
+    if (dateClass === 'java.sql.Time'
+        || (dateClass === 'java.sql.Timestamp' && value.getNanos() % 1e6 !== 0))
+        return value; // A built-in date would print differently.
     if (dateClass)
         return use(dateClass)(value.getTime());
     if (isA('java.util.Calendar')) {

@@ -321,12 +321,15 @@ private:
             const RealmVisit visit(realm, RealmGate::Purpose::UserFunction);
             if (!visit)
                 return std::nullopt;
+            // A caller cannot continue before this call returns, so halting it has to end both.
+            const Caller *caller = realm.jvm().m_caller;
             if (&realm != m_held.passingRealm || !realm.host().isRunning(m_held.passingRun)) {
+                if (caller)
+                    control.stopWith(*caller->control);
                 noRun.context = &noContext;
                 realm.host().beginVisit(noRun, {&control, &noRun});
                 return reply(realm);
             }
-            const Caller *caller = realm.jvm().m_caller;
             if (caller && caller->runNumber == m_held.passingRun
                 && (attempt >= settlingAttempts
                     || std::chrono::steady_clock::now() - caller->since >= settlingTime)) {
