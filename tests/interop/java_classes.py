@@ -99,6 +99,7 @@ def evaluate(box, calls):
     theirs = rhino(box, script + f"print(runCalls(makers, JSON.parse(readFile({json.dumps(str(write_rows(box, rows)))}))));")
     result = box.folder / "result.json"
     step = script + f"FileUtil.write({json.dumps(str(result))}, false, runCalls(makers, JSON.parse(connectorMessage.getRawData())));"
+    os.environ["JAVA_HOME"] = "/nonexistent"    # Or Automatic would compare the JVM with itself.
     box.serve(box.channel("calls", step=step))
     ours = []
     for at in range(0, len(rows), BATCH):
