@@ -6,8 +6,9 @@
 namespace millrace {
 
 WaitGraph::Wait::Wait(WaitGraph &graph, const MessageTrail *trail, For kind,
-                      std::set<ChannelId> channels)
-    : m_graph(graph), m_trail(trail), m_kind(kind), m_channels(std::move(channels))
+                      std::set<ChannelId> channels, std::set<ChannelId> scriptChannels)
+    : m_graph(graph), m_trail(trail), m_kind(kind), m_channels(std::move(channels)),
+      m_scriptChannels(std::move(scriptChannels))
 {
     const std::lock_guard lock(m_graph.m_mutex);
     m_graph.m_waits.push_back(this);
@@ -22,6 +23,17 @@ WaitGraph::Wait::~Wait()
     m_graph.m_waits.remove(this);
 }
 
+// A script's own message never waits for a transition, so it counts as blocking itself.
+bool WaitGraph::Wait::awaitsScriptOf(const Wait &other) const
+{
+    const MessageTrail *script = other.m_trail;
+    while (script && !script->isLifecycleScript)
+        script = script->previous.get();
+    return script
+        && (&other == this || script->channelId.isEmpty()
+            || m_scriptChannels.contains(script->channelId));
+}
+
 // Returns those of `waits` that hold this one up, or none if it can end while they all go on.
 std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
     const std::list<const Wait *> &waits) const
@@ -29,7 +41,7 @@ std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
     std::vector<const Wait *> blockers;
     std::set<const MessageTrail *> stays; // The parallel chains of a message share one permit.
     for (const Wait *other : waits) {
-        if (m_kind == For::Transition && other->m_trail && other->m_trail->holdsUpLifecycleScript())
+        if (m_kind == For::Transition && awaitsScriptOf(*other))
             blockers.push_back(other);
         for (const MessageTrail *stay = other->m_trail; stay; stay = stay->previous.get()) {
             if (m_channels.contains(stay->channelId)

@@ -23,8 +23,10 @@ public:
             Permit, ///< A processing permit of one channel.
             Transition, ///< A start or stop, which in turn waits for the channels' messages.
         };
-        /// `trail` is null if the message does not come from a channel.
-        Wait(WaitGraph &graph, const MessageTrail *trail, For kind, std::set<ChannelId> channels);
+        /// `trail` is null if the message does not come from a channel. A transition also waits
+        /// for the global deploy and undeploy scripts, and for those of `scriptChannels`.
+        Wait(WaitGraph &graph, const MessageTrail *trail, For kind, std::set<ChannelId> channels,
+             std::set<ChannelId> scriptChannels = {});
         ~Wait();
         Wait(const Wait &) = delete;
         Wait &operator=(const Wait &) = delete;
@@ -36,11 +38,13 @@ public:
     private:
         friend class WaitGraph;
         std::vector<const Wait *> blockersAmong(const std::list<const Wait *> &waits) const;
+        bool awaitsScriptOf(const Wait &other) const;
 
         WaitGraph &m_graph;
         const MessageTrail *const m_trail;
         const For m_kind;
         const std::set<ChannelId> m_channels;
+        const std::set<ChannelId> m_scriptChannels;
         bool m_closesCycle = false;
     };
 

@@ -85,7 +85,10 @@ Result<MessageRouter::Entrance> MessageRouter::enter(const ChannelId &id,
             awaited.clear();
         }
         awaited.insert(id);
-        const WaitGraph::Wait wait(m_waits, sender, WaitGraph::Wait::For::Transition, awaited);
+        std::set<ChannelId> scriptChannels = m_transitions.group(Kind::Starting, id);
+        scriptChannels.insert(awaited.begin(), awaited.end());
+        const WaitGraph::Wait wait(m_waits, sender, WaitGraph::Wait::For::Transition, awaited,
+                                   scriptChannels);
         if (wait.closesCycle())
             return tryEnter(id, Channel::Admission::Awaited);
         if (!isStarting)

@@ -15,6 +15,26 @@ class tst_WaitGraph : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    // A deploy script waits for the only permit of x, whose holder waits for b to start with a.
+    void aStartWaitsOnlyForItsOwnAndTheGlobalScripts()
+    {
+        const auto closesCycle = [](const ChannelId &scriptChannel) {
+            MessageTrail script, message;
+            script.channelId = scriptChannel;
+            script.isLifecycleScript = true;
+            message.channelId = u"x"_s;
+            message.permitLimit = 1;
+            WaitGraph graph;
+            const WaitGraph::Wait forPermit(graph, &script, WaitGraph::Wait::For::Permit, {u"x"_s});
+            return WaitGraph::Wait(graph, &message, WaitGraph::Wait::For::Transition, {u"b"_s},
+                                   {u"a"_s, u"b"_s})
+                .closesCycle();
+        };
+        QVERIFY(closesCycle(u"a"_s));
+        QVERIFY(closesCycle({}));
+        QVERIFY(!closesCycle(u"unrelated"_s));
+    }
+
     void aCycleNeedsEveryPermit()
     {
         WaitGraph graph;
