@@ -91,7 +91,7 @@ public:
                 ProblemKind::Java, need.location, need.where,
                 u"%1the %2 %3 is not built in%4."_s.arg(part, kind, need.name, advice));
         }
-        if (choice.usesJvm && !hasLibraries())
+        if (choice.usesJvm)
             reportMissingLibraries(libraryClasses);
         plan.problems = m_report.take();
         return plan;
@@ -173,7 +173,7 @@ private:
                 continue;
             m_report.warning(
                 ProblemKind::Java, need.location, need.where,
-                u"the channel uses the JVM, which lacks the Java class %1. Install the package %2, or add the library to a resource."_s
+                u"the channel uses the JVM, which needs a library for the Java class %1. Install the package %2, unless a resource has it."_s
                     .arg(need.name, library->debianPackage));
         }
     }

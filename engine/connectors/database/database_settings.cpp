@@ -203,7 +203,9 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
                      "TLS in its URL instead."_s};
     }
     const QString text = fixedText(properties, "url");
-    if (usesScript || text.isEmpty() || (context.jvm() && JdbcUrl::needsJdbcDriver(text)))
+    // Without a JAR file there is no other driver, so the URL is more likely misspelled.
+    const bool hasJars = context.jvm() && !context.jvm()->files.isEmpty();
+    if (usesScript || text.isEmpty() || (hasJars && JdbcUrl::needsJdbcDriver(text)))
         return {};
     const Result<JdbcUrl> url = JdbcUrl::parse(text, properties.trimmed("driver"));
     return url ? Result<void>()
