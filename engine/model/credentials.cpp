@@ -58,7 +58,8 @@ QByteArray replaceJdbcCredentials(const QByteArray &url, Replacement replacement
     static const QRegularExpression credential(
         QStringLiteral(R"(^\s*jdbc:oracle:\w+:\K.+(?=@)|://\K[^?;]+(?=@))"
                        R"(|[?&]([\w.]*(?:password|pwd|secret|token)\d?)=\K[^&]+)"
-                       R"(|[;:,/]\s*(?1)\s*=\s*\K(?:\{(?:[^}]|\}\})*\}|[^;]+))"),
+                       R"(|[,/]\s*(?1)\s*=\s*\K(?:'(?:[^']|'')*'|[^,;]+))"
+                       R"(|[;:]\s*(?1)\s*=\s*\K(?:\{(?:[^}]|\}\})*\}|[^;]+))"),
         QRegularExpression::CaseInsensitiveOption);
     QByteArray result;
     qsizetype copied = 0;

@@ -113,6 +113,10 @@ private Q_SLOTS:
              "http://h/?signature=********&client-assertion=********"},
             {"jdbc:db2://h/d:password=p;user=u;", "jdbc:db2://h/d:password=********;user=u;"},
             {"jdbc:teradata://h/USER=u,PASSWORD=p", "jdbc:teradata://h/USER=u,PASSWORD=********"},
+            {"jdbc:teradata://h/PASSWORD=p,DATABASE=a",
+             "jdbc:teradata://h/PASSWORD=********,DATABASE=a"},
+            {"jdbc:teradata://h/PASSWORD='p,q',USER=u",
+             "jdbc:teradata://h/PASSWORD=********,USER=u"},
             {"u:p@h", "********@h"},
             {"", ""},
         };
