@@ -22,6 +22,7 @@
 namespace millrace::e4x {
 
 class XmlList;
+class XmlNode;
 class XmlPool;
 struct SharedXmlList;
 struct SharedXmlNode;
@@ -106,6 +107,8 @@ struct XmlLink
     uint64_t version = 0; ///< The version of `node` that this one reflects.
     uint64_t treeVersion = 0; ///< In a root: the version of `tree` that all nodes reflect.
     bool isChanged = false; ///< Whether this node or a descendant has an unpublished change.
+    XmlNode *changedPart =
+        nullptr; ///< With `isChanged`: the only part to publish, or null for all.
 };
 
 /// A node of any kind, created by XmlPool. Navigation functions return null if there is no such
@@ -194,8 +197,12 @@ private:
     ~XmlNode() = default;
     void noteChange()
     {
-        for (XmlNode *at = this; at && at->link() && !at->link()->isChanged; at = at->m_parent)
-            at->link()->isChanged = true;
+        for (XmlNode *at = this, *part = nullptr; at && at->link(); part = at, at = at->m_parent) {
+            XmlLink &own = *at->link();
+            own.changedPart = !own.isChanged || own.changedPart == part ? part : nullptr;
+            if (std::exchange(own.isChanged, true))
+                return;
+        }
     }
     Extras &extras() { return m_extras ? *m_extras : *(m_extras = std::make_unique<Extras>()); }
     void unlink();

@@ -32,10 +32,10 @@ public:
 
     size_t size() const { return size_t(m_at - m_out.data()); }
     char &back() { return m_at[-1]; }
-    void append(std::string_view text)
+    [[gnu::always_inline]] void append(std::string_view text) // Called for each part of a tag.
     {
         need(text.size());
-        m_at += text.copy(m_at, text.size());
+        m_at = std::copy(text.begin(), text.end(), m_at);
     }
     void append(const char *text, qsizetype length) { append({text, size_t(length)}); }
     void append(size_t count, char c)
@@ -251,7 +251,8 @@ void Writer::openElement(const XmlNode &element)
     XmlSymbolRef prefix;
     if (outerScope == 0 && element.name().uri.isEmpty() && element.declarations().empty()) {
         m_out.append(element.name().local.text());
-        writeAttributes(element, {});
+        if (element.firstAttribute() || element.originalValue())
+            writeAttributes(element, {});
     } else {
         const Tag tag = tagOf(element);
         prefix = tag.prefix;
