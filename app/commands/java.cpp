@@ -111,9 +111,9 @@ ExitCode java(const CommandLine &line)
         }
         request.insert(u"mode"_s, line.value(u"--mode"_s));
     }
-    for (const QString &verb : {u"add"_s, u"remove"_s}) {
-        if (const QStringList names = line.values(u"--%1-resource"_s.arg(verb)); !names.isEmpty())
-            request.insert(verb, QJsonArray::fromStringList(names));
+    for (const QString &change : {u"add"_s, u"remove"_s}) {
+        if (const QStringList names = line.values(u"--%1-resource"_s.arg(change)); !names.isEmpty())
+            request.insert(change, QJsonArray::fromStringList(names));
     }
     if (request.isEmpty())
         return printChannelJava(line);

@@ -53,10 +53,6 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     if (!request.bodySink)
         transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
-    if (!request.verifiesCertificate) {
-        transfer.set(CURLOPT_SSL_VERIFYPEER, 0L);
-        transfer.set(CURLOPT_SSL_VERIFYHOST, 0L);
-    }
     // Adding an empty line enables cookies. CURLOPT_COOKIEFILE leaks on reset in libcurl 7.88.
     if (request.keepsCookies)
         transfer.set(CURLOPT_COOKIELIST, "");

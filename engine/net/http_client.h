@@ -60,7 +60,6 @@ struct HttpRequest
     int maxRedirects = 50; ///< The request fails after this many, even if it is 0.
     bool keepsCookies = false; ///< From then on, the client stores and returns cookies (RFC 6265).
     QByteArray proxy; ///< "host:port", or empty to connect directly.
-    bool verifiesCertificate = true;
     std::chrono::milliseconds connectTimeout{0};
     std::chrono::milliseconds idleTimeout{0}; ///< For each period of inactivity once connected.
     qint64 maxResponseBytes = 0;

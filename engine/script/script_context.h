@@ -149,7 +149,7 @@ struct ScriptContext
     const ConnectorMessage *connectorMessage = nullptr; ///< Null in deploy scripts.
     const Message *message = nullptr; ///< Set for postprocessors.
     std::vector<DestinationName> destinations;
-    bool mayEditDestinationSet = false; ///< True in the preprocessor and the source's scripts.
+    bool mayEditDestinationSet = false; ///< True before the destinations are chosen.
     ScriptServices services;
     ScriptRouter router;
     ScriptReplacer replacer;
