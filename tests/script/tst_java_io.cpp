@@ -199,9 +199,10 @@ private Q_SLOTS:
              "java.lang.String(d.doFinal(x)); }).join();",
              "secret,secret,secret"},
             {"Cipher, wrong key",
-             "var C = javax.crypto.Cipher, c = C.getInstance('AES'); c.init(C.ENCRYPT_MODE, new "
+             "var C = javax.crypto.Cipher, c = C.getInstance('AES'); try { c.init(C.ENCRYPT_MODE, "
+             "new "
              "javax.crypto.spec.SecretKeySpec(new java.lang.String('short').getBytes(), 'AES')); "
-             "try { c.doFinal(new java.lang.String('x').getBytes()); } catch (e) { return "
+             "c.doFinal(new java.lang.String('x').getBytes()); } catch (e) { return "
              "e.javaException.getClass().getName(); }",
              "java.security.InvalidKeyException"},
             {"Base64 of commons",

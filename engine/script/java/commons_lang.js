@@ -331,7 +331,8 @@ define(StringUtils, {
         if (typeof first !== 'object' || first === null || native.isJava(first) || kit.isXml(first)
             || typeof first[kit.builtIns.Symbol.iterator] !== 'function')
             return args.map((item) => (absent(item) ? '' : javaText(item))).join('');
-        if (separator === null && args.length === 2)
+        if (separator === null
+            && (args.length === 2 || (args.length === 4 && first instanceof kit.JavaList)))
             kit.calls.ambiguous(stringUtils + '.join', args);
         if (args.length === 3 || args.length > 4
             || (args.length === 1 && kit.builtIns.ArrayBuffer.isView(first)))
