@@ -6,6 +6,7 @@
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/model/sql_date_value.h"
 #include "engine/text/java_double.h"
 #include "engine/text/json_text.h"
 
@@ -48,7 +49,7 @@ QJsonObject responseObject(const Response &response)
 // Boolean or null.
 const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"),
     tagList("a"), tagObject("o"), tagNumber("n"), tagHeaders("h"), tagParameters("p"),
-    tagDecimal("m");
+    tagDecimal("m"), tagSqlDate("t");
 
 void appendTagged(QByteArray &out, const Value &value);
 
@@ -77,6 +78,8 @@ void appendTagged(QByteArray &out, const Value &value)
     };
     if (const DecimalValue *decimal = DecimalValue::in(value))
         return text(tagDecimal, decimal->text().toLatin1());
+    if (const SqlDateValue *date = SqlDateValue::in(value))
+        return text(tagSqlDate, date->text().toLatin1());
     std::visit(
         Overloaded{
             [&](std::monostate) { out += "null"; },
@@ -142,6 +145,8 @@ Value fromTagged(const QJsonValue &json)
             return content.toString().toLongLong();
         if (tag == tagDecimal)
             return DecimalValue::of(content.toString());
+        if (tag == tagSqlDate)
+            return SqlDateValue::of(content.toString());
         if (tag == tagBytes)
             return QByteArray::fromBase64(content.toString().toLatin1());
         if (tag == tagDate)

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/db/external/jdbc_driver.h"
 #include "engine/model/credentials.h"
+#include "engine/model/sql_date_value.h"
 #include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>
@@ -50,6 +51,8 @@ QVariant toVariant(const Value &value)
         return {};
     if (const auto *v = value.get<DateValue>())
         return QDateTime::fromMSecsSinceEpoch(v->time);
+    if (const SqlDateValue *v = SqlDateValue::in(value))
+        return QDateTime::fromMSecsSinceEpoch(v->date().time);
     if (const auto *v = value.get<bool>())
         return *v;
     if (const auto *v = value.get<qint32>())

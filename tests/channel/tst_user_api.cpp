@@ -101,6 +101,22 @@ private Q_SLOTS:
         QCOMPARE(text.render({&f.message, f.context.maps}), "1.50 -1.50 6");
     }
 
+    void decimalsAndSqlDatesKeepTheirKindInStoredMaps()
+    {
+        ScriptFixture f;
+        f.returned(
+            "var n = new java.math.BigDecimal('9.50'), d = java.sql.Date.valueOf('2020-01-02'),"
+            "t = java.sql.Timestamp.valueOf('2020-01-02 03:04:05.6');"
+            "$c('n', n); $c('t', t); $c('l', new java.util.ArrayList([n, d]));");
+        const TemplateText text("#set($a = $n + 1)#set($b = $l.get(0) + 1)$n $a $b $t $l.get(1) "
+                                "$date.format('HHmm.SSS', $t) $date.format('MMdd', $l.get(1))");
+        for (const ValueMap &map : {f.channelMap, *mapFromStored(mapToStored(f.channelMap))}) {
+            f.message.channelMap = f.channelMap = map;
+            QCOMPARE(text.render({&f.message, f.context.maps}),
+                     "9.50 10.5 10.5 2020-01-02 03:04:05.6 2020-01-02 0304.600 0102");
+        }
+    }
+
     void templatesSeeEveryStage()
     {
         ConnectorMessage message;

@@ -61,6 +61,25 @@ private Q_SLOTS:
         QVERIFY(returned("db.executeCachedQuery('SELECT 1', 'x');").contains(u"must be a list"));
     }
 
+    void bindsDecimalsWithTheirDigits()
+    {
+        QCOMPARE(
+            returned(
+                "db.executeUpdate('CREATE TABLE t (dose TEXT, id TEXT, n REAL)');"
+                "var D = java.math.BigDecimal; db.executeUpdate('INSERT INTO t VALUES (?, ?, ?)',"
+                "[new D('1.10'), new java.math.BigInteger('12345678'), new D('2.50')]);"
+                "var r = db.executeCachedQuery('SELECT dose, id, typeof(n) FROM t'); r.next();"
+                "return [r.getString(1), r.getString(2), r.getString(3)].join();"),
+            u"1.10,12345678,real"_s);
+    }
+
+    void aTimeCanBePutIntoAMap()
+    {
+        QCOMPARE(returned("var r = db.executeCachedQuery(\"SELECT '10:11:12'\"); r.next();"
+                          "$g('t', r.getTime(1)); return String($g('t'));"),
+                 u"10:11:12"_s);
+    }
+
     void aConnectionInAGlobalMapServesOtherChannels()
     {
         ScriptFixture reader;

@@ -8,6 +8,7 @@
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/model/response_xml.h"
+#include "engine/model/sql_date_value.h"
 #include "engine/script/callable_object.h"
 #include "engine/script/script_array.h"
 #include "engine/template/template_tools.h"
@@ -69,6 +70,37 @@ TemplateValue statusValue(MessageStatus status)
         std::make_shared<EnumObject>("Status", statusName(status).toLatin1(), qint32(ordinal)));
 }
 
+// Returns the number or date that a decimal or a date of java.sql stands for, and otherwise null.
+TemplateValue operandOf(const Value &data)
+{
+    if (DecimalValue::in(data))
+        return data.toText().toDouble();
+    const SqlDateValue *date = SqlDateValue::in(data);
+    return date ? TemplateValue(TemplateDate{date->date().time}) : TemplateValue();
+}
+
+// The data of such a value, without the object and its methods.
+class PrintedObject final : public TemplateObject
+{
+public:
+    explicit PrintedObject(Value data) : m_data(std::move(data)) {}
+
+    QByteArray className() const override
+    {
+        return DecimalValue::in(m_data) ? "java.math.BigDecimal" : "java.util.Date";
+    }
+    QByteArray text() const override { return m_data.toText().toUtf8(); }
+    TemplateValue data() const override { return operandOf(m_data); }
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        return method == "toString" && arguments.empty() ? TemplateCall::done(text())
+                                                         : TemplateCall();
+    }
+
+private:
+    const Value m_data;
+};
+
 // A Java object other than a collection, whose methods run in a script runtime.
 class JavaObject final : public TemplateObject
 {
@@ -102,10 +134,8 @@ public:
     }
     TemplateValue data() const override
     {
-        if (DecimalValue::in(m_data))
-            return toTemplateValue(Value(m_data.toText().toDouble()));
         return m_data.get<QString>() || m_data.get<DateValue>() ? toTemplateValue(m_data)
-                                                                : TemplateValue();
+                                                                : operandOf(m_data);
     }
 
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
@@ -484,6 +514,8 @@ struct ToTemplate
                                  TemplateMap::Kind::JavaScript);
         if (const auto *map = dynamic_cast<const MultiMap *>(v.get()))
             return std::shared_ptr<TemplateObject>(std::make_shared<MultiMapObject>(*map));
+        if (!operandOf(v).isNull())
+            return std::shared_ptr<TemplateObject>(std::make_shared<PrintedObject>(v));
         return v->text();
     }
     TemplateValue operator()(const auto &plain) const { return plain; }

@@ -86,17 +86,6 @@ std::chrono::seconds timeoutOf(JSContext *context, JSValueConst value)
     return std::chrono::seconds(seconds);
 }
 
-// Converts a parameter. Unlike in a map, a short decimal is a double and a date of java.sql a date.
-std::optional<Value> parameterFromScript(JSContext *context, JSValueConst item)
-{
-    if (JS_IsUndefined(item))
-        return Value();
-    const js::Owned plain(
-        context,
-        JS_Call(context, Host::of(context).helper(HostHelper::SqlValue), JS_UNDEFINED, 1, &item));
-    return plain.isException() ? std::nullopt : valueFromScript(Host::of(context), plain);
-}
-
 // An SQL statement with its optional parameters and timeout.
 struct Statement
 {
@@ -126,7 +115,8 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
     for (uint32_t i = 0; i < count; ++i) {
         const js::Owned item(context, JS_GetPropertyUint32(context, argv[1], i));
         const std::optional<Value> value = item.isException() ? std::nullopt
-                                                              : parameterFromScript(context, item);
+            : JS_IsUndefined(item)                            ? Value()
+                                   : valueFromScript(Host::of(context), item);
         if (!value)
             return std::nullopt;
         Budget::charge(qint64(sizeof(Value)));

@@ -22,10 +22,9 @@ namespace {
 constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerable, as built-ins are
 
 constexpr std::array<const char *, hostHelperCount> helperNames{
-    "kindOf",      "unwrap",        "javaDate",       "javaMap",  "javaList",
-    "javaBytes",   "javaException", "messageContent", "calendar", "flatRows",
-    "resultMap",   "passes",        "verdict",        "outgoing", "legacyRegExp",
-    "rawMessages", "sqlValue",      "sharing",        "jvm"};
+    "kindOf",        "unwrap",         "javaDate",     "javaMap",     "javaList",  "javaBytes",
+    "javaException", "messageContent", "calendar",     "flatRows",    "resultMap", "passes",
+    "verdict",       "outgoing",       "legacyRegExp", "rawMessages", "sharing",   "jvm"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
     "sourceMap",        "connectorMap", "channelMap",      "responseMap",

@@ -97,11 +97,10 @@ enum class HostHelper {
     Outgoing,
     LegacyRegExp,
     RawMessages,
-    SqlValue,
     Sharing,
     Jvm
 };
-inline constexpr int hostHelperCount = 19;
+inline constexpr int hostHelperCount = 18;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment

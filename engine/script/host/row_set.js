@@ -66,7 +66,7 @@ class Time extends JavaDate {
         return hint === 'number' ? this.getTime() : String(this.toString());
     }
 }
-Object.freeze(Time.prototype);
+kit.define(Time.prototype, {[kit.javaTag]: 'java.sql.Time'});
 // `fields` are those of java.util.Calendar that are copied if the script passes a calendar.
 const temporal = (create, fields) => (value, isCached, calendar) => {
     const time = millisecondsOf(value);

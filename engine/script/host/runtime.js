@@ -221,8 +221,6 @@ for (const [name] of kit.api.qualifiedNames())
 // As in OIE, an instance hides this class.
 lazily('DatabaseConnectionFactory', () => services().DatabaseConnectionFactory);
 
-const isDecimal =
-    (value) => ['java.math.BigDecimal', 'java.math.BigInteger'].includes(value[javaTag]);
 const kindOf = (value) => {
     if (value.isJavaMap === true)
         return 'JavaMap';
@@ -242,10 +240,11 @@ const kindOf = (value) => {
         return 'RegExp';
     if (value instanceof String || value instanceof Number || value instanceof Boolean)
         return 'Text';
-    // Data must print as the object does. That of a java.sql.Date would not.
+    if (value[javaTag] === 'java.sql.Timestamp' || value[javaTag] === 'java.sql.Date')
+        return 'SqlDate';
     if (JavaDate.is(value) && value[javaTag] === 'java.util.Date')
         return 'JavaDate';
-    if (isDecimal(value))
+    if (value[javaTag] === 'java.math.BigDecimal' || value[javaTag] === 'java.math.BigInteger')
         return 'Decimal';
     if (isXml(value) || value[javaTag] !== undefined)
         return 'Text';
@@ -265,14 +264,6 @@ const outgoing = (value) => {
 return {
     destinationSet,
     legacyRegExp,
-    sqlValue(value) {
-        const plain = kit.builtInCopy(value);
-        if (JavaDate.is(plain))
-            return new JavaDate(plain.getTime());
-        const isNumber = Object(plain) === plain && !isXml(plain) && isDecimal(plain)
-            && String(plain).replace(/\D/g, '').length <= 15;
-        return isNumber ? Number(String(plain)) : plain;
-    },
     sharing: kit.sharing,
     jvm: kit.jvm,
     kindOf,

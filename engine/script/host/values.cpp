@@ -6,6 +6,7 @@
 #include "engine/model/decimal_value.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/model/sql_date_value.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/response_object.h"
@@ -67,6 +68,21 @@ JSValue construct(JSContext *context, const char *className, int count, JSValueC
     return JS_CallConstructor(context, constructor, count, arguments);
 }
 
+// Calls the class or static method at `path` below the package java.
+JSValue callJava(JSContext *context, std::vector<const char *> path, const QString &argument)
+{
+    path.insert(path.begin(), {"Packages", "java"});
+    js::Owned function(context, JS_GetGlobalObject(context));
+    for (const char *name : path) {
+        function = js::Owned(context, JS_GetPropertyStr(context, function, name));
+        if (function.isException())
+            return JS_EXCEPTION;
+    }
+    const js::Owned text(context, js::newString(context, argument));
+    JSValueConst arguments[] = {text};
+    return JS_Call(context, function, JS_UNDEFINED, 1, arguments);
+}
+
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.
 JSValue builtInCopy(JSContext *context, JSValueConst value)
 {
@@ -99,17 +115,11 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         JSValueConst arguments[] = {source, flags};
         return construct(context, "RegExp", 2, arguments);
     }
-    if (dynamic_cast<const DecimalValue *>(&object)) {
-        js::Owned type(context, JS_GetGlobalObject(context));
-        for (const char *name : {"Packages", "java", "math", "BigDecimal"})
-            type = js::Owned(context,
-                             type.isException() ? JS_EXCEPTION
-                                                : JS_GetPropertyStr(context, type, name));
-        const js::Owned digits(context, js::newString(context, object.text()));
-        JSValueConst arguments[] = {digits};
-        return type.isException() ? JS_EXCEPTION
-                                  : JS_Call(context, type, JS_UNDEFINED, 1, arguments);
-    }
+    if (dynamic_cast<const DecimalValue *>(&object))
+        return callJava(context, {"math", "BigDecimal"}, object.text());
+    if (const auto *date = dynamic_cast<const SqlDateValue *>(&object))
+        return callJava(context, {"sql", date->isTimestamp() ? "Timestamp" : "Date", "valueOf"},
+                        date->text());
     if (const auto *array = dynamic_cast<const ScriptArray *>(&object))
         return listToArray(host, *array->items().list());
     if (const auto *record = dynamic_cast<const ScriptRecord *>(&object))
@@ -240,7 +250,9 @@ private:
         if (kind == QLatin1String("Text"))
             return text(value);
         if (kind == QLatin1String("Decimal"))
-            return convertDecimal(value);
+            return convertText(value, DecimalValue::of);
+        if (kind == QLatin1String("SqlDate"))
+            return convertText(value, SqlDateValue::of);
         if (kind == QLatin1String("JavaMap"))
             return convertJavaMap(value);
         if (kind == QLatin1String("Headers"))
@@ -270,10 +282,10 @@ private:
         return std::nullopt;
     }
 
-    std::optional<Value> convertDecimal(JSValueConst value)
+    std::optional<Value> convertText(JSValueConst value, Value (*make)(QString))
     {
-        const std::optional<Value> digits = text(value);
-        return digits ? std::optional(DecimalValue::of(digits->toText())) : std::nullopt;
+        const std::optional<Value> printed = text(value);
+        return printed ? std::optional(make(printed->toText())) : std::nullopt;
     }
 
     std::optional<Value> convertJavaMap(JSValueConst value)

@@ -100,19 +100,18 @@ class Attached extends (function
 
 // Dates and Responses are followers of a SharedState. Their fields start with a class name.
 const responseFields = ['status', 'message', 'statusMessage', 'error'];
-const canFollow = (value) =>
-    value instanceof Date || value instanceof Response || JavaDate.is(value);
+const canFollow = (value) => value instanceof Date || value instanceof Response
+    || (JavaDate.is(value) && value[javaTag] !== 'java.sql.Time'); // No realm could create one.
 const fieldsOf = (value) => {
     if (value instanceof Response)
         return ['Response', ...responseFields.map((field) => value[field])];
-    return [value[javaTag] ?? 'Date', value.getTime(), value.getNanos?.()];
+    return [value[javaTag] ?? 'Date', value.getTime()];
 };
 const assign = (value, [name, ...fields]) => {
     if (name === 'Response') {
         responseFields.forEach((field, i) => { value[field] = fields[i]; });
     } else {
         value.setTime(fields[0]);
-        value.setNanos?.(fields[1]);
     }
 };
 // Makes a method refresh a follower first. A setter is repeated if another one got in between.
