@@ -204,6 +204,7 @@ struct ChannelConfig
     /// The library resources of the channel and of all its enabled connectors, without repeats.
     std::vector<QString> resourceIds;
     PropertyTree document; ///< The complete `<channel>` element.
+    Timestamp lastModified = 0; ///< When the channel was last changed. Zero if unknown.
 
     /// Returns the connector with this ID, or null. The pointer refers into this object.
     const ConnectorConfig *connector(MetaDataId metaDataId) const;

@@ -112,6 +112,7 @@ struct ChannelSnapshot
     std::vector<ConnectorSnapshot> connectors; ///< The source comes first.
     /// Why the channel waits for disk space or the database, if it does. Clears by itself.
     QString storageProblem = {};
+    Timestamp lastModified = 0; ///< When the saved version was last changed. Zero if unknown.
 
     /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const

@@ -112,6 +112,8 @@ struct WorkspaceSettings
     bool smtpAuth = false;
     QString smtpUsername = {};
     QString smtpPassword = {};
+    QString environmentName = {}; ///< Tells workspaces apart in the window, such as "Test".
+    QString environmentColor = {}; ///< "#rrggbb", or empty for none.
 
     bool operator==(const WorkspaceSettings &) const = default;
 };
