@@ -36,4 +36,13 @@ QString connectionStateName(ConnectionState state)
     return {};
 }
 
+void ByteExcerpt::append(QByteArrayView bytes)
+{
+    size += bytes.size();
+    const qsizetype toHead = qMin(bytes.size(), maxPartBytes - head.size());
+    head.append(bytes.first(toHead));
+    tail.append(bytes.last(qMin(bytes.size() - toHead, maxPartBytes)));
+    tail = tail.right(maxPartBytes);
+}
+
 } // namespace millrace

@@ -9,6 +9,7 @@
 #include "engine/model/statistics.h"
 #include "engine/model/storage_settings.h"
 
+#include <QByteArray>
 #include <QString>
 #include <QStringList>
 
@@ -57,6 +58,20 @@ enum class ConnectionState {
 /// Returns the name in upper case, such as "WAITING_FOR_RESPONSE".
 QString connectionStateName(ConnectionState state);
 
+/// The start and the end of received bytes that did not form a message. This is patient data: it
+/// is kept in memory only and must not be logged.
+struct ByteExcerpt
+{
+    static constexpr qsizetype maxPartBytes = 2048;
+
+    QByteArray head = {}; ///< At most `maxPartBytes`.
+    QByteArray tail = {}; ///< The last `maxPartBytes` or fewer of the bytes that follow `head`.
+    qint64 size = 0; ///< Includes the bytes that are omitted between the two.
+
+    /// Adds `bytes` at the end.
+    void append(QByteArrayView bytes);
+};
+
 /// An entry of the connection log.
 struct ConnectionEvent
 {
@@ -68,6 +83,7 @@ struct ConnectionEvent
     QString connectorName;
     ConnectionState state = ConnectionState::Idle;
     QString text; ///< The peer's address or an error message.
+    ByteExcerpt badFrame = {}; ///< The bytes that a Failure is about, if any.
 };
 
 /// The state of a connector at one moment.

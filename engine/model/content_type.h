@@ -21,6 +21,7 @@ enum class ContentType {
     PostprocessorError = 13,
     ResponseError = 14,
     SourceMap = 15,
+    FilteredBy = 16, ///< Holds ConnectorMessage::filteredBy. Neither searched nor exported.
 };
 
 } // namespace millrace

@@ -125,6 +125,9 @@ struct ConnectorMessage
     /// Set by the store, to an error text, if a part of this message failed verification. That part
     /// is left empty, so the message must not be processed or sent.
     QString damage = {};
+    /// The rules that rejected a FILTERED message, as they were named then: the first that failed
+    /// in each group of rules joined by AND. Stored, but not exported.
+    std::vector<SourceLocation> filteredBy = {};
 
     /// Replaces one error and its location. An empty `text` clears the error.
     void setError(ErrorKind kind, const QString &text, const SourceLocation &location = {})

@@ -59,6 +59,10 @@ struct ExportRequest
     /// Whether headers such as Authorization are exported; see maskCredentials().
     enum class Credentials { Masked, Included };
     Credentials credentials = Credentials::Masked;
+    /// Unless this is None, `path` is an archive that receives one file per message.
+    enum class Archive { None, Zip, TarGz, TarBz2 };
+    Archive archive = Archive::None;
+    QString password = {}; ///< Encrypts the files with AES-256. Requires Archive::Zip.
 };
 
 /// A destination queue whose messages have an address that the deployed channel no longer uses.
@@ -87,6 +91,9 @@ struct JobOutcome
     qint64 failed = 0;
     std::vector<MessageFailure> failures; ///< At most the first `maxFailures`.
     QString abortReason; ///< Empty if the job ran to completion.
+    /// For reprocessing: how many of the `done` messages had an error again.
+    qint64 endedInError = 0;
+    MessageId lastMessageId = 0; ///< For reprocessing: the last resulting message, or zero.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

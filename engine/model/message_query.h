@@ -9,6 +9,7 @@
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message_status.h"
+#include "engine/model/source_location.h"
 #include "engine/model/value.h"
 
 #include <QString>
@@ -42,6 +43,9 @@ struct ContentCondition
     Kind kind = Kind::Text;
     std::vector<ContentType> types = {}; ///< The contents to search; empty means all.
     Wanted wanted = Wanted::Present;
+    /// If set, only the values at this path are searched; see FieldSelector. A Text must then equal
+    /// a whole value, with `*` as a wildcard.
+    QString field = {};
 };
 
 /// A condition on a custom metadata column.
@@ -111,6 +115,7 @@ struct ConnectorSummary
     /// When the connector received the message. Reprocessing in place updates this date, but not
     /// that of the message.
     Timestamp receivedDate = 0;
+    std::vector<SourceLocation> filteredBy = {}; ///< See ConnectorMessage::filteredBy.
 };
 
 /// A message without its contents: one row of the Message Browser.
@@ -123,6 +128,7 @@ struct MessageSummary
     ValueMap metaData; ///< The source's custom metadata.
     QString note; ///< A one-line summary of the first error, if any.
     std::vector<ConnectorSummary> connectors; ///< Sorted by metadata ID.
+    std::optional<MessageId> originalId = {}; ///< The message that this one was reprocessed from.
 };
 
 /// One page of search results.

@@ -72,6 +72,7 @@ bool StorageSettings::stores(ContentType type, bool isSource) const
     case ContentType::ChannelMap:
     case ContentType::ResponseMap: return storeMaps;
     case ContentType::SourceMap: return storeSourceMap;
+    case ContentType::FilteredBy:
     case ContentType::ProcessingError:
     case ContentType::PostprocessorError:
     case ContentType::ResponseError: return enabled;

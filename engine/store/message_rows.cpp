@@ -88,6 +88,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
+    case ContentType::FilteredBy: break;
     case ContentType::ProcessingError:
         owner.setError(ErrorKind::Processing, QString::fromUtf8(content),
                        SourceLocation::fromStored(dataType));

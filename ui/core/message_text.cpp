@@ -56,6 +56,7 @@ QString contentLabel(ContentType type)
     case ContentType::PostprocessorError: return MessageTextTr::tr("Postprocessor error");
     case ContentType::ResponseError: return MessageTextTr::tr("Response error");
     case ContentType::SourceMap: return MessageTextTr::tr("Source map");
+    case ContentType::FilteredBy: break;
     }
     return {};
 }

@@ -150,6 +150,11 @@ public:
                                                          RawMessage message) = 0;
     /// Updates the connection state on the dashboard and in the connection log.
     virtual void connectionChanged(ConnectionState state, const QString &text) = 0;
+    /// Like connectionChanged() with the state Failure, but the connection log also keeps `bytes`.
+    virtual void reportBadFrame(const QString &text, const ByteExcerpt & /*bytes*/)
+    {
+        connectionChanged(ConnectionState::Failure, text);
+    }
     /// Raises an error event, for alerts, about a source failure that belongs to no stored message.
     virtual void reportSourceError(const QString &error) = 0;
 
