@@ -102,8 +102,30 @@ struct ConnectorSnapshot
     ConnectionState connection = ConnectionState::Idle;
     int connectionCount = 0;
     ConnectorStatistics statistics;
+    bool isRetrying = false; ///< The queue holds a message whose last attempt failed.
 
     bool operator==(const ConnectorSnapshot &) const = default;
+};
+
+/// Work in progress that a channel must finish before it can start or stop.
+struct ChannelWork
+{
+    enum class Kind {
+        DeployScript,
+        UndeployScript,
+        SourceConnector, ///< It is starting, or finishing a poll or a connection.
+        AttachmentHandler,
+        Preprocessor,
+        Transformer, ///< Includes the filter.
+        Sending, ///< Includes the pauses between retries.
+        ResponseTransformer,
+        Postprocessor,
+    };
+    Kind kind = Kind::Transformer;
+    MessageId messageId = 0; ///< Zero if the work concerns no stored message.
+    MetaDataId metaDataId = 0;
+
+    bool operator==(const ChannelWork &) const = default;
 };
 
 /// The state of a channel at one moment, as shown on the dashboard.
@@ -128,6 +150,8 @@ struct ChannelSnapshot
     std::vector<ConnectorSnapshot> connectors; ///< The source comes first.
     /// Why the channel waits for disk space or the database, if it does. Clears by itself.
     QString storageProblem = {};
+    /// What a start or stop of the channel or of a connector is waiting for, oldest first.
+    std::vector<ChannelWork> waitingFor = {};
     Timestamp lastModified = 0; ///< When the saved version was last changed. Zero if unknown.
 
     /// Returns whether the deployed version differs from the saved one.

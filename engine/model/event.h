@@ -105,6 +105,12 @@ struct EventQuery
     Timestamp since = 0; ///< The earliest time, inclusive.
     qint64 after = 0; ///< Only greater IDs match.
     int limit = 1000;
+    std::optional<Timestamp> until = {}; ///< The end of the time range, exclusive.
+    std::optional<qint64> before = {}; ///< Only smaller IDs match.
+    std::optional<EventOutcome> outcome = {};
+    QString text = {}; ///< Must occur in the name or in an attribute, in any case.
+    enum class Order { OldestFirst, NewestFirst };
+    Order order = Order::OldestFirst;
 };
 
 using Event =

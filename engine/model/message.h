@@ -51,6 +51,16 @@ struct Reprocessing
     Target target = Target::NewMessage;
 };
 
+/// The place from which a Channel Writer or `router` sent a message to another channel.
+struct MessageOrigin
+{
+    ChannelId channelId;
+    MessageId messageId = 0; ///< Zero if the sending channel does not store its messages.
+    MetaDataId metaDataId = sourceMetaDataId;
+
+    bool operator==(const MessageOrigin &) const = default;
+};
+
 struct MessageTrail;
 
 /// What a channel does with a new message while its database cannot be written.
@@ -74,6 +84,7 @@ struct RawMessage
     /// message are then synced in every storage mode.
     Durability outputDurability = Durability::Relaxed;
     DuringOutage duringOutage = DuringOutage::Refuse;
+    std::optional<MessageOrigin> origin = {}; ///< Stored with the message, for tracing.
 };
 
 /// The content of a message at one processing stage.
