@@ -8,6 +8,7 @@
 #include "engine/base/durability.h"
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
+#include "engine/model/message_origin.h"
 #include "engine/model/message_status.h"
 #include "engine/model/response.h"
 #include "engine/model/value.h"
@@ -49,16 +50,6 @@ struct Reprocessing
     MessageId messageId = 0;
     enum class Target { NewMessage, Overwrite };
     Target target = Target::NewMessage;
-};
-
-/// The place from which a Channel Writer or `router` sent a message to another channel.
-struct MessageOrigin
-{
-    ChannelId channelId;
-    MessageId messageId = 0; ///< Zero if the sending channel does not store its messages.
-    MetaDataId metaDataId = sourceMetaDataId;
-
-    bool operator==(const MessageOrigin &) const = default;
 };
 
 struct MessageTrail;

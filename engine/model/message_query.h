@@ -8,6 +8,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
+#include "engine/model/message_origin.h"
 #include "engine/model/message_status.h"
 #include "engine/model/source_location.h"
 #include "engine/model/value.h"
@@ -95,6 +96,8 @@ struct MessageQuery
     std::vector<ContentCondition> contents;
     std::vector<ColumnCondition> columns;
     int limit = 200;
+    /// Only the messages that were routed here from this message, by any of its connectors.
+    std::optional<MessageOrigin> routedFrom = {};
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -129,6 +132,7 @@ struct MessageSummary
     QString note; ///< A one-line summary of the first error, if any.
     std::vector<ConnectorSummary> connectors; ///< Sorted by metadata ID.
     std::optional<MessageId> originalId = {}; ///< The message that this one was reprocessed from.
+    std::optional<MessageOrigin> origin = {}; ///< Set if another channel routed it here.
 };
 
 /// One page of search results.

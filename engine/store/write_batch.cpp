@@ -13,10 +13,12 @@ WriteBatch::WriteBatch(ChannelId channelId, const StorageSettings &settings,
 }
 
 void WriteBatch::insertMessage(MessageId messageId, Timestamp receivedDate,
-                               std::optional<MessageId> originalId)
+                               std::optional<MessageId> originalId,
+                               std::optional<MessageOrigin> origin)
 {
     if (m_settings.enabled)
-        m_operations.push_back(InsertMessage{messageId, receivedDate, false, originalId, {}, {}});
+        m_operations.push_back(
+            InsertMessage{messageId, receivedDate, false, originalId, {}, {}, std::move(origin)});
 }
 
 void WriteBatch::reopenMessage(MessageId messageId,

@@ -49,9 +49,11 @@ public:
     WriteBatch(ChannelId channelId, const StorageSettings &settings,
                Transaction transaction = Transaction::Other);
 
-    /// Inserts an unprocessed message. `originalId` is the message that it reprocesses, if any.
+    /// Inserts an unprocessed message. `originalId` is the message that it reprocesses, if any,
+    /// and `origin` the one that routed it here.
     void insertMessage(MessageId messageId, Timestamp receivedDate,
-                       std::optional<MessageId> originalId = {});
+                       std::optional<MessageId> originalId = {},
+                       std::optional<MessageOrigin> origin = {});
     /// Prepares a message for reprocessing under the same ID. Deletes its attachments and the
     /// connector messages of the source and of `destinations` (all, if unset), and undoes their
     /// statistics unless the message was imported. The batch fails with NotFound if the message is
@@ -129,6 +131,7 @@ public:
         std::optional<MessageId> originalId;
         std::optional<MessageId> importId;
         ChannelId importChannelId;
+        std::optional<MessageOrigin> origin = {};
     };
     struct ReplacedRow
     {
