@@ -27,18 +27,24 @@ ChannelList::ChannelList(ChannelService &channelService, ConfigurationService &c
       m_groups(byName(configurationService.channelGroups())),
       m_tags(byName(configurationService.channelTags()))
 {
+    indexChannels();
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &ChannelList::takeParts);
     connect(&channelService, &ChannelService::channelListChanged, this, &ChannelList::reload);
     connect(&channelService, &ChannelService::channelsChanged, this, &ChannelList::take);
 }
 
+void ChannelList::indexChannels()
+{
+    m_positions.clear();
+    for (size_t at = 0; at < m_channels.size(); ++at)
+        m_positions.insert(m_channels[at].id, at);
+}
+
 const ChannelSnapshot *ChannelList::find(const ChannelId &id) const
 {
-    const auto found = std::find_if(
-        m_channels.begin(), m_channels.end(),
-        [&](const ChannelSnapshot &channel) { return channel.id == id; });
-    return found == m_channels.end() ? nullptr : &*found;
+    const auto found = m_positions.constFind(id);
+    return found == m_positions.constEnd() ? nullptr : &m_channels[*found];
 }
 
 QString ChannelList::name(const ChannelId &id) const
@@ -102,6 +108,7 @@ void ChannelList::takeParts()
 void ChannelList::reload()
 {
     m_channels = m_channelService.snapshots();
+    indexChannels();
     takeParts();
     Q_EMIT listChanged();
 }
@@ -110,14 +117,12 @@ void ChannelList::take(const std::vector<ChannelSnapshot> &changed)
 {
     bool unknown = false;
     for (const ChannelSnapshot &snapshot : changed) {
-        const auto found = std::find_if(
-            m_channels.begin(), m_channels.end(),
-            [&](const ChannelSnapshot &channel) { return channel.id == snapshot.id; });
-        if (found == m_channels.end() || found->name != snapshot.name
+        const ChannelSnapshot *found = find(snapshot.id);
+        if (!found || found->name != snapshot.name
             || found->connectors.size() != snapshot.connectors.size())
             unknown = true;
         else
-            *found = snapshot;
+            m_channels[m_positions.value(snapshot.id)] = snapshot;
     }
     if (unknown)
         reload();

@@ -4,6 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 
+#include <QHash>
 #include <QObject>
 
 #include <vector>
@@ -58,11 +59,13 @@ Q_SIGNALS:
 private:
     void take(const std::vector<ChannelSnapshot> &changed);
     void takeParts();
+    void indexChannels();
     void await(const QFuture<Result<void>> &saved);
 
     ChannelService &m_channelService;
     ConfigurationService &m_configurationService;
     std::vector<ChannelSnapshot> m_channels;
+    QHash<ChannelId, size_t> m_positions; ///< In m_channels.
     int m_saving = 0; ///< The number of saves in progress.
     std::vector<ChannelGroup> m_groups;
     std::vector<ChannelTag> m_tags;

@@ -34,9 +34,13 @@ public:
     virtual QString statusText() const { return {}; }
     /// Returns whether the page hides patient data, which the tool panes must then do too.
     virtual bool isMasking() const { return false; }
+    /// Returns the term that F1 looks up in the documentation's headings, such as a connector type.
+    virtual QString helpKeyword() const { return {}; }
 
     /// Returns whether there are unsaved edits.
     virtual bool isModified() const { return false; }
+    /// Returns whether unsaved edits change something shared that the channel with this ID uses.
+    virtual bool hasEditsUsedBy(const QString &) const { return false; }
     /// Starts saving. If that fails, the page shows the error and stays modified.
     virtual void save() {}
     /// Called when the page closes without saving. PageArea discards ChannelDocument edits itself.
