@@ -295,8 +295,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         const XmlRef item(at(index));
         // In a list such as msg.PID.children() or msg..a, OIE replaces the element with the text.
         // That is followed only for empty text, because other text would lose its place.
-        const bool removes = text && text->empty() && item->isElement() && !m_holdsChildren
-            && std::holds_alternative<std::monostate>(m_target);
+        const bool removes = text && text->empty() && item->isElement() && !keepsEmptiedItems();
         if ((text && !removes) || item->isAttribute()) {
             if (item->isElement())
                 return setXmlChildren(*item, value);

@@ -109,6 +109,11 @@ public:
 
     /// Marks the list as the children of one node, which matters to putAt().
     void setHoldsChildren() { m_holdsChildren = true; }
+    /// Returns whether assigning empty text to an element empties it, rather than removing it.
+    bool keepsEmptiedItems() const
+    {
+        return m_holdsChildren || !std::holds_alternative<std::monostate>(m_target);
+    }
     /// Implements `list[index] = value`. An index past the end appends.
     Result<void> putAt(qsizetype index, const XmlValue &value);
     /// Implements `list.name = value` on the only item, which an empty list first creates in its

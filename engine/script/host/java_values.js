@@ -611,6 +611,12 @@ class JavaDate {
         }
         this.#pending.set(field, value);
     }
+    // Returns `value`, or a copy if it is a plain date that reading would normalize.
+    static forReading(value) {
+        return #pending in value && value.#pending !== null && value[javaTag] === 'java.util.Date'
+            ? new JavaDate(value.#pending.clone().getTimeInMillis())
+            : value;
+    }
     setYear(year) { this.#set(1, year + 1900); }
     setMonth(month) { this.#set(2, month); }
     setDate(day) { this.#set(5, day); }

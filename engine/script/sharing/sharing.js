@@ -120,7 +120,7 @@ const following = (method, isSetter) => function(...args) {
     for (;;) {
         handle?.refresh(this);
         const result = Reflect.apply(method, this, args);
-        if (!handle || !isSetter || handle.publish(this))
+        if (!handle || !isSetter || handle.publish(JavaDate.forReading(this)))
             return result;
     }
 };
