@@ -18,6 +18,8 @@ struct AlertConnectors
     std::set<MetaDataId> enabled;
     std::set<MetaDataId> disabled;
     bool newDestinations = false; ///< Whether destinations in neither set are selected.
+
+    bool operator==(const AlertConnectors &) const = default;
 };
 
 /// Selects the channels and connectors that an alert watches.
@@ -32,6 +34,7 @@ struct AlertChannels
     /// Returns whether the connector is selected. An empty `metaDataId` means the channel's own
     /// scripts, which are selected if any of its connectors is.
     bool select(const ChannelId &channelId, std::optional<MetaDataId> metaDataId) const;
+    bool operator==(const AlertChannels &) const = default;
 };
 
 /// The condition under which an alert fires.
