@@ -23,6 +23,7 @@ millrace_add_module(millrace_model
         message_status.cpp
         multi_map.cpp
         outline.cpp
+        preview.cpp
         property_tree.cpp
         property_values.cpp
         response.cpp

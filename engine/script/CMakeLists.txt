@@ -104,6 +104,10 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         sharing/run_control.cpp
         step_generator.cpp
         text_reader.cpp
+        trace/debugging.cpp
+        trace/script_trace.cpp
+        trace/site_table.cpp
+        trace/tracing.cpp
 )
 
 millrace_embed_java(millrace_script scriptJavaClasses
@@ -138,6 +142,8 @@ set(java_parts
     rhinoText=host/rhino_text.js
     sharing=sharing/sharing.js
     jvm=jvm/jvm.js
+    probes=trace/probes.js
+    valueView=trace/value_view.js
     javaClasses=java/classes.js
     oiePackages=host/oie_packages.js
     javaLang=java/lang.js

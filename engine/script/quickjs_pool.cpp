@@ -14,6 +14,7 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
+#include "engine/script/trace/tracing.h"
 #include "engine/xml/original_value.h"
 
 namespace millrace {
@@ -21,9 +22,13 @@ namespace millrace {
 std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName,
                                                const ScriptLimits &limits,
                                                std::vector<CodeTemplate> templates,
-                                               std::optional<ClassPath> jvm)
+                                               std::optional<ClassPath> jvm,
+                                               ScriptPoolOptions options)
 {
-    return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates), std::move(jvm));
+    if (!options.runtimeCode)
+        options.runtimeCode = std::make_shared<RuntimeCode>();
+    return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates), std::move(jvm),
+                                         std::move(options));
 }
 
 QuickJsPool::~QuickJsPool()
@@ -77,7 +82,7 @@ std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
     }
     for (std::shared_ptr<ScriptRealm> &other : busy)
         addIdleRealm(std::move(other));
-    return realm ? realm : ScriptRealm::create(m_limits, m_jvm, m_runtimeCode);
+    return realm ? realm : ScriptRealm::create(m_limits, m_jvm, m_options);
 }
 
 std::shared_ptr<ScriptRealm> QuickJsPool::takeIdleRealm()
@@ -126,19 +131,6 @@ std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
         return e4x::xmlToText(context, value);
     QByteArray text;
     return js::toUtf8(context, value, text) ? std::optional(text) : std::nullopt;
-}
-
-// As resultText, but objects and arrays as JSON.
-std::optional<QByteArray> outgoingText(ScriptRealm &realm, JSValueConst value)
-{
-    JSContext *context = realm.context();
-    if (e4x::isXmlValue(value))
-        return e4x::xmlToText(context, value);
-    JSValueConst arguments[] = {value};
-    const js::Owned text(
-        context,
-        JS_Call(context, realm.host().helper(HostHelper::Outgoing), JS_UNDEFINED, 1, arguments));
-    return text.isException() ? std::nullopt : resultText(context, text);
 }
 
 // The serialized message as `msg`.
@@ -198,6 +190,7 @@ std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
                                                                 : passes(realm, result);
         if (!passed)
             return std::nullopt;
+        traceVerdict(realm.host(), *passed);
         group = *passed;
     }
     return group;
@@ -228,7 +221,7 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
         return std::nullopt;
     if (isAbsent(result))
         return std::optional<QByteArray>();
-    const std::optional<QByteArray> text = outgoingText(realm, result);
+    const std::optional<QByteArray> text = outgoingText(realm.host(), result);
     return text ? std::optional(text) : std::nullopt;
 }
 
@@ -323,6 +316,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
             outcome.failure->scriptName = script->name;
         outcome.failure->inFilter = qstrcmp(run.loggerName, "filter") == 0;
     }
+    traceEnd(realm->host(), outcome.failure ? &*outcome.failure : nullptr);
     realm->endRun();
     if (context.fileDurability == Durability::Durable) {
         const Result<void> synced = realm->host().resources().changedFiles().sync();
@@ -385,7 +379,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     }
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));
     std::optional<QByteArray> text = outgoing.isException() ? std::nullopt
-                                                            : outgoingText(realm, outgoing);
+                                                            : outgoingText(realm.host(), outgoing);
     if (!text)
         return std::nullopt;
     output.message = std::move(*text);
@@ -514,7 +508,7 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
                 || (context.extracted
                     && !readAttachmentList(realm.context(), list, *context.extracted)))
                 return std::nullopt;
-            return outgoingText(realm, result);
+            return outgoingText(realm.host(), result);
         });
 }
 

@@ -20,9 +20,10 @@ class QuickJsPool final : public ScriptPool
 {
 public:
     QuickJsPool(const QString &channelName, const ScriptLimits &limits,
-                std::vector<CodeTemplate> templates, std::optional<ClassPath> jvm)
+                std::vector<CodeTemplate> templates, std::optional<ClassPath> jvm,
+                ScriptPoolOptions options)
         : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates)),
-          m_jvm(std::move(jvm))
+          m_jvm(std::move(jvm)), m_options(std::move(options))
     {}
     ~QuickJsPool() override;
 
@@ -93,12 +94,12 @@ private:
     const ScriptLimits m_limits;
     const std::vector<CodeTemplate> m_templates;
     const std::optional<ClassPath> m_jvm;
+    const ScriptPoolOptions m_options; ///< Its runtime code is set.
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
     std::vector<std::shared_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
     /// Guarded by m_mutex. Entries are immutable.
     std::deque<CompiledScript> m_scripts;
-    const std::shared_ptr<RuntimeCode> m_runtimeCode = std::make_shared<RuntimeCode>();
 };
 
 } // namespace millrace

@@ -21,9 +21,12 @@ enum class AccessKind { Files, Network, Processes };
 class ScriptAccess
 {
 public:
-    bool allows(AccessKind kind) const { return (m_denied & bit(kind)) == 0; }
+    bool allows(AccessKind kind) const { return ((m_denied | m_blocked) & bit(kind)) == 0; }
     void deny(AccessKind kind) { m_denied |= bit(kind); }
-    bool isSandboxed() const { return m_denied != 0; }
+    bool isDenied(AccessKind kind) const { return (m_denied & bit(kind)) != 0; }
+    /// Like deny(), for a preview. It prevents accidents, so it does not hide the engine's secrets.
+    void block(AccessKind kind) { m_blocked |= bit(kind); }
+    bool isSandboxed() const { return (m_denied | m_blocked) != 0; }
 
     /// Keeps sandboxed scripts from a file, or from a folder and its contents. Ignores an empty
     /// path.
@@ -40,9 +43,11 @@ public:
     bool allowsVariable(const QByteArray &name) const;
 
 private:
+    bool hidesSecrets() const { return m_denied != 0; }
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
 
     unsigned m_denied = 0;
+    unsigned m_blocked = 0;
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
 };
 

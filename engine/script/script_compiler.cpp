@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
+#include "engine/script/trace/tracing.h"
 
 #include <algorithm>
 
@@ -37,6 +38,18 @@ Result<std::vector<ScriptFragment>, CompileError> elementFragments(
         fragments.push_back({origin, *code});
     }
     return fragments;
+}
+
+// A step also sees the variables of the other steps, which are among `shared`.
+void addSites(ScriptTrace &trace, const SourceLocation &origin, const e4x::RewrittenScript &script,
+              const e4x::TopLevelNames &shared)
+{
+    e4x::ScriptProbes probes = script.probes;
+    QByteArrayList names = trace.options().debugger ? shared.declarations.keys() : QByteArrayList();
+    std::ranges::sort(names);
+    for (const QByteArray &name : names)
+        probes.variables.push_back({.name = name, .isTopLevel = true});
+    trace.sites().add(origin, script.map.source, std::move(probes));
 }
 
 // Compiles in `realm`; the bytecode is empty and the exception pending on failure.
@@ -123,8 +136,13 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
             names[i].inherit(names.front());
     }
 
+    ScriptTrace *const trace = traceOf(m_realm.host());
     for (const auto &[fragment, shared] : fragments) {
-        e4x::RewrittenScript rewritten = e4x::rewriteScript(fragment->source, values, shared);
+        e4x::RewrittenScript rewritten = e4x::rewriteScript(
+            fragment->source, values, shared,
+            trace ? trace->probesFor(fragment->origin) : e4x::ProbeOptions());
+        if (trace)
+            addSites(*trace, fragment->origin, rewritten, *shared);
         fragment->source = rewritten.source;
         if (!rewritten.problem)
             fragment->map = std::make_shared<const e4x::SourceMap>(std::move(rewritten.map));

@@ -307,15 +307,18 @@ void describeError(JSContext *context, JSValueConst error, const ScriptProgram &
 
 } // namespace
 
+SourceLocation locationInStack(const QString &stack, const ScriptProgram &program)
+{
+    return program.locationOf(programFrame().match(stack).capturedView(1).toInt());
+}
+
 void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program)
 {
     if (!isUnseenError(context, error))
         return;
     setErrorText(context, error, "message",
                  rhinoMessage(explainedMessage(context, error, program)));
-    const QString stack = property(context, error, "stack");
-    const SourceLocation place = program.locationOf(
-        programFrame().match(stack).capturedView(1).toInt());
+    const SourceLocation place = locationInStack(property(context, error, "stack"), program);
     setErrorText(context, error, "fileName", place.label());
     JS_DefinePropertyValueStr(context, error, "lineNumber", JS_NewInt32(context, place.line),
                               JS_PROP_C_W_E);

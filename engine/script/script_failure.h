@@ -19,6 +19,9 @@ void explainError(JSContext *context, JSValueConst error, const ScriptProgram &p
 /// keeps explainError() from changing it.
 void noteThrownError(JSContext *context, JSValueConst error);
 
+/// Returns the innermost position of a stack trace that is in the user's code, if there is one.
+SourceLocation locationInStack(const QString &stack, const ScriptProgram &program);
+
 /// Clears the pending exception of `context` and describes it, with program lines mapped back to
 /// the user's scripts. The stack starts with the source line, and a misspelled name gets a
 /// suggestion. An unprintable exception gets a generic message. Call it on the thread that

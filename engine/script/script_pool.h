@@ -21,6 +21,9 @@
 
 namespace millrace {
 
+class RuntimeCode;
+class ScriptTrace;
+
 /// Describes why a script run produced no result.
 struct ScriptFailure
 {
@@ -47,6 +50,14 @@ struct ScriptLimits
     ScriptAccess access{};
     /// The limits of the work on a message. Its processor time includes scripts.
     BudgetLimits message = {};
+};
+
+/// What a ScriptPool shares with others. Each member may be null.
+struct ScriptPoolOptions
+{
+    /// Saves the pool from compiling the script API, which takes longer than most scripts do.
+    std::shared_ptr<RuntimeCode> runtimeCode = {};
+    std::shared_ptr<ScriptTrace> trace = {}; ///< Set for a preview.
 };
 
 /// The rules and steps of one connector, which are compiled together.
@@ -118,7 +129,8 @@ public:
     static std::unique_ptr<ScriptPool> create(const QString &channelName,
                                               const ScriptLimits &limits,
                                               std::vector<CodeTemplate> templates = {},
-                                              std::optional<ClassPath> jvm = {});
+                                              std::optional<ClassPath> jvm = {},
+                                              ScriptPoolOptions options = {});
 
     /// Compiles the enabled rules and steps, or returns an invalid ID if there are none. Fails with
     /// Invalid on a syntax error or unusable element, for example "Source, step 2 'edit', line 3:

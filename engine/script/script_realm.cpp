@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/script/script_failure.h"
+#include "engine/script/trace/tracing.h"
 
 namespace millrace {
 
@@ -28,9 +29,9 @@ QString interruptionText(ScriptFailure::Kind kind)
 
 std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
                                                  const std::optional<ClassPath> &jvm,
-                                                 std::shared_ptr<RuntimeCode> code)
+                                                 const ScriptPoolOptions &options)
 {
-    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, jvm, std::move(code)));
+    std::shared_ptr<ScriptRealm> realm(new ScriptRealm(limits, jvm, options.runtimeCode));
     realm->m_runtime = realm->m_heap.newRuntime();
     if (!realm->m_runtime)
         return nullptr;
@@ -47,8 +48,8 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
         return nullptr;
     realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
                                    [] { return RunControl::current()->realm()->memoryLeft(); },
-                                   limits.memoryBytes, limits.access, jvm});
-    if (!realm->m_jvm.prepare())
+                                   limits.memoryBytes, limits.access, jvm, options.trace});
+    if (!realm->m_jvm.prepare() || (options.trace && !installProbes(*realm->m_host)))
         return nullptr;
     realm->m_errorClass = realm->m_host->global("Error");
     realm->m_initialBytes = qint64(realm->m_heap.used());

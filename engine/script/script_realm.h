@@ -28,10 +28,10 @@ class ScriptRealm : public std::enable_shared_from_this<ScriptRealm>
 {
 public:
     /// Creates a realm and enters it for the calling thread's RunControl. Returns null if the
-    /// memory limit is too small.
+    /// memory limit is too small. The runtime code of `options` must be set.
     static std::shared_ptr<ScriptRealm> create(const ScriptLimits &limits,
                                                const std::optional<ClassPath> &jvm,
-                                               std::shared_ptr<RuntimeCode> code);
+                                               const ScriptPoolOptions &options);
     static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
     ~ScriptRealm();
     ScriptRealm(const ScriptRealm &) = delete;

@@ -26,10 +26,67 @@ bool isUseStrict(const Token &token)
 void ScriptParser::parse()
 {
     moveTo(0);
-    if (isUseStrict(m_token))
+    if (isUseStrict(m_token)) {
         m_scopes.setStrict();
+        statement();
+    }
+    const qsizetype start = m_lastEnd == 0 ? 0 : m_token.start;
     while (m_token.kind != TokenKind::End)
         statement();
+    if (m_probeOptions.element)
+        m_edits.open(start, ";__probe.element(" + addSite(ProbeSite::Kind::Element, 0) + ");");
+}
+
+ScriptProbes ScriptParser::probes() const
+{
+    return {m_sites,
+            m_probeOptions.statements ? m_scopes.variableRanges() : std::vector<VariableRange>()};
+}
+
+// Returns the number of the new site.
+QByteArray ScriptParser::addSite(ProbeSite::Kind kind, qsizetype position, QByteArrayView name)
+{
+    constexpr qsizetype maxNameLength = 80;
+    m_sites.push_back(
+        {kind, position, QString::fromUtf8(name).simplified().left(maxNameLength).toUtf8()});
+    return QByteArray::number(m_probeOptions.firstSite + int(m_sites.size()) - 1);
+}
+
+// A label must stay in front of its loop, and a directive at the start of its function.
+void ScriptParser::probeStatement(const Token &first, Placement placement)
+{
+    const bool isDeclaration = m_lastFunction == std::pair(first.start, m_lastEnd);
+    if (!m_probeOptions.statements || placement == Placement::AfterLabel || isDeclaration
+        || first.is("{") || first.is(";") || isUseStrict(first))
+        return;
+    const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
+                                           : ProbeSite::Kind::Statement;
+    const QByteArray probe = "__probe.statement(" + addSite(kind, first.start)
+        + ",(__code)=>eval(__code))";
+    // This form needs no closing brace, and a following `else` still finds its own `if`.
+    m_edits.open(first.start,
+                 placement == Placement::Body ? "if (" + probe + ") {} else " : probe + ';');
+}
+
+void ScriptParser::probeValue(const Expression &value, QByteArrayView name)
+{
+    // A function would no longer be named after its variable.
+    if (!m_probeOptions.values || value.form == Form::Literal
+        || m_lastFunction == std::pair(value.start, value.end))
+        return;
+    m_edits.open(value.start,
+                 "__probe.value(" + addSite(ProbeSite::Kind::Value, value.start, name) + ",(");
+    m_edits.close(value.end, "))");
+}
+
+// What a call such as channelMap.put() is given says more than what it returns.
+void ScriptParser::probeExpressionStatement(const Expression &statement)
+{
+    if (statement.targetEnd > 0)
+        probeValue(statement,
+                   m_source.sliced(statement.start, statement.targetEnd - statement.start));
+    else if (m_probedCall.end == statement.end && m_probedCall.argument)
+        probeValue(*m_probedCall.argument, m_probedCall.callee);
 }
 
 QByteArray ScriptParser::withoutFormatCharacters() const
@@ -102,18 +159,26 @@ void ScriptParser::unexpected()
                             u"unexpected '%1'"_s.arg(QString::fromUtf8(m_token.text))};
 }
 
-void ScriptParser::statement()
+void ScriptParser::statement(Placement placement)
 {
     checkStack(m_token.start);
-    const qsizetype start = m_token.start;
+    const Token first = m_token;
     if (at("{")) {
         block();
     } else if (!take(";") && !(atName() && keywordStatement())) {
-        expression();
+        probeExpressionStatement(expression());
         semicolon();
     }
+    probeStatement(first, placement);
     if (m_statementObserver)
-        m_statementObserver(start, m_lastEnd);
+        m_statementObserver(first.start, m_lastEnd);
+}
+
+void ScriptParser::condition(const Token &keyword)
+{
+    expect("(");
+    probeValue(expression(), keyword.text);
+    expect(")");
 }
 
 // Parses a statement that starts with a keyword or a label. Returns false for an expression
@@ -125,7 +190,7 @@ bool ScriptParser::keywordStatement()
     if (after.is(":")) { // a label
         advance();
         advance();
-        statement();
+        statement(Placement::AfterLabel);
     } else if (word.is("var") || word.is("const")
                || (word.is("let")
                    && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
@@ -136,7 +201,7 @@ bool ScriptParser::keywordStatement()
         semicolon();
     } else if (word.is("let") && after.is("(")) {
         letBindings({});
-        statement();
+        statement(Placement::Body);
         m_scopes.close(m_lastEnd);
     } else if (word.is("if")) {
         ifStatement();
@@ -146,17 +211,14 @@ bool ScriptParser::keywordStatement()
         withStatement();
     } else if (word.is("while")) {
         advance();
-        expect("(");
-        expression();
-        expect(")");
-        statement();
+        condition(word);
+        statement(Placement::Body);
     } else if (word.is("do")) {
         advance();
-        statement();
+        statement(Placement::Body);
+        const Token keyword = m_token;
         expect("while");
-        expect("(");
-        expression();
-        expect(")");
+        condition(keyword);
         take(";");
     } else if (word.is("return") || word.is("throw")) {
         advance();
@@ -167,6 +229,7 @@ bool ScriptParser::keywordStatement()
                 m_edits.close(value.end, "))");
             } else {
                 noteTailCall(word.start);
+                probeValue(value, word.text);
             }
         }
         semicolon();
@@ -247,10 +310,12 @@ void ScriptParser::variables(In in, Binding binding)
     do {
         observe(Construct::Variable, keyword.start);
         const size_t names = m_scopes.mark();
+        const qsizetype start = m_token.start;
         bindingTarget();
+        const QByteArrayView target = m_source.sliced(start, m_lastEnd - start);
         const size_t initializer = m_scopes.mark();
         if (take("="))
-            assignment(in);
+            probeValue(assignment(in), target);
         else if (keyword.is("const") && in == In::Allowed) // Rhino takes `const x;`
             m_edits.close(m_lastEnd, " = undefined");
         m_scopes.forget(initializer);
@@ -270,7 +335,7 @@ void ScriptParser::withStatement()
     const bool inPredicate = std::exchange(m_inPredicate, false);
     ++m_predicates;
     m_scopes.open(Scopes::Kind::With, m_token.start);
-    statement();
+    statement(Placement::Body);
     m_scopes.close(m_lastEnd);
     --m_predicates;
     m_inPredicate = inPredicate;
@@ -317,10 +382,9 @@ void ScriptParser::letExpression()
 
 void ScriptParser::ifStatement()
 {
+    const Token keyword = m_token;
     advance();
-    expect("(");
-    expression();
-    expect(")");
+    condition(keyword);
     branch();
     if (take("else"))
         branch();
@@ -330,10 +394,10 @@ void ScriptParser::ifStatement()
 void ScriptParser::branch()
 {
     if (!at("const"))
-        return statement();
+        return statement(Placement::Body);
     const qsizetype start = m_token.start;
     m_scopes.open(Scopes::Kind::Unbraced, start);
-    statement();
+    statement(Placement::Body);
     m_scopes.close(m_lastEnd);
 }
 
@@ -351,7 +415,7 @@ void ScriptParser::forStatement()
     m_scopes.open(Scopes::Kind::Block, m_token.start);
     forHead(each, LoopVariable::Assigned);
     expect(")");
-    statement();
+    statement(Placement::Body);
     m_scopes.close(m_lastEnd);
 }
 
@@ -466,11 +530,10 @@ void ScriptParser::catchClauses()
 
 void ScriptParser::switchStatement()
 {
-    m_scopes.open(Scopes::Kind::Switch, m_token.start);
+    const Token keyword = m_token;
+    m_scopes.open(Scopes::Kind::Switch, keyword.start);
     advance();
-    expect("(");
-    expression();
-    expect(")");
+    condition(keyword);
     m_scopes.startCases(m_token.start);
     expect("{");
     while (!take("}")) {
@@ -521,6 +584,7 @@ void ScriptParser::method()
 // Saves the original source of the function that ends here, for its toString().
 void ScriptParser::recordFunctionSource(qsizetype start, size_t firstEdit)
 {
+    m_lastFunction = {start, m_lastEnd};
     if (m_edits.count() == firstEdit || m_functionBytes > maxFunctionBytes)
         return;
     const QByteArray original = m_source.sliced(start, m_lastEnd - start).toByteArray();
@@ -573,6 +637,7 @@ void ScriptParser::functionBody()
 
 void ScriptParser::classDefinition()
 {
+    const qsizetype start = m_token.start;
     expect("class");
     if (atName() && !at("extends"))
         advance();
@@ -584,6 +649,7 @@ void ScriptParser::classDefinition()
             unexpected();
         classMember();
     }
+    m_lastFunction = {start, m_lastEnd};
 }
 
 void ScriptParser::classMember()
@@ -713,6 +779,7 @@ ScriptParser::Expression ScriptParser::expression(In in)
         result = assignment(in);
         result.start = start;
         result.form = Form::Other;
+        result.targetEnd = 0;
     }
     return result;
 }
@@ -757,6 +824,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     result.start = left.start;
     result.end = right.end;
     result.mayBeXml = right.mayBeXml;
+    result.targetEnd = left.end;
     return result;
 }
 
@@ -1033,7 +1101,9 @@ void ScriptParser::call(const Expression &callee)
                        {callee.start, isMethod ? callee.objectEnd : callee.start,
                         isMethod ? callee.end - callee.memberName.size() : callee.start,
                         callee.end});
-    arguments(argumentsOf(callee));
+    std::optional<Expression> argument = arguments(argumentsOf(callee));
+    if (m_probeOptions.values)
+        m_probedCall = {m_lastEnd, isMethod ? callee.memberName : callee.name, std::move(argument)};
     m_lastCall = open;
 }
 
@@ -1046,9 +1116,10 @@ void ScriptParser::noteTailCall(qsizetype returnPosition)
 
 // Parses call arguments, starting at the parenthesis. An argument that is source code is rewritten
 // at run time.
-void ScriptParser::arguments(Arguments kind)
+std::optional<ScriptParser::Expression> ScriptParser::arguments(Arguments kind)
 {
     expect("(");
+    std::optional<Expression> shown;
     Expression script;
     while (!at(")")) {
         const bool isSpread = take("...");
@@ -1059,6 +1130,9 @@ void ScriptParser::arguments(Arguments kind)
             const Expression argument = assignment();
             if (isSpread)
                 kind = Arguments::Values; // The position of the script is unknown.
+            else if (argument.form != Form::Literal
+                     && m_lastFunction != std::pair(argument.start, argument.end))
+                shown = argument;
             if (script.end == 0 || kind == Arguments::LastIsScript)
                 script = argument;
         }
@@ -1070,6 +1144,7 @@ void ScriptParser::arguments(Arguments kind)
         m_edits.open(script.start, "__e4x.script(");
         m_edits.close(script.end, ")");
     }
+    return shown;
 }
 
 ScriptParser::Expression ScriptParser::primary()

@@ -20,9 +20,10 @@ namespace millrace::e4x {
 class ScriptParser
 {
 public:
-    ScriptParser(QByteArrayView source, XmlValues values, ScopeChanges changes = {})
+    ScriptParser(QByteArrayView source, XmlValues values, ScopeChanges changes = {},
+                 const ProbeOptions &probes = {})
         : m_lexer(source), m_source(source), m_edits(source), m_values(values),
-          m_changes(std::move(changes))
+          m_changes(std::move(changes)), m_probeOptions(probes)
     {}
 
     /// Parses the source; call it once, before the accessors. Throws ScriptSyntaxError for a syntax
@@ -60,6 +61,7 @@ public:
     bool usesLegacyRegExp() const { return m_usesLegacyRegExp; }
     bool mayChangeBuiltIns() const { return m_builtIns.mayChange(); }
     const FunctionSources &functions() const { return m_functions; }
+    ScriptProbes probes() const;
 
 private:
     /// Throws ScriptSyntaxError if deeply nested source has used more than maxStackBytes of stack.
@@ -92,6 +94,7 @@ private:
         size_t memberEdit = 0; ///< The edit that rewrote it.
         int openEdit = -1; ///< For Form::Descendants: the edit that opens the call.
         BuiltInPath path;
+        qsizetype targetEnd = 0; ///< For an assignment, the end of its left side.
     };
     /// Whether `in` is an operator. It is not in the head of a for statement.
     enum class In { Allowed, Forbidden };
@@ -114,7 +117,10 @@ private:
     }
 
     // Statements
-    void statement();
+    /// A Body is the only statement of a branch or loop.
+    enum class Placement { InList, Body, AfterLabel };
+    void statement(Placement placement = Placement::InList);
+    void condition(const Token &keyword); ///< Parses `(expression)`.
     bool keywordStatement();
     void block();
     void braces(); ///< Parses a block without opening a scope.
@@ -155,7 +161,8 @@ private:
     Expression arrowBody(qsizetype start, size_t parameters);
     /// BuiltIns means that passing a built-in is harmless, as in list.map(String).
     enum class Arguments { Values, BuiltIns, FirstIsScript, LastIsScript };
-    void arguments(Arguments kind);
+    /// Returns the last argument that is neither a literal, a function nor spread.
+    std::optional<Expression> arguments(Arguments kind);
     void call(const Expression &callee);
     void noteTailCall(qsizetype returnPosition);
     static Arguments argumentsOf(const Expression &callee);
@@ -168,6 +175,12 @@ private:
     void regularExpression();
     Expression identifier();
     void letExpression();
+
+    // Probes; these do nothing unless the options ask for them.
+    QByteArray addSite(ProbeSite::Kind kind, qsizetype position, QByteArrayView name = {});
+    void probeStatement(const Token &first, Placement placement);
+    void probeValue(const Expression &value, QByteArrayView name);
+    void probeExpressionStatement(const Expression &statement);
 
     // E4X
     bool e4xMember(Expression &left);
@@ -198,6 +211,16 @@ private:
     EditList m_edits;
     XmlValues m_values;
     ScopeChanges m_changes; ///< From an earlier pass.
+    const ProbeOptions m_probeOptions;
+    std::vector<ProbeSite> m_sites;
+    /// The call that ended last, with its last argument that is worth showing, if it has one.
+    struct
+    {
+        qsizetype end = 0;
+        QByteArrayView callee;
+        std::optional<Expression> argument;
+    } m_probedCall;
+    std::pair<qsizetype, qsizetype> m_lastFunction; ///< The function or class that ended last.
     Scopes m_scopes;
     std::function<void(qsizetype, const Token &)> m_observer;
     std::function<void(Construct, qsizetype, qsizetype)> m_constructObserver;

@@ -68,16 +68,16 @@ TopLevelNames topLevelNamesIn(const QByteArray &source)
 }
 
 RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
-                              const TopLevelNames *shared)
+                              const TopLevelNames *shared, const ProbeOptions &probes)
 {
     RewrittenScript result;
     result.source = source;
-    std::optional<ScriptParser> parser(std::in_place, source, values);
+    std::optional<ScriptParser> parser(std::in_place, source, values, ScopeChanges(), probes);
     try {
         parser->parse();
         if (parser->hasFormatCharacters()) {
-            RewrittenScript plain = rewriteScript(parser->withoutFormatCharacters(), values,
-                                                  shared);
+            RewrittenScript plain = rewriteScript(parser->withoutFormatCharacters(), values, shared,
+                                                  probes);
             if (plain.problem) // Removing a format character joined two tokens.
                 plain.source = source;
             return plain;
@@ -87,9 +87,10 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
         const Scopes &scopes = parser->scopes();
         ScopeChanges changes = scopes.changes(shared ? *shared : scopes.topLevelNames());
         if (changes.usesIterator || !changes.tokens.isEmpty())
-            parser.emplace(source, values, std::move(changes)).parse();
+            parser.emplace(source, values, std::move(changes), probes).parse();
         result.source = parser->rewritten(result.map);
         result.functions = parser->functions();
+        result.probes = parser->probes();
     } catch (const ScriptSyntaxError &error) {
         result.problem = SyntaxProblem{lineOf(source, error.position),
                                        columnOf(source, error.position), error.message};

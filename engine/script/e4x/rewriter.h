@@ -8,6 +8,7 @@
 /// `catch` completes the error's message. All other text and all line numbers are preserved. The
 /// functions are thread-safe.
 
+#include "engine/script/e4x/probes.h"
 #include "engine/script/e4x/source_map.h"
 
 #include <QSet>
@@ -55,6 +56,7 @@ struct RewrittenScript
     bool mayChangeBuiltIns = false;
     FunctionSources functions;
     SourceMap map; ///< Empty if there is a problem.
+    ScriptProbes probes; ///< Likewise.
 };
 
 /// Indicates whether a script can encounter XML or Java values. InMaps rewrites `typeof` and `==`
@@ -68,6 +70,7 @@ XmlValues xmlValuesIn(const QByteArray &source);
 /// reported in RewrittenScript::problem. If other scripts run in the same function, `shared` has
 /// the names of all of them, including this one.
 RewrittenScript rewriteScript(const QByteArray &source, XmlValues values,
-                              const TopLevelNames *shared = nullptr);
+                              const TopLevelNames *shared = nullptr,
+                              const ProbeOptions &probes = {});
 
 } // namespace millrace::e4x

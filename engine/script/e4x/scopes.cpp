@@ -46,6 +46,17 @@ void Scopes::declare(size_t mark, Binding binding, qsizetype keyword, qsizetype 
     forget(mark);
 }
 
+std::vector<VariableRange> Scopes::variableRanges() const
+{
+    std::vector<VariableRange> ranges;
+    for (const Variable &variable : m_variables) {
+        const Scope &scope = m_scopes[variable.scope];
+        ranges.push_back(
+            {variable.name.toByteArray(), scope.start, scope.end, variable.scope == 0});
+    }
+    return ranges;
+}
+
 // Matches each use with its variable.
 class Scopes::Resolver
 {

@@ -44,6 +44,8 @@ public:
     /// `keyword` is the position of `let` or `const`, and `end` that after the initializer.
     void declare(size_t mark, Binding binding, qsizetype keyword = 0, qsizetype end = 0);
 
+    /// Returns all declared variables.
+    std::vector<VariableRange> variableRanges() const;
     /// Returns what the script shares with the other scripts of its function.
     TopLevelNames topLevelNames() const;
     /// `shared` covers all scripts of the function, including this one.

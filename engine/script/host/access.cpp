@@ -5,19 +5,30 @@
 #include "engine/base/log.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
+#include "engine/script/trace/tracing.h"
 
 namespace millrace {
 
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 {
-    if (Host::of(context).environment().access.allows(kind))
+    Host &host = Host::of(context);
+    if (host.environment().access.allows(kind))
         return true;
     const char *name = kind == AccessKind::Files ? "files"
         : kind == AccessKind::Network            ? "the network"
                                                  : "other programs";
-    throwJava(context, "java.lang.SecurityException",
-              u"Scripts of this workspace may not use %1 (%2)"_s.arg(QLatin1String(name),
-                                                                     Log::withoutPasswords(what)));
+    const QString target = Log::withoutPasswords(what);
+    const bool isDenied = host.environment().access.isDenied(kind);
+    if (!isDenied) {
+        traceBlockedCall(host,
+                         kind == AccessKind::Files         ? SideEffect::Files
+                             : kind == AccessKind::Network ? SideEffect::Network
+                                                           : SideEffect::Processes,
+                         target);
+    }
+    const QString text = isDenied ? u"Scripts of this workspace may not use %1 (%2)"_s
+                                  : u"This preview may not use %1 (%2)"_s;
+    throwJava(context, "java.lang.SecurityException", text.arg(QLatin1String(name), target));
     return false;
 }
 

@@ -24,7 +24,8 @@ constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerabl
 constexpr std::array<const char *, hostHelperCount> helperNames{
     "kindOf",        "unwrap",         "javaDate",     "javaMap",     "javaList",  "javaBytes",
     "javaException", "messageContent", "calendar",     "flatRows",    "resultMap", "passes",
-    "verdict",       "outgoing",       "legacyRegExp", "rawMessages", "sharing",   "jvm"};
+    "verdict",       "outgoing",       "legacyRegExp", "rawMessages", "sharing",   "jvm",
+    "probes",        "stack"};
 
 constexpr std::array<const char *, mapKindCount> mapNames{
     "sourceMap",        "connectorMap", "channelMap",      "responseMap",

@@ -18,6 +18,7 @@ class RunResources;
 class RuntimeCode;
 
 class ScriptProgram;
+class ScriptTrace;
 
 /// The kind of script being run, which determines the globals it sees.
 enum class ScriptStage {
@@ -98,9 +99,11 @@ enum class HostHelper {
     LegacyRegExp,
     RawMessages,
     Sharing,
-    Jvm
+    Jvm,
+    Probes,
+    Stack
 };
-inline constexpr int hostHelperCount = 18;
+inline constexpr int hostHelperCount = 20;
 
 /// The limits and permissions that native functions must observe.
 struct HostEnvironment
@@ -110,6 +113,7 @@ struct HostEnvironment
     size_t memoryLimit = 0;
     ScriptAccess access{};
     std::optional<ClassPath> jvm = {}; ///< Set if Java classes are those of the JVM.
+    std::shared_ptr<ScriptTrace> trace = {}; ///< Set in a preview.
 };
 
 /// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS
@@ -163,6 +167,8 @@ public:
     void abandon();
 
     const Scope &scope() const { return m_scope; }
+    /// Returns whether the current run began in another realm.
+    bool isVisited() const { return m_scope.environment && m_scope.environment != &m_environment; }
     /// Returns whether the run with this number has begun and not yet ended.
     bool isRunning(quint64 runNumber) const;
     /// Sets the current scope and its globals aside, and restores those of `control`. Returns false

@@ -19,6 +19,7 @@
 #include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
 #include "engine/script/sharing/run_control.h"
+#include "engine/script/trace/tracing.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <QUuid>
@@ -74,6 +75,8 @@ JSValue log(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (argc < 2 || !run || JS_ToInt32(context, &level, argv[0]) < 0
         || !js::toQString(context, argv[1], text))
         return JS_EXCEPTION;
+    if (traceLogEntry(Host::of(context), LogLevel(level), text))
+        return JS_UNDEFINED;
     const ScriptContext &c = *run->context;
     Log::write(LogLevel(level), "script", text,
                {{"channel", c.channelName},
@@ -273,6 +276,9 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     std::optional<RawMessage> message = rawMessageFromParts(Host::of(context), argv[2]);
     if (!message)
         return JS_EXCEPTION;
+    if (skipsChannelCall(Host::of(context), channel, message->content))
+        return newResponseObject(context,
+                                 {MessageStatus::Sent, {}, u"Simulated in a preview"_s, {}});
     const bool byId = JS_ToBool(context, argv[0]);
     const std::optional<Response> response = withRealmLent(
         [&] { return c->router(channel, byId, std::move(*message)); });
@@ -290,7 +296,8 @@ JSValue alert(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     QString text;
     if (!c || argc < 1 || !js::toQString(context, argv[0], text))
         return JS_EXCEPTION;
-    c->reportError(ErrorEventType::UserDefinedTransformer, text);
+    if (!traceLogEntry(Host::of(context), LogLevel::Warning, u"Alert: "_s + text))
+        c->reportError(ErrorEventType::UserDefinedTransformer, text);
     return JS_UNDEFINED;
 }
 

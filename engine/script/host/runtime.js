@@ -266,6 +266,8 @@ return {
     legacyRegExp,
     sharing: kit.sharing,
     jvm: kit.jvm,
+    probes: (trace) => native.part('probes')(kit, trace),
+    stack: () => new Error().stack,
     kindOf,
     unwrap: (value) => value.valueOf(),
     javaDate: (time) => new JavaDate(time),

@@ -9,8 +9,8 @@
 
 namespace millrace {
 
-/// Compiles the embedded JavaScript runtime to QuickJS bytecode on first use and caches it. Owned
-/// by the script pool. Thread-safe; returned references stay valid as long as this object.
+/// Compiles the embedded JavaScript runtime to QuickJS bytecode on first use and caches it. Script
+/// pools can share it. Thread-safe; returned references stay valid as long as this object.
 class RuntimeCode
 {
 public:

@@ -8,6 +8,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/map_values.h"
+#include "engine/script/trace/tracing.h"
 
 #include <algorithm>
 #include <array>
@@ -265,8 +266,14 @@ JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv
     if (found == operations.end())
         return JS_ThrowTypeError(context, "unknown channel operation");
     js::Owned handle(context, JS_NewObjectClass(context, int(operationClass())));
-    if (!handle.isException())
-        JS_SetOpaque(handle, new OperationOutcome(all->operate(id, found->second, connector)));
+    if (handle.isException())
+        return JS_EXCEPTION;
+    std::promise<Result<void>> skipped;
+    skipped.set_value({});
+    JS_SetOpaque(handle,
+                 new OperationOutcome(skipsChannelCall(Host::of(context), id)
+                                          ? skipped.get_future()
+                                          : all->operate(id, found->second, connector)));
     return handle.release();
 }
 
@@ -300,8 +307,9 @@ JSValue resetStatistics(JSContext *context, JSValueConst, int, JSValueConst *arg
     std::erase_if(request.statuses, [wanted = names.split(u',')](MessageStatus status) {
         return !wanted.contains(statusName(status));
     });
-    const Result<void> done = request.statuses.empty() ? Result<void>()
-                                                       : all->resetStatistics(request);
+    if (request.statuses.empty() || skipsChannelCall(Host::of(context), request.channelId))
+        return JS_NULL;
+    const Result<void> done = all->resetStatistics(request);
     return done ? JS_NULL : js::newString(context, done.error().message);
 }
 

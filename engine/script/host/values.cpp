@@ -498,6 +498,18 @@ struct ToScript
 
 } // namespace
 
+std::optional<QByteArray> outgoingText(Host &host, JSValueConst value)
+{
+    JSContext *context = host.context();
+    if (e4x::isXmlValue(value))
+        return e4x::xmlToText(context, value);
+    const js::Owned result(
+        context, JS_Call(context, host.helper(HostHelper::Outgoing), JS_UNDEFINED, 1, &value));
+    QByteArray text;
+    return !result.isException() && js::toUtf8(context, result, text) ? std::optional(text)
+                                                                      : std::nullopt;
+}
+
 JSValue bytesToScript(Host &host, const QByteArray &bytes)
 {
     JSContext *context = host.context();

@@ -22,6 +22,10 @@ JSValue valueToScript(Host &host, const Value &value);
 /// nullopt with a pending exception if the value is too large or its toString() throws.
 std::optional<Value> valueFromScript(Host &host, JSValueConst value);
 
+/// Returns the content that `value` stands for as `msg` or as the result of a script: XML as
+/// markup, objects and arrays as JSON. Returns nullopt with a pending exception on failure.
+std::optional<QByteArray> outgoingText(Host &host, JSValueConst value);
+
 /// Creates a Java `byte[]` with a copy of `bytes`.
 JSValue bytesToScript(Host &host, const QByteArray &bytes);
 /// Returns the contents of a `byte[]`, or nullopt, without throwing, for any other value.

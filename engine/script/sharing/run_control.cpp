@@ -41,11 +41,12 @@ RunControl::RunControl(const std::atomic<bool> *stop, std::chrono::milliseconds 
     restart();
 }
 
-void RunControl::restart()
+void RunControl::restart(std::chrono::milliseconds timeout)
 {
     m_interruption.reset();
-    if (m_timeout.count() > 0)
-        m_deadline = std::chrono::steady_clock::now() + m_timeout;
+    m_deadline.reset();
+    if (timeout.count() > 0)
+        m_deadline = std::chrono::steady_clock::now() + timeout;
 }
 
 RunControl::~RunControl()

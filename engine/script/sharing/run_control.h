@@ -52,7 +52,9 @@ public:
     Q_DISABLE_COPY_MOVE(RunControl)
 
     /// Restarts the timeout.
-    void restart();
+    void restart() { restart(m_timeout); }
+    /// Like restart(), with another timeout until the next call.
+    void restart(std::chrono::milliseconds timeout);
 
     /// Returns the calling thread's run, or null.
     static RunControl *current() { return s_current; }

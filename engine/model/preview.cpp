@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/model/preview.h"
+
+#include <array>
+
+namespace millrace {
+
+namespace {
+
+constexpr std::array<std::pair<SideEffect, const char *>, 5> namesOfSideEffects{{
+    {SideEffect::Files, "files"},
+    {SideEffect::Network, "network"},
+    {SideEffect::Processes, "processes"},
+    {SideEffect::Channels, "channels"},
+    {SideEffect::Jvm, "jvm"},
+}};
+
+} // namespace
+
+QStringList sideEffectNames(SideEffects effects)
+{
+    QStringList names;
+    for (const auto &[effect, name] : namesOfSideEffects) {
+        if (effects.testFlag(effect))
+            names << QLatin1String(name);
+    }
+    return names;
+}
+
+std::optional<SideEffect> sideEffectFromName(QStringView name)
+{
+    for (const auto &[effect, known] : namesOfSideEffects) {
+        if (name == QLatin1String(known))
+            return effect;
+    }
+    return std::nullopt;
+}
+
+} // namespace millrace

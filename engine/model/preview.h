@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The input and output of a preview, which runs a channel on sample messages without deploying it.
+/// All types are plain values. See docs/preview.md.
+
+#include "engine/base/log.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/channel_problem.h"
+#include "engine/model/code_template.h"
+#include "engine/model/message.h"
+
+#include <chrono>
+#include <map>
+
+namespace millrace {
+
+/// A way in which a script can reach beyond its preview.
+enum class SideEffect {
+    Files = 1, ///< Includes SQLite databases.
+    Network = 2, ///< Includes mail and other databases.
+    Processes = 4,
+    Channels = 8, ///< `router`, and the ChannelUtil methods that change something.
+    /// Java code cannot be restricted, so a channel that uses the JVM is allowed the first three
+    /// too.
+    Jvm = 16,
+};
+Q_DECLARE_FLAGS(SideEffects, SideEffect)
+/// Returns the names that the command line and the event log use, such as "files".
+QStringList sideEffectNames(SideEffects effects);
+/// Returns the side effect with such a name, if there is one.
+std::optional<SideEffect> sideEffectFromName(QStringView name);
+
+/// What the peer of a simulated destination does.
+struct SimulatedReply
+{
+    enum class Kind {
+        Ack, ///< Accepts. A connector that expects a reply gets the data type's acknowledgment.
+        Nack, ///< Replies with the data type's negative acknowledgment, or else fails the send.
+        Timeout, ///< Does not answer. No time passes.
+        Text, ///< Accepts, and replies with `text`.
+    };
+    Kind kind = Kind::Ack;
+    QByteArray text = {};
+
+    bool operator==(const SimulatedReply &) const = default;
+};
+
+/// What the global map and the global channel map hold before the deploy scripts of a preview run.
+enum class PreviewMaps {
+    Copied, ///< The data, but not the objects, that they would hold if the channel were deployed.
+    Empty,
+};
+
+/// A channel, which need not be saved, and the surroundings in which to run it.
+struct PreviewSetup
+{
+    ChannelConfig channel;
+    /// If set, these replace the workspace's. They need not be saved either.
+    std::optional<std::vector<CodeTemplateLibrary>> libraries = {};
+    std::optional<ChannelScripts> globalScripts = {};
+    std::map<MetaDataId, SimulatedReply> replies = {}; ///< Other destinations get the default.
+    /// What really happens. It never exceeds the workspace's script permissions.
+    SideEffects allowed = {};
+    PreviewMaps maps = PreviewMaps::Copied;
+    /// For each script run. It is ten times as long with the JVM or the debugger, which are slower.
+    std::chrono::milliseconds timeout = std::chrono::seconds(2);
+};
+
+/// The input of a preview.
+struct PreviewRequest
+{
+    PreviewSetup setup;
+    std::vector<RawMessage> inputs; ///< Processed in order. They share the global maps.
+    /// Whether the result has `lines` and `elements`, which slow the scripts down.
+    enum class Detail { Results, Values };
+    Detail detail = Detail::Results;
+};
+
+/// A place in the scripts of a channel.
+struct ScriptPosition
+{
+    /// The connector whose script was running. The source for the channel's own scripts.
+    MetaDataId connector = sourceMetaDataId;
+    SourceLocation location = {};
+
+    bool operator==(const ScriptPosition &) const = default;
+};
+
+/// The values that one expression of a script had. Lines of steps other than JavaScript refer to
+/// the generated script.
+struct LineValues
+{
+    ScriptPosition position;
+    QString name; ///< The variable that was assigned, "if", "return" and so on. May be empty.
+    QStringList values; ///< The first few, each shortened to one line.
+    int count = 0; ///< How often the expression was evaluated.
+};
+
+/// A map entry that a rule or step set or removed.
+struct MapChange
+{
+    QString map; ///< The variable that scripts use, such as "channelMap".
+    QString key;
+    std::optional<QString> value; ///< As text. Unset if the entry was removed.
+};
+
+/// What a top-level rule or step did. Those that are disabled or were not reached have none.
+struct ElementOutcome
+{
+    ScriptPosition position; ///< Its line is 0.
+    enum class Verdict { Completed, Accepted, Rejected, Failed }; ///< Completed is for steps.
+    Verdict verdict = Verdict::Completed;
+    std::vector<MapChange> mapChanges = {};
+    /// `tmp`, or else `msg`, in the form of the Transformed content. Both are empty if it did not
+    /// change or is very large.
+    QByteArray before = {};
+    QByteArray after = {};
+};
+
+/// What a script wrote with `logger` or `alerts`. It reaches neither the log nor an alert.
+struct PreviewLogEntry
+{
+    LogLevel level = LogLevel::Info;
+    QString text;
+    ScriptPosition position; ///< The line is 0 if it is unknown.
+};
+
+/// An error that ended a script run.
+struct PreviewScriptError
+{
+    QString text; ///< One line, such as "TypeError: x is undefined".
+    ScriptPosition position; ///< The innermost position, which may be in a code template.
+};
+
+/// A call that was not allowed. Those of the kind Channels get a canned success; the others throw a
+/// java.lang.SecurityException.
+struct BlockedCall
+{
+    SideEffect kind = SideEffect::Files;
+    QString target; ///< The path, URL, command, channel or class.
+    ScriptPosition position;
+    QByteArray content = {}; ///< The message that would have been routed.
+};
+
+/// What became of one input of a preview.
+struct PreviewOutput
+{
+    /// As the Development storage mode would keep them, numbered from 1. A batch gives several.
+    std::vector<Message> messages = {};
+    std::map<MessageId, std::vector<Attachment>> attachments = {};
+    std::optional<Response> response = {}; ///< For the sender.
+    QString error = {}; ///< Why the input, or the rest of its batch, was refused.
+};
+
+/// The result of a preview.
+struct PreviewResult
+{
+    /// The errors that kept the channel from running. All that follows is then empty, except for a
+    /// BlockedCall if the JVM has to be allowed first.
+    std::vector<ChannelProblem> problems = {};
+    std::vector<PreviewOutput> outputs = {}; ///< One per input.
+    /// The rest covers the deploy scripts and all inputs, in the order of execution. Chains run one
+    /// after another. Long lists are cut off.
+    std::vector<PreviewScriptError> errors = {};
+    std::vector<BlockedCall> blocked = {};
+    std::vector<PreviewLogEntry> log = {};
+    std::vector<LineValues> lines = {};
+    std::vector<ElementOutcome> elements = {};
+    ValueMap globalChannelMap = {}; ///< The preview's own maps at its end, as data.
+    ValueMap globalMap = {};
+};
+
+/// Identifies a debugger session of an engine.
+using DebugSessionId = qint64;
+
+/// A line at which the debugger pauses. In a code template only `kind`, `name` and `line` of the
+/// location count; elsewhere all but `name`. A line without a statement stands for the next one.
+using Breakpoint = ScriptPosition;
+
+/// How far a script runs before it pauses again. Breakpoints and `debugger` statements always
+/// pause it. Steps continue into the next script of the message.
+enum class DebugStep { Continue, Into, Over, Out };
+
+/// A variable, property or XML node of a paused script.
+struct DebugValue
+{
+    QString name;
+    QString type; ///< Such as "string", "XML" or "java.util.HashMap".
+    QString text; ///< Shortened to one line.
+    /// For PreviewService::debugChildren() until the script resumes. 0 if there are no children.
+    int reference = 0;
+};
+
+/// A function call of a paused script.
+struct DebugFrame
+{
+    QString function; ///< Empty at the top level of a script.
+    ScriptPosition position;
+    /// The reference whose children are the frame's variables, followed by `msg`, `tmp` and the
+    /// maps.
+    int variables = 0;
+};
+
+/// A debugger session that has paused or ended.
+struct DebugState
+{
+    DebugSessionId session = 0;
+    std::vector<DebugFrame> stack = {}; ///< Innermost first. Empty if the session has ended.
+    /// While paused, it has what happened so far, without outputs and maps.
+    PreviewResult result = {};
+
+    bool isPaused() const { return !stack.empty(); }
+};
+
+} // namespace millrace
+
+Q_DECLARE_OPERATORS_FOR_FLAGS(millrace::SideEffects)

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/trace/debugging.h"
+
+#include "engine/script/e4x/e4x_runtime.h"
+#include "engine/script/host/natives.h"
+#include "engine/script/script_failure.h"
+#include "engine/script/sharing/run_control.h"
+#include "engine/script/trace/tracing.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace millrace {
+
+namespace {
+
+// Asks the Inspector of probes.js, which answers in JSON.
+class InspectedScript final : public PausedScript
+{
+public:
+    InspectedScript(Host &host, JSValueConst inspector, std::vector<DebugFrame> stack)
+        : m_host(host), m_inspector(inspector), m_stack(std::move(stack))
+    {}
+
+    std::vector<DebugFrame> stack() override { return m_stack; }
+    PreviewResult resultSoFar() override { return traceOf(m_host)->result(); }
+
+    Result<DebugValue> evaluate(int frame, const QString &expression,
+                                std::chrono::milliseconds timeout) override
+    {
+        if (frame < 0 || size_t(frame) >= m_stack.size())
+            return Error{ErrorCode::NotFound, u"The call stack has no frame %1"_s.arg(frame)};
+        const auto answer = ask("evaluate", frame, expression, timeout);
+        if (!answer)
+            return answer.error();
+        return valueOf(answer->array());
+    }
+
+    Result<std::vector<DebugValue>> children(int reference,
+                                             std::chrono::milliseconds timeout) override
+    {
+        const auto answer = ask("children", reference, {}, timeout);
+        if (!answer)
+            return answer.error();
+        if (!answer->isArray())
+            return Error{ErrorCode::NotFound, u"The value belongs to an earlier pause"_s};
+        std::vector<DebugValue> values;
+        for (const QJsonValue child : answer->array())
+            values.push_back(valueOf(child.toArray()));
+        return values;
+    }
+
+private:
+    static DebugValue valueOf(const QJsonArray &fields)
+    {
+        return {fields[0].toString(), fields[1].toString(), shortenedToLine(fields[2].toString()),
+                fields[3].toInt()};
+    }
+
+    Result<QJsonDocument> ask(const char *method, int number, const QString &text,
+                              std::chrono::milliseconds timeout)
+    {
+        JSContext *context = m_host.context();
+        RunControl::current()->restart(timeout);
+        const js::Owned argument(context, js::newString(context, text));
+        JSValueConst arguments[] = {JS_NewInt32(context, number), argument};
+        const js::Owned answer(
+            context, JS_Invoke(context, m_inspector, js::OwnedAtom(context, method), 2, arguments));
+        QByteArray json;
+        if (!answer.isException() && js::toUtf8(context, answer, json))
+            return QJsonDocument::fromJson(json);
+        const ScriptFailure failure = takeFailure(context, ScriptProgram());
+        if (!RunControl::current()->interruption())
+            return Error{ErrorCode::Script, failure.message};
+        e4x::resetE4xFailure(context);
+        return Error{ErrorCode::Script, u"The expression needed too much time or memory"_s};
+    }
+
+    Host &m_host;
+    const JSValueConst m_inspector;
+    const std::vector<DebugFrame> m_stack;
+};
+
+ScriptDebugger *debuggerOf(const Host &host)
+{
+    return traceOf(host) && host.run() ? traceOf(host)->options().debugger : nullptr;
+}
+
+// runNumber(): differs between the runs that use the realm.
+JSValue runNumber(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewInt64(context, qint64(Host::of(context).runNumber()));
+}
+
+JSValue newReference(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewInt32(context, traceOf(Host::of(context))->newReference());
+}
+
+// shouldPause(site, number of calls in progress in this realm)
+JSValue shouldPause(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const Host &host = Host::of(context);
+    const SiteTable::Site *site = siteOf(host, argv[0]);
+    int32_t depth = 0;
+    if (!site || !debuggerOf(host) || JS_ToInt32(context, &depth, argv[1]) < 0)
+        return JS_FALSE;
+    // A function of another realm, which a map handed out, starts a call stack of its own.
+    constexpr int visitDepth = 1 << 20;
+    const ReachedStatement statement{{runningConnector(host), site->location},
+                                     site->previousLine,
+                                     site->probe.kind == e4x::ProbeSite::Kind::DebuggerStatement,
+                                     traceOf(host)->runCount(),
+                                     host.isVisited() ? visitDepth + depth : depth};
+    return JS_NewBool(context, debuggerOf(host)->shouldPause(statement));
+}
+
+// variablesAt(site): the names of the local and of the top-level variables, separated by spaces.
+JSValue variablesAt(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const SiteTable::Site *site = siteOf(Host::of(context), argv[0]);
+    const auto [local, topLevel] = site ? SiteTable::variablesAt(*site)
+                                        : std::pair<QByteArrayList, QByteArrayList>();
+    return js::newArray(
+        context, {js::newUtf8(context, local.join(' ')), js::newUtf8(context, topLevel.join(' '))});
+}
+
+// pause(inspector, JSON of [function name, site, reference of its variables] for each frame)
+JSValue pauseScript(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    QByteArray json;
+    if (!js::toUtf8(context, argv[1], json))
+        return JS_EXCEPTION;
+    std::vector<DebugFrame> stack;
+    for (const QJsonValue frame : QJsonDocument::fromJson(json).array()) {
+        if (const SiteTable::Site *site = siteOf(host, JS_NewInt32(context, frame[1].toInt()))) {
+            stack.push_back(
+                {frame[0].toString(), {runningConnector(host), site->location}, frame[2].toInt()});
+        }
+    }
+    if (stack.empty() || !debuggerOf(host))
+        return JS_UNDEFINED;
+    InspectedScript script(host, argv[0], std::move(stack));
+    debuggerOf(host)->pause(script);
+    RunControl::current()->restart();
+    return host.shouldStop() ? throwInterrupted(context) : JS_UNDEFINED;
+}
+
+} // namespace
+
+const SiteTable::Site *siteOf(const Host &host, JSValueConst number)
+{
+    if (!traceOf(host) || !host.run() || JS_VALUE_GET_TAG(number) != JS_TAG_INT)
+        return nullptr;
+    return traceOf(host)->sites().find(JS_VALUE_GET_INT(number));
+}
+
+void addDebuggerFunctions(JSContext *context, JSValueConst natives)
+{
+    addNatives(context, natives,
+               {{"runNumber", runNumber, 0},
+                {"newReference", newReference, 0},
+                {"shouldPause", shouldPause, 2},
+                {"variablesAt", variablesAt, 1},
+                {"pause", pauseScript, 2}});
+}
+
+} // namespace millrace

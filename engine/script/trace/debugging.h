@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Connects the statement probes of a running script to the ScriptDebugger of its preview. Use only
+/// on the thread that holds the runtime.
+
+#include "engine/script/host/host.h"
+#include "engine/script/trace/site_table.h"
+
+namespace millrace {
+
+/// Returns the probe whose number a script passed, or null if there is none or no script runs.
+const SiteTable::Site *siteOf(const Host &host, JSValueConst number);
+
+/// Adds the functions that probes.js needs for statements to `natives`.
+void addDebuggerFunctions(JSContext *context, JSValueConst natives);
+
+} // namespace millrace

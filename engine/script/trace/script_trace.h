@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/preview.h"
+#include "engine/script/trace/script_debugger.h"
+#include "engine/script/trace/site_table.h"
+
+#include <atomic>
+#include <mutex>
+
+namespace millrace {
+
+/// Records what the scripts of a preview do. Each list has a limit, beyond which entries are
+/// dropped. See docs/preview.md.
+///
+/// Cannot fail. Thread-safe, except for sites().
+class ScriptTrace
+{
+public:
+    /// What is recorded and allowed.
+    struct Options
+    {
+        PreviewRequest::Detail detail = PreviewRequest::Detail::Results;
+        bool reachesChannels = false; ///< Whether SideEffect::Channels is allowed.
+        ScriptDebugger *debugger = nullptr; ///< If set, it must outlive the runs of the scripts.
+        QString timeoutError = {}; ///< If set, replaces the error that names the Script timeout.
+    };
+    /// What a rule or step can change.
+    struct Snapshot
+    {
+        std::vector<std::pair<QString, ValueMap>> maps; ///< By the name that scripts use.
+        QByteArray message; ///< Empty if it is too large.
+    };
+
+    explicit ScriptTrace(const Options &options) : m_options(options) {}
+
+    const Options &options() const { return m_options; }
+    /// Returns the probes that the compiler must add to the next script, which is at `origin`.
+    e4x::ProbeOptions probesFor(const SourceLocation &origin) const;
+    SiteTable &sites() { return m_sites; }
+
+    /// Notes that a script has ended.
+    void countRun() { ++m_runCount; }
+    qint64 runCount() const { return m_runCount; }
+    /// Returns a number for DebugValue::reference that has not been used before.
+    int newReference() { return ++m_lastReference; }
+
+    void addLogEntry(PreviewLogEntry entry);
+    void addError(PreviewScriptError error);
+    void addBlockedCall(BlockedCall call);
+
+    /// Counts an evaluation of the expression at `site`. Returns whether its value is wanted.
+    bool countValue(int site, MetaDataId connector);
+    /// Adds a value after countValue() has returned true.
+    void addValue(int site, MetaDataId connector, const QString &text);
+
+    /// Starts a rule or step. If a step is in progress, it has completed.
+    void beginElement(const ScriptPosition &position, Snapshot now);
+    bool isInElement() const;
+    /// Ends the rule or step in progress, if any.
+    void endElement(ElementOutcome::Verdict verdict, const Snapshot &now);
+
+    /// Returns what has been recorded. The members that do not come from scripts are empty.
+    PreviewResult result() const;
+    /// Like result(), and starts over.
+    PreviewResult takeResult();
+
+private:
+    PreviewResult resultLocked() const;
+
+    const Options m_options;
+    SiteTable m_sites;
+    std::atomic<qint64> m_runCount = 0;
+    std::atomic<int> m_lastReference = 0;
+
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    PreviewResult m_result;
+    std::map<std::pair<int, MetaDataId>, size_t> m_lineIndexes; ///< By site and connector.
+    std::optional<std::pair<ScriptPosition, Snapshot>> m_element;
+};
+
+/// Returns the start of `text` as one line, with visible line breaks.
+QString shortenedToLine(const QString &text);
+
+} // namespace millrace

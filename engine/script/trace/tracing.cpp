@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/trace/tracing.h"
+
+#include "engine/base/budget.h"
+#include "engine/script/e4x/xml_object.h"
+#include "engine/script/host/map_object.h"
+#include "engine/script/host/natives.h"
+#include "engine/script/host/values.h"
+#include "engine/script/script_failure.h"
+#include "engine/script/trace/debugging.h"
+
+namespace millrace {
+
+namespace {
+
+constexpr qsizetype maxSnapshotBytes = 256 << 10;
+
+ScriptPosition currentPosition(Host &host)
+{
+    const HostRun *run = host.run();
+    const js::Owned stack(
+        host.context(),
+        JS_Call(host.context(), host.helper(HostHelper::Stack), JS_UNDEFINED, 0, nullptr));
+    QString text;
+    if (stack.isException() || !js::toQString(host.context(), stack, text))
+        JS_FreeValue(host.context(), JS_GetException(host.context()));
+    return {runningConnector(host),
+            run && run->program ? locationInStack(text, *run->program) : SourceLocation()};
+}
+
+QByteArray currentMessage(Host &host)
+{
+    const ConnectorMessage *message = host.run()->context->connectorMessage;
+    if (message && message->raw && message->raw->data.size() > maxSnapshotBytes)
+        return {};
+    const js::Owned outbound(host.context(), host.global("tmp"));
+    const js::Owned inbound(host.context(), host.global("msg"));
+    std::optional<QByteArray> text;
+    if (!outbound.isException() && !inbound.isException())
+        text = outgoingText(host, JS_IsUndefined(outbound) ? inbound : outbound);
+    return text && text->size() <= maxSnapshotBytes ? *text : QByteArray();
+}
+
+ScriptTrace::Snapshot takeSnapshot(Host &host)
+{
+    const Budget::Scope scope;
+    storeLiveValues(host, LiveValues::Keep);
+    const ScriptMaps &maps = host.run()->context->maps;
+    const auto of = [](const ValueMap *map) { return map ? *map : ValueMap(); };
+    const auto entriesOf = [](const SharedMap *map) { return map ? map->entries() : ValueMap(); };
+    ScriptTrace::Snapshot snapshot{{{u"connectorMap"_s, of(maps.connector)},
+                                    {u"channelMap"_s, of(maps.channel)},
+                                    {u"responseMap"_s, of(maps.response)},
+                                    {u"globalChannelMap"_s, entriesOf(maps.globalChannel)},
+                                    {u"globalMap"_s, entriesOf(maps.global)}},
+                                   currentMessage(host)};
+    // A message that cannot be serialized now may be repaired by a later step.
+    JS_FreeValue(host.context(), JS_GetException(host.context()));
+    return snapshot;
+}
+
+void endElement(Host &host, ElementOutcome::Verdict verdict)
+{
+    if (ScriptTrace *trace = traceOf(host); trace && trace->isInElement())
+        trace->endElement(verdict, takeSnapshot(host));
+}
+
+// beginElement(site)
+JSValue beginElement(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    if (const SiteTable::Site *site = siteOf(host, argv[0]))
+        traceOf(host)->beginElement({runningConnector(host), site->location}, takeSnapshot(host));
+    return JS_UNDEFINED;
+}
+
+// countValue(site): whether the value is wanted.
+JSValue countValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    return JS_NewBool(
+        context,
+        siteOf(host, argv[0])
+            && traceOf(host)->countValue(JS_VALUE_GET_INT(argv[0]), runningConnector(host)));
+}
+
+// addValue(site, text)
+JSValue addValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    QString text;
+    if (!js::toQString(context, argv[1], text))
+        return JS_EXCEPTION;
+    if (siteOf(host, argv[0]))
+        traceOf(host)->addValue(JS_VALUE_GET_INT(argv[0]), runningConnector(host), text);
+    return JS_UNDEFINED;
+}
+
+JSValue isXmlList(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    return JS_NewBool(context, e4x::listOf(argv[0]) != nullptr);
+}
+
+} // namespace
+
+bool installProbes(Host &host)
+{
+    JSContext *context = host.context();
+    const js::Owned natives(context, JS_NewObject(context));
+    addNatives(context, natives,
+               {{"beginElement", beginElement, 1},
+                {"countValue", countValue, 1},
+                {"addValue", addValue, 2},
+                {"isXmlList", isXmlList, 1}});
+    addDebuggerFunctions(context, natives);
+    JSValueConst arguments[] = {natives};
+    const js::Owned result(
+        context, JS_Call(context, host.helper(HostHelper::Probes), JS_UNDEFINED, 1, arguments));
+    return !result.isException();
+}
+
+MetaDataId runningConnector(const Host &host)
+{
+    const ConnectorMessage *message = host.run() ? host.run()->context->connectorMessage : nullptr;
+    return message ? message->metaDataId : sourceMetaDataId;
+}
+
+bool traceLogEntry(Host &host, LogLevel level, const QString &text)
+{
+    ScriptTrace *trace = traceOf(host);
+    if (trace)
+        trace->addLogEntry({level, text, currentPosition(host)});
+    return trace != nullptr;
+}
+
+void traceBlockedCall(Host &host, SideEffect kind, const QString &target)
+{
+    if (ScriptTrace *trace = traceOf(host))
+        trace->addBlockedCall({kind, target, currentPosition(host)});
+}
+
+bool skipsChannelCall(Host &host, const QString &target, const QByteArray &content)
+{
+    ScriptTrace *trace = traceOf(host);
+    if (!trace || trace->options().reachesChannels)
+        return false;
+    trace->addBlockedCall({SideEffect::Channels, target, currentPosition(host), content});
+    return true;
+}
+
+void traceVerdict(Host &host, bool isAccepted)
+{
+    using Verdict = ElementOutcome::Verdict;
+    endElement(host, isAccepted ? Verdict::Accepted : Verdict::Rejected);
+}
+
+void traceEnd(Host &host, ScriptFailure *failure)
+{
+    ScriptTrace *trace = traceOf(host);
+    if (!trace)
+        return;
+    using Verdict = ElementOutcome::Verdict;
+    if (failure && failure->kind != ScriptFailure::Kind::Threw)
+        trace->endElement(Verdict::Failed, {}); // The realm cannot run anything more.
+    else
+        endElement(host, failure ? Verdict::Failed : Verdict::Completed);
+    trace->countRun();
+    if (!failure)
+        return;
+    if (failure->kind == ScriptFailure::Kind::TimedOut && !trace->options().timeoutError.isEmpty())
+        failure->message = trace->options().timeoutError;
+    trace->addError({failure->message, {runningConnector(host), failure->location}});
+}
+
+} // namespace millrace
