@@ -6,6 +6,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/monitor_service.h"
+#include "engine/api/preview_service.h"
 #include "engine/api/storage_service.h"
 #include "engine/base/secret_key.h"
 
@@ -32,6 +33,7 @@ struct EngineServices
     ConfigurationService &configuration;
     MonitorService &monitor;
     StorageService &storage;
+    PreviewService &preview;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

@@ -2,6 +2,7 @@
 #include "engine/base/log.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log_redirect.h"
 #include "engine/base/private_files.h"
 #include "engine/base/thread_name.h"
 
@@ -131,7 +132,8 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
                 std::initializer_list<Field> fields)
 {
     Sinks &s = sinks();
-    if (level < s.level)
+    const LogRedirect::Receiver *redirect = LogRedirect::receiver();
+    if (level < s.level && !redirect)
         return;
     LogEntry entry;
     entry.time = QDateTime::currentMSecsSinceEpoch();
@@ -139,8 +141,10 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     entry.logger = QString::fromLatin1(logger);
     entry.thread = ThreadName::current();
     entry.text = text;
-    QString line = QLatin1Char('[') + entry.thread + QLatin1String("] ") + text;
     entry.fields = fields;
+    if (redirect)
+        return (*redirect)(entry);
+    QString line = QLatin1Char('[') + entry.thread + QLatin1String("] ") + text;
     for (const Field &field : fields) {
         const bool isWithheld = field.isConfidential
             && s.confidentialFields == ConfidentialFields::Withheld;

@@ -32,6 +32,7 @@ millrace_add_module(millrace_channel
         destination_processor.cpp
         error_events.cpp
         filter_transformer.cpp
+        global_script.cpp
         java/java_needs.cpp
         java/java_plan.cpp
         java/resource_files.cpp

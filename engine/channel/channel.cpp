@@ -208,6 +208,8 @@ Result<void> Channel::startPipeline()
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
     }
+    if (m_parts.execution == Execution::Preview)
+        return {};
     warnOfBacklog();
     if (m_parts.attempts)
         m_parts.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
@@ -644,6 +646,20 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
                     });
 }
 
+// The store of a preview commits on the calling thread.
+Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw)
+{
+    std::optional<ConnectorMessage> queued;
+    const auto keep = [&queued](ConnectorMessage received) { queued = std::move(received); };
+    Result<void> done = m_sourceQueue ? processor.enqueue(std::move(raw), keep)
+                                      : processor.run(std::move(raw));
+    if (done && queued)
+        done = MessageProcessor(m_parts, *m_pool, haltToken()).process(std::move(*queued));
+    for (const auto &destination : m_parts.destinations)
+        destination->attemptQueuedOnce(m_parts, haltToken());
+    return done;
+}
+
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
     const ThreadName name(
@@ -664,6 +680,8 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         m_sourceQueue->add(std::move(received));
     };
     const auto stored = unlessOutOfMemory([&] {
+        if (m_parts.execution == Execution::Preview)
+            return runWithoutQueueThreads(*path, std::move(raw));
         return m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
     });
     if (!stored) {

@@ -19,6 +19,8 @@
 
 namespace millrace {
 
+class MessageProcessor;
+
 /// A deployed channel. Admits messages according to its state and Max Processing Threads, and
 /// starts and stops its connectors and queues. MessageProcessor does the processing.
 ///
@@ -132,6 +134,7 @@ private:
     Error notOpen() const;
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
+    Result<void> runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw);
     void waitUntilEmpty();
     void waitForDeliveryCommits();
 

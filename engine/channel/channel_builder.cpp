@@ -75,7 +75,9 @@ public:
         m_parts.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
         m_parts.java = m_java.choice;
         m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits,
-                                             services.codeTemplates, m_java.jvm);
+                                             services.codeTemplates, m_java.jvm,
+                                             services.scriptPool);
+        m_parts.execution = services.execution;
         m_parts.budget = services.scriptLimits.message;
         m_parts.globalChannelMap = &globalChannelMap;
         m_parts.globalMap = &services.globalMap;
@@ -107,6 +109,8 @@ public:
     }
 
 private:
+    bool isPreview() const { return m_services.execution == Execution::Preview; }
+
     ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
                      CodeContext context)
     {
@@ -349,7 +353,9 @@ private:
         if (!type)
             return {};
         ChannelConnectorContext &context = addContext(config);
-        auto connector = createOrDeferDestination(*type, context);
+        // A simulated connector does not read its settings, so their variables need no values.
+        auto connector = isPreview() ? type->createDestination(context)
+                                     : createOrDeferDestination(*type, context);
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);
@@ -361,7 +367,9 @@ private:
             u"%1, %2 (%3)"_s.arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
         compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName,
                                                                threadNameSuffix);
-        const auto settings = DestinationSettings::from(config.properties);
+        auto settings = DestinationSettings::from(config.properties);
+        if (isPreview())
+            settings.threadCount = 1;
         if (settings.queueEnabled) {
             compiled.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
                 m_parts.config.id, config.metaDataId, settings, threadNameSuffix,

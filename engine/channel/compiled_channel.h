@@ -25,6 +25,10 @@ class AttemptJournal;
 class EventBus;
 class StoreOutage;
 
+/// In a Preview, each message is finished on the thread that dispatches it: chains run one after
+/// another, a queue makes one attempt, and retries do not wait.
+enum class Execution { Deployed, Preview };
+
 /// The engine facilities that a channel uses. Everything referenced must outlive the channel.
 struct ChannelServices
 {
@@ -44,6 +48,8 @@ struct ChannelServices
     /// Shared by all channels that can route to each other.
     std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     AttemptJournal *attempts = nullptr; ///< May be null.
+    ScriptPoolOptions scriptPool = {};
+    Execution execution = Execution::Deployed;
 };
 
 /// Destinations that run one after another. Different chains run in parallel.
@@ -69,6 +75,7 @@ struct CompiledChannel
     StorageSettings storage;
     SourceSettings sourceSettings;
     BudgetLimits budget = {}; ///< For each stage of a message.
+    Execution execution = Execution::Deployed;
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
 
     JavaChoice java;

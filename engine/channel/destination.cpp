@@ -75,6 +75,21 @@ Result<void> Destination::startQueue(const CompiledChannel &parts, std::stop_tok
     return m_compiled.queue->start(*parts.store, attempt, halted);
 }
 
+void Destination::attemptQueuedOnce(const CompiledChannel &parts, const std::stop_token &halted)
+{
+    if (!m_compiled.queue || m_compiled.queue->isEmpty())
+        return;
+    QueueBuffer &buffer = m_compiled.queue->buffer();
+    const auto reader = parts.store->openReader();
+    auto taken = buffer.acquire(0, QueueBuffer::pagesOf(*reader), halted, {});
+    if (!taken || !taken->has_value())
+        return;
+    ConnectorMessage &message = (*taken)->message;
+    if (message.sendAttempts == 0)
+        attemptQueued(parts, *this, message, halted, nullptr);
+    buffer.finish(message.messageId);
+}
+
 void Destination::stop()
 {
     {

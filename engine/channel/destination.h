@@ -52,6 +52,9 @@ public:
     Result<void> start(const CompiledChannel &parts);
     /// Starts sending queued messages. Fails with Busy if no thread can be created.
     Result<void> startQueue(const CompiledChannel &parts, std::stop_token halted);
+    /// Replaces startQueue() in a preview: makes an attempt for the message in the queue, unless
+    /// the chain has made one, and removes it from the queue.
+    void attemptQueuedOnce(const CompiledChannel &parts, const std::stop_token &halted);
     /// Waits for sends in progress, then stops the connector. A queue keeps accepting messages.
     void stop();
     /// Aborts sends in progress. Must be followed by stop().

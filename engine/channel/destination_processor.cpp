@@ -248,8 +248,11 @@ Response DestinationProcessor::send(const PropertyTree &properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(properties);
-        if (response.status == MessageStatus::Sent || left <= 0
-            || !m_destination.waitForRetry(m_processing.stop))
+        if (response.status == MessageStatus::Sent || left <= 0)
+            return response;
+        if (m_parts.execution == Execution::Preview
+                ? halted()
+                : !m_destination.waitForRetry(m_processing.stop))
             return response;
     }
 }

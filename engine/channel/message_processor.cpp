@@ -439,6 +439,10 @@ void MessageProcessor::runChains()
     std::vector<PendingCommits> pending(m_runs.size(), m_pending.forChain());
     std::vector<std::future<void>> running;
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
+        if (m_parts.execution == Execution::Preview) {
+            runChain(m_parts, m_source, m_runs[i], m_processing, pending[i]);
+            continue;
+        }
         auto started = m_pool.run([this, &run = m_runs[i], &mine = pending[i], number = i + 1] {
             const ThreadName name(
                 u"Destination Chain Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));

@@ -10,6 +10,7 @@ millrace_add_module(millrace_services
         millrace_script_database
         millrace_store
         millrace_channel
+        millrace_preview
         millrace_connectors
         millrace_api
     SOURCES
@@ -35,12 +36,14 @@ millrace_add_module(millrace_services
         local_deployment_service.cpp
         local_message_service.cpp
         local_monitor_service.cpp
+        local_preview_service.cpp
         local_storage_service.cpp
         message_audit.cpp
         message_files.cpp
         message_jobs.cpp
         message_router.cpp
         portability_check.cpp
+        preview_runner.cpp
         prune_scheduler.cpp
         reader_thread.cpp
         reserved_files.cpp

@@ -26,7 +26,12 @@ ChannelCompiler::ChannelCompiler(ChannelServices services, const ChannelReposito
 
 ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config) const
 {
-    std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
+    return servicesFor(config, m_workspace.libraries());
+}
+
+ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
+                                             std::vector<CodeTemplateLibrary> libraries) const
+{
     if (config.document.find("exportData/codeTemplateLibraries"))
         libraries = withBundledLibraries(config, libraries);
     ChannelServices services = m_services;

@@ -60,6 +60,10 @@ public:
     /// Returns a counter that increases whenever shared code may have changed.
     int sharedCodeVersion() const;
 
+    /// Returns what the channel would be compiled with now if the workspace had `libraries`.
+    ChannelServices servicesFor(const ChannelConfig &config,
+                                std::vector<CodeTemplateLibrary> libraries) const;
+
 private:
     ChannelServices servicesFor(const ChannelConfig &config) const;
     ValidationContext contextFor(const ChannelId &id) const;

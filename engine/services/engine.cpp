@@ -7,6 +7,7 @@
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/db/sql_connection.h"
+#include "engine/script/host/runtime_code.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/alert_manager.h"
 #include "engine/services/certificate_store.h"
@@ -26,10 +27,12 @@
 #include "engine/services/local_deployment_service.h"
 #include "engine/services/local_message_service.h"
 #include "engine/services/local_monitor_service.h"
+#include "engine/services/local_preview_service.h"
 #include "engine/services/local_storage_service.h"
 #include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_router.h"
+#include "engine/services/preview_runner.h"
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
@@ -160,7 +163,8 @@ struct Engine::Components
                 .events = &events,
                 .scriptServices = scriptServices(),
                 .waits = waits,
-                .attempts = &attempts};
+                .attempts = &attempts,
+                .scriptPool = {std::make_shared<RuntimeCode>()}};
     }
 
     const EngineOptions options;
@@ -204,6 +208,7 @@ struct Engine::Components
     ChannelDeployer deployer{repository,    deployments,        deploymentRecord, compiler,
                              globalScripts, connections,        *store,           events,
                              transitions,   options.haltTimeout};
+    const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events};
     const SecretKey archiveKey = store->key().derive("archive");
     PruneScheduler pruner{
@@ -229,9 +234,11 @@ struct Engine::Components
     LocalMonitorService monitorService{
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     LocalStorageService storageService{runner, *store, options.dataDir};
+    LocalPreviewService previewService{runner, previews};
     const EngineServices services{
-        channelService, deploymentService, messageService,  configurationService,
-        monitorService, storageService,    options.dataDir, store->key().derive("recovery")};
+        channelService,       deploymentService, messageService,
+        configurationService, monitorService,    storageService,
+        previewService,       options.dataDir,   store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] { return configurationService.version() + pruner.version(); },
                             deployer, events};

@@ -64,6 +64,7 @@ public:
     ConfigurationService &configuration() const { return services().configuration; }
     MonitorService &monitor() const { return services().monitor; }
     StorageService &storage() const { return services().storage; }
+    PreviewService &preview() const { return services().preview; }
     const SecretKey &recoveryKey() const { return services().recoveryKey; }
     QString dataDir() const { return services().dataDir; }
 

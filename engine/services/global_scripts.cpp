@@ -4,9 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
-#include "engine/channel/java/java_plan.h"
-#include "engine/channel/script_contexts.h"
-#include "engine/channel/spi/template_text.h"
+#include "engine/channel/global_script.h"
 #include "engine/model/script_text.h"
 
 #include <QDateTime>
@@ -107,63 +105,33 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
         event.error = error;
         m_events.publish(std::move(event));
     };
-    const auto failed = [&](const QString &error) {
+    std::unique_lock lock(m_mutex);
+    const std::stop_token halted = m_halt.get_token();
+    lock.unlock();
+    const Result<void> done = runGlobalScript({place, codeContext, text},
+                                              {m_workspace.scriptLimits(),
+                                               codeTemplatesOf(m_workspace.libraries()),
+                                               m_workspace.locatedResources(),
+                                               {},
+                                               m_globalMap,
+                                               m_workspace.configurationValues().current(),
+                                               m_services,
+                                               m_router,
+                                               report},
+                                              halted);
+    if (!done) {
+        const QString error = done.error().message;
         Log::error("engine", error);
         report(errorType, error);
-    };
-    const ScriptLimits limits = m_workspace.scriptLimits();
-    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_workspace.libraries());
-    const JavaPlan java = planGlobalJava(findJavaNeeds(place, text, codeContext, templates),
-                                         m_workspace.locatedResources(), limits.access);
-    if (const ChannelProblem *problem = firstError(java.problems)) {
-        failed(u"%1 was not run. %2"_s.arg(place, problem->sentence()));
-        return;
     }
-    for (const ChannelProblem &problem : java.problems)
-        Log::warning("engine", problem.sentence());
-    const std::shared_ptr<ScriptPool> pool = ScriptPool::create(u"Global scripts"_s, limits,
-                                                                templates, java.jvm);
-    const auto script = pool->compileScript(place, text, codeContext);
-    if (!script) {
-        failed(script.error().message);
-        return;
-    }
-    ScriptContext context;
-    context.maps.global = &m_globalMap;
-    context.maps.configuration = m_workspace.configurationValues().current();
-    context.maps.serverId = m_services.serverId;
-    context.services = m_services;
-    context.replacer = replaceValues;
-    context.report = report;
-    if (codeContext == CodeContext::GlobalUndeploy)
-        context.loggerName = "undeploy";
-    const std::stop_source halt = newStopSource();
-    context.router = scriptRouter(
-        m_router, *pool,
-        std::make_shared<MessageTrail>(
-            MessageTrail{.channelId = {}, .halted = halt.get_token(), .isLifecycleScript = true}));
-    {
-        const std::lock_guard lock(m_mutex);
-        m_running.emplace(pool, halt);
-    }
-    const auto outcome = pool->runLifecycle(*script, context);
-    {
-        const std::lock_guard lock(m_mutex);
-        m_running.erase(pool);
-    }
-    if (outcome.failure)
-        failed(outcome.failure->text(place));
 }
 
 void GlobalScripts::interrupt()
 {
     std::unique_lock lock(m_mutex);
-    auto running = m_running;
+    std::stop_source halt = std::exchange(m_halt, newStopSource());
     lock.unlock();
-    for (auto &[pool, halt] : running) {
-        pool->requestStop();
-        halt.request_stop(); // Runs callbacks, so it must be outside the lock.
-    }
+    halt.request_stop(); // Runs callbacks, so it must be outside the lock.
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/stop_source.h"
 #include "engine/channel/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
@@ -10,8 +11,6 @@
 
 #include <QStringList>
 
-#include <map>
-#include <memory>
 #include <mutex>
 #include <stop_token>
 
@@ -64,8 +63,7 @@ private:
     mutable std::mutex m_mutex;
     ChannelScripts m_texts; ///< Guarded by m_mutex.
     int m_version = 0; ///< Guarded by m_mutex.
-    /// With what ends their routing. Guarded by m_mutex.
-    std::map<std::shared_ptr<ScriptPool>, std::stop_source> m_running;
+    std::stop_source m_halt = newStopSource(); ///< For the running scripts. Guarded by m_mutex.
 };
 
 } // namespace millrace

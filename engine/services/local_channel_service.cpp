@@ -155,11 +155,12 @@ QFuture<Result<ActionOutcome>> LocalChannelService::runConnectorAction(const Cha
         return millrace::runConnectorAction(channel, call, m_connectors, maps,
                                             m_compiler.javaPlan(channel).jvm, stop);
     };
-    return m_runner.runCancelable({u"Run connector action"_s,
-                                   {{u"channelId"_s, channel.id},
-                                    {u"connector"_s, QString::number(call.connector)},
-                                    {u"action"_s, QString::fromUtf8(call.action)}}},
-                                  work);
+    return m_runner.runCancelable(
+        RequestRunner::Audit{u"Run connector action"_s,
+                             {{u"channelId"_s, channel.id},
+                              {u"connector"_s, QString::number(call.connector)},
+                              {u"action"_s, QString::fromUtf8(call.action)}}},
+        work);
 }
 
 QFuture<int> LocalChannelService::findFreePort(int first)

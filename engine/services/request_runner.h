@@ -64,8 +64,9 @@ public:
     }
 
     /// Like runAudited(), with a stop token that canceling the future or shutDown() triggers.
+    /// Without `audit`, nothing is logged.
     template<typename Work, typename T = std::invoke_result_t<Work, std::stop_token>>
-    QFuture<T> runCancelable(const Audit &audit, Work work)
+    QFuture<T> runCancelable(const std::optional<Audit> &audit, Work work)
     {
         const SharedPromise<T> promise;
         const auto task = [this, audit, work, promise] {
@@ -78,7 +79,8 @@ public:
                 if (promise.isCanceled() || m_shutdown.stop_requested())
                     stop.request_stop();
             }
-            record(audit, outcome);
+            if (audit)
+                record(*audit, outcome);
             promise(std::move(outcome));
         };
         if (!m_pool.run(task).valid())

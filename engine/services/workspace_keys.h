@@ -20,11 +20,28 @@ public:
     /// Returns the AES-256 key, generating it on first use. Fails with Corrupt if the stored key is
     /// damaged, or with Io.
     Result<QByteArray> encryptionKey() override;
+    /// Like encryptionKey(), but returns an empty key instead of generating one.
+    Result<QByteArray> existingKey() const;
 
 private:
     ConfigurationStore &m_settings;
     std::mutex m_mutex;
     QByteArray m_key; ///< Guarded by m_mutex.
+};
+
+/// Provides the workspace's key, or a temporary one as long as the workspace has none, so that a
+/// preview stores nothing. Thread-safe.
+class PreviewKeys final : public ScriptKeys
+{
+public:
+    /// `workspace` must outlive this object.
+    explicit PreviewKeys(const WorkspaceKeys &workspace);
+
+    Result<QByteArray> encryptionKey() override;
+
+private:
+    const WorkspaceKeys &m_workspace;
+    const QByteArray m_temporary;
 };
 
 } // namespace millrace

@@ -18,6 +18,7 @@ millrace_add_module(millrace_store
         database_check.cpp
         key_location.cpp
         load_queries.cpp
+        memory_message_store.cpp
         message_matcher.cpp
         message_removal.cpp
         message_rows.cpp

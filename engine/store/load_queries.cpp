@@ -139,18 +139,7 @@ Result<void> loadContents(const ChannelRows &channel, Message &message)
         if (owner != connectors.end())
             readContent(channel, *rows, *owner);
     }
-    // Destinations share these with the source.
-    if (connectors.empty() || !connectors.front().isSource())
-        return {};
-    const ConnectorMessage &source = connectors.front();
-    for (ConnectorMessage &connector : connectors) {
-        if (connector.isSource())
-            continue;
-        connector.raw = source.encoded;
-        connector.sourceMap = source.sourceMap;
-        if (connector.damage.isEmpty() && (!source.encoded || source.sourceMap.isEmpty()))
-            connector.damage = source.damage;
-    }
+    shareSourceContent(message);
     return {};
 }
 

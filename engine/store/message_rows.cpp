@@ -50,8 +50,6 @@ Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row)
     return content;
 }
 
-namespace {
-
 Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
                            const QString &dataType)
 {
@@ -105,7 +103,21 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     return {};
 }
 
-} // namespace
+void shareSourceContent(Message &message)
+{
+    std::vector<ConnectorMessage> &connectors = message.connectorMessages;
+    if (connectors.empty() || !connectors.front().isSource())
+        return;
+    const ConnectorMessage &source = connectors.front();
+    for (ConnectorMessage &connector : connectors) {
+        if (connector.isSource())
+            continue;
+        connector.raw = source.encoded;
+        connector.sourceMap = source.sourceMap;
+        if (connector.damage.isEmpty() && (!source.encoded || source.sourceMap.isEmpty()))
+            connector.damage = source.damage;
+    }
+}
 
 qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner)
 {

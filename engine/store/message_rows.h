@@ -31,6 +31,11 @@ inline const QString contentColumns =
     u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;
 /// Verifies and decodes a row of contentColumns. Fails with Corrupt.
 Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row);
+/// Puts the decoded content of a row into `owner`. Fails with Corrupt.
+Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
+                           const QString &dataType);
+/// Gives the destinations their Raw content and source map, which only the source stores.
+void shareSourceContent(Message &message);
 /// Decodes a row of contentColumns into `owner`, or marks `owner` as damaged. The source's Encoded
 /// content becomes a destination's Raw content. Returns the decoded size in bytes.
 qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner);

@@ -60,6 +60,7 @@ const std::vector<Module> modules = {
      {"QtCore", "QtSql"}},
     {"engine/channel/spi/", belowSpi, {"QtCore"}},
     {"engine/channel/", belowChannel + QStringList{"engine/db/jdbc_url.h"}, {"QtCore"}},
+    {"engine/preview/", belowChannel + QStringList{"engine/channel/"}, {"QtCore"}},
     {"engine/connectors/database/",
      belowConnectors + QStringList{"engine/db/jdbc_url.h", "engine/script_database/"},
      {"QtCore", "QtSql"}},

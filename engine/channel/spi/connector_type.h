@@ -60,6 +60,13 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
     /// Returns the database that the connector opens, if any, which may need the JVM. May be null.
     std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};
+    /// Set for a destination that does nothing but run a script, and so really runs in a preview.
+    bool runsInPreview = false;
+    /// Set for a destination whose peer acknowledges messages even without Validate Response.
+    bool awaitsReply = false;
+    /// Makes the response of a simulated peer that answered look like the connector's own, and sets
+    /// the connector's variables. May be null.
+    std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
     /// The conditions of showWhile(), by key.

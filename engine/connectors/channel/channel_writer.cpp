@@ -22,6 +22,11 @@ Value history(const ValueMap &sourceMap, const QString &listKey, const QString &
     return ids;
 }
 
+QString routedText(const QString &target)
+{
+    return u"Message routed successfully to channel id: "_s + target;
+}
+
 } // namespace
 
 ConnectorType ChannelWriter::descriptor()
@@ -40,6 +45,14 @@ ConnectorType ChannelWriter::descriptor()
     type.payloadKey = "channelTemplate";
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
+        const QString target = message.properties->trimmed("channelId", u"none"_s);
+        if (response.status != MessageStatus::Sent)
+            return;
+        if (target == QLatin1String("none"))
+            response = {};
+        response.statusMessage = routedText(target);
+    };
     return type;
 }
 
@@ -113,7 +126,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
 {
     const QString target = message.properties->trimmed("channelId", u"none"_s);
     Response response;
-    response.statusMessage = u"Message routed successfully to channel id: "_s + target;
+    response.statusMessage = routedText(target);
     if (target == QLatin1String("none"))
         return response;
 

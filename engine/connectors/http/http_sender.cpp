@@ -311,6 +311,13 @@ std::optional<QUrl> movedTo(const HttpRequest &request, const HttpResponse &resp
     return to;
 }
 
+void setResponseVariables(const HttpResponse &answer, ValueMap &map)
+{
+    map.insert(u"responseStatusCode"_s, qint32(answer.statusCode));
+    map.insert(u"responseStatusLine"_s, QString::fromUtf8(answer.statusLine));
+    map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
+}
+
 } // namespace
 
 ConnectorType HttpSender::descriptor()
@@ -330,6 +337,13 @@ ConnectorType HttpSender::descriptor()
     type.payloadKey = "content";
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
+        const bool isSent = response.status == MessageStatus::Sent;
+        HttpResponse answer;
+        answer.statusCode = isSent ? 200 : 500;
+        answer.statusLine = isSent ? "HTTP/1.1 200 OK" : "HTTP/1.1 500 Internal Server Error";
+        setResponseVariables(answer, message.message->connectorMap);
+    };
     type.overriddenSettings = [](const PropertyTree &properties) {
         return blankSettingWarnings(properties, {"host"});
     };
@@ -432,10 +446,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const
 {
     const PropertyTree &properties = *message.properties;
-    ValueMap &map = message.message->connectorMap;
-    map.insert(u"responseStatusCode"_s, qint32(answer.statusCode));
-    map.insert(u"responseStatusLine"_s, QString::fromUtf8(answer.statusLine));
-    map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
+    setResponseVariables(answer, message.message->connectorMap);
 
     const Result<std::optional<Charset>> configured = httpCharset(properties);
     const Charset defaultValue = configured && *configured ? **configured

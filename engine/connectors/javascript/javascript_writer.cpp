@@ -16,6 +16,7 @@ ConnectorType JavaScriptWriter::descriptor()
     type.iconName = u"script"_s;
     type.payloadKey = "script";
     type.createDestination = create;
+    type.runsInPreview = true;
     return type;
 }
 

@@ -132,6 +132,13 @@ ConnectorType TcpSender::descriptor()
     type.expectsPayload = true;
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.awaitsReply = true;
+    type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
+        if (message.properties->flag("ignoreResponse", false))
+            response = {};
+        if (response.status == MessageStatus::Sent)
+            response.statusMessage = u"Message successfully sent."_s;
+    };
     type.addAction(testConnectionAction("remotePort"), [](const ActionRequest &request) {
         return testTcpConnection(request, "localAddress");
     });

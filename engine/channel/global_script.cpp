@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/global_script.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel/java/java_plan.h"
+#include "engine/channel/script_contexts.h"
+#include "engine/channel/spi/template_text.h"
+#include "engine/model/script_text.h"
+
+namespace millrace {
+
+Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
+                             const std::stop_token &halted)
+{
+    if (isEmptyScript(script.text))
+        return {};
+    const JavaPlan java = planGlobalJava(
+        findJavaNeeds(script.name, script.text, script.context, environment.templates),
+        environment.resources, environment.limits.access);
+    if (const ChannelProblem *problem = firstError(java.problems))
+        return Error{ErrorCode::Invalid,
+                     u"%1 was not run. %2"_s.arg(script.name, problem->sentence())};
+    for (const ChannelProblem &problem : java.problems)
+        Log::warning("engine", problem.sentence());
+    const std::unique_ptr<ScriptPool> pool = ScriptPool::create(
+        u"Global scripts"_s, environment.limits, environment.templates, java.jvm, environment.pool);
+    const auto compiled = pool->compileScript(script.name, script.text, script.context);
+    if (!compiled)
+        return Error{ErrorCode::Invalid, compiled.error().message};
+
+    ScriptContext context;
+    context.maps.global = &environment.globalMap;
+    context.maps.configuration = environment.configuration;
+    context.maps.serverId = environment.services.serverId;
+    context.services = environment.services;
+    context.replacer = replaceValues;
+    context.report = environment.report;
+    if (script.context == CodeContext::GlobalUndeploy)
+        context.loggerName = "undeploy";
+    context.router = scriptRouter(
+        environment.router, *pool,
+        std::make_shared<MessageTrail>(
+            MessageTrail{.channelId = {}, .halted = halted, .isLifecycleScript = true}));
+    const std::stop_callback onHalt(halted, [&pool] { pool->requestStop(); });
+    if (const auto outcome = pool->runLifecycle(*compiled, context); outcome.failure)
+        return Error{ErrorCode::Script, outcome.failure->text(script.name)};
+    return {};
+}
+
+} // namespace millrace

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/preview/channel_preview.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log_redirect.h"
+#include "engine/channel/global_script.h"
+#include "engine/channel/java/java_plan.h"
+#include "engine/model/script_text.h"
+
+namespace millrace {
+
+namespace {
+
+const QString globalDeployScript = u"Global deploy script"_s;
+
+ChannelConfig storingEverything(ChannelConfig config)
+{
+    config.storageMode = StorageMode::Development;
+    config.removeContentOnCompletion = false;
+    config.removeAttachmentsOnCompletion = false;
+    return config;
+}
+
+// Returns the class, driver or resource for which a script of the preview would use the JVM.
+std::optional<QString> reasonForJvm(const ChannelConfig &config, const ChannelServices &services,
+                                    const std::vector<CodeTemplate> &globalTemplates)
+{
+    if (const JavaChoice choice = planJava(config, services).choice; choice.usesJvm)
+        return choice.subject;
+    const QString &script = services.globalScripts.deploy;
+    if (isEmptyScript(script))
+        return std::nullopt;
+    const JavaPlan plan = planGlobalJava(
+        findJavaNeeds(globalDeployScript, script, CodeContext::GlobalDeploy, globalTemplates),
+        services.resources, services.scriptLimits.access);
+    return plan.choice.usesJvm ? std::optional(plan.choice.subject) : std::nullopt;
+}
+
+void blockSideEffects(ScriptAccess &access, SideEffects allowed)
+{
+    for (const auto &[effect, kind] : {std::pair(SideEffect::Files, AccessKind::Files),
+                                       std::pair(SideEffect::Network, AccessKind::Network),
+                                       std::pair(SideEffect::Processes, AccessKind::Processes)}) {
+        if (!allowed.testFlag(effect))
+            access.block(kind);
+    }
+}
+
+// Lowers the timeout of `limits`, and returns the error for it if it is the preview's.
+QString limitTime(ScriptLimits &limits, std::chrono::milliseconds timeout)
+{
+    if (limits.timeout.count() > 0 && limits.timeout <= timeout)
+        return {};
+    limits.timeout = timeout;
+    return u"The preview stopped the script after %1 s. Does it have an endless loop?"_s.arg(
+        double(timeout.count()) / 1000);
+}
+
+// The settings of a simulated connector and of the storage have no effect on the result.
+bool preventsPreview(const ChannelProblem &problem, const ChannelConfig &config,
+                     const ConnectorRegistry &connectors)
+{
+    if (!problem.isError() || problem.kind == ProblemKind::Storage)
+        return false;
+    if (problem.location.part != ProblemPart::Properties || !problem.location.connector
+        || problem.kind == ProblemKind::Batch || problem.kind == ProblemKind::Name)
+        return true;
+    const ConnectorConfig &connector = *config.connector(*problem.location.connector);
+    const ConnectorType *type = connectors.find(connector.transportName, connector.mode);
+    return type && type->runsInPreview;
+}
+
+} // namespace
+
+// Passes on only routing, which scripts skip unless it is allowed.
+class ChannelPreview::Host final : public ConnectorHost
+{
+public:
+    explicit Host(ConnectorHost &real) : m_real(real) {}
+
+    Result<std::optional<Response>> routeMessage(const ChannelId &target,
+                                                 RawMessage message) override
+    {
+        const LogRedirect toTheLog(nullptr); // The other channel is a real one.
+        message.sourceMap = detachedData(message.sourceMap);
+        message.origin.reset(); // No stored message led to this one.
+        return m_real.routeMessage(target, std::move(message));
+    }
+    ChannelId channelIdByName(const QString &name) const override
+    {
+        return m_real.channelIdByName(name);
+    }
+    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState, const QString &) override
+    {}
+
+private:
+    ConnectorHost &m_real;
+};
+
+ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
+                               Observation observation, const std::stop_token &stop)
+    : m_replies(setup.replies),
+      m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
+                                       workspace.services.dataTypes, m_replies)),
+      m_store(setup.channel.id, setup.channel.name),
+      m_host(std::make_unique<Host>(workspace.services.host))
+{
+    const ChannelServices &real = workspace.services;
+    ChannelServices services{.store = m_store,
+                             .connectors = m_connectors,
+                             .dataTypes = real.dataTypes,
+                             .host = *m_host,
+                             .globalMap = m_globalMap,
+                             .configurationMap = real.configurationMap,
+                             .scriptLimits = real.scriptLimits,
+                             .globalScripts = real.globalScripts,
+                             .scriptServices = real.scriptServices,
+                             .codeTemplates = real.codeTemplates,
+                             .resources = real.resources,
+                             .execution = Execution::Preview};
+    const std::optional<QString> jvm = reasonForJvm(setup.channel, services,
+                                                    workspace.globalTemplates);
+    if (!jvm)
+        blockSideEffects(services.scriptLimits.access, setup.allowed);
+    const int slowdown = jvm || observation.debugger ? 10 : 1;
+    m_trace = std::make_shared<ScriptTrace>(ScriptTrace::Options{
+        observation.detail, setup.allowed.testFlag(SideEffect::Channels), observation.debugger,
+        limitTime(services.scriptLimits, setup.timeout * slowdown)});
+    services.scriptPool = {real.scriptPool.runtimeCode, m_trace};
+    if (jvm && !setup.allowed.testFlag(SideEffect::Jvm)) {
+        m_trace->addBlockedCall({SideEffect::Jvm, *jvm, {}});
+        m_problems.push_back({ProblemSeverity::Error,
+                              ProblemKind::Java,
+                              {},
+                              {},
+                              u"The channel uses the JVM (%1), where a preview cannot prevent side "
+                              "effects. Allow the JVM to run it."_s.arg(*jvm)});
+        return;
+    }
+
+    const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
+    open(storingEverything(setup.channel), services);
+    if (!m_channel)
+        return;
+    m_whenStopped.emplace(stop, [this] { m_channel->interrupt(); });
+    for (const auto &[map, values] :
+         {std::pair(&m_globalMap, &workspace.globalMap),
+          std::pair(&m_globalChannelMap, &workspace.globalChannelMap)}) {
+        for (auto entry = values->begin(); entry != values->end(); ++entry)
+            map->put(entry.key(), *entry);
+    }
+    // Deploy scripts often open connections, so their errors are only recorded.
+    runGlobalDeployScript(services, workspace.globalTemplates, stop);
+    (void)m_channel->runDeployScript();
+    if (const Result<void> started = m_channel->start(); !started)
+        m_problems.push_back({.location = {}, .where = {}, .text = started.error().message});
+}
+
+ChannelPreview::~ChannelPreview()
+{
+    const LogRedirect discard([](const LogEntry &) {});
+    m_whenStopped.reset();
+    m_channel.reset();
+}
+
+void ChannelPreview::open(const ChannelConfig &config, const ChannelServices &services)
+{
+    ChannelBuild build = buildChannel(config, services, m_globalChannelMap);
+    m_problems = std::exchange(build.problems, {});
+    std::erase_if(m_problems, [&](const ChannelProblem &problem) {
+        return !preventsPreview(problem, config, m_connectors);
+    });
+    if (!m_problems.empty())
+        return;
+    if (auto opened = Channel::open(std::move(build)))
+        m_channel = std::move(*opened);
+    else
+        m_problems.push_back({.location = {}, .where = {}, .text = opened.error().message});
+}
+
+void ChannelPreview::runGlobalDeployScript(const ChannelServices &services,
+                                           const std::vector<CodeTemplate> &templates,
+                                           const std::stop_token &stop)
+{
+    const auto done = runGlobalScript(
+        {globalDeployScript, CodeContext::GlobalDeploy, services.globalScripts.deploy},
+        {services.scriptLimits,
+         templates,
+         services.resources,
+         services.scriptPool,
+         m_globalMap,
+         services.configurationMap.current(),
+         services.scriptServices,
+         m_host.get(),
+         {}},
+        stop);
+    if (!done && done.error().code != ErrorCode::Script) // The trace has the errors of a run.
+        m_trace->addError({done.error().message, {.location = {CodeContext::GlobalDeploy}}});
+}
+
+// An entry with a category repeats an error that the message has.
+void ChannelPreview::receiveLogEntry(const LogEntry &entry) const
+{
+    if (entry.level < LogLevel::Warning || !entry.field(u"category").isEmpty())
+        return;
+    const QString reason = entry.field(u"reason");
+    m_trace->addLogEntry(
+        {entry.level, reason.isEmpty() ? entry.text : entry.text + u": "_s + reason, {}});
+}
+
+PreviewOutput ChannelPreview::process(RawMessage input)
+{
+    if (!m_problems.empty())
+        return {.error = m_problems.front().sentence()};
+    const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
+    input.reprocessing.reset(); // The message to replace is not in this store.
+    PreviewOutput output;
+    if (const auto result = m_channel->dispatchPayload(std::move(input),
+                                                       Channel::Admission::Normal)) {
+        output.response = result->response;
+        if (result->delivered)
+            result->delivered({});
+    } else {
+        output.error = result.error().message;
+    }
+    for (MemoryMessageStore::Entry &entry : m_store.takeAll()) {
+        if (!entry.attachments.empty())
+            output.attachments.emplace(entry.message.messageId, std::move(entry.attachments));
+        output.messages.push_back(std::move(entry.message));
+    }
+    return output;
+}
+
+PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)
+{
+    std::vector<PreviewOutput> outputs;
+    for (size_t i = 0; i < inputs.size() && m_problems.empty(); ++i)
+        outputs.push_back(process(inputs[i]));
+    PreviewResult result = takeTrace();
+    result.problems = m_problems;
+    result.outputs = std::move(outputs);
+    // The data is that of the time of put(). Reading it anew could run the user's code unobserved.
+    result.globalChannelMap = detachedData(m_globalChannelMap.entries());
+    result.globalMap = detachedData(m_globalMap.entries());
+    return result;
+}
+
+ValueMap detachedData(const ValueMap &map)
+{
+    return map.isEmpty() ? map : mapFromStored(mapToStored(map)).value();
+}
+
+} // namespace millrace

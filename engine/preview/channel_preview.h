@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/channel.h"
+#include "engine/preview/simulated_connectors.h"
+#include "engine/script/trace/script_trace.h"
+#include "engine/store/memory_message_store.h"
+
+namespace millrace {
+
+/// A channel that runs the real pipeline with its own store, its own global maps, simulated
+/// connectors and restricted scripts. See docs/preview.md.
+///
+/// What goes wrong is part of the results. Use it on one thread at a time; that thread does all the
+/// work.
+class ChannelPreview
+{
+public:
+    /// What a preview takes from its workspace.
+    struct Workspace
+    {
+        /// As for deploying the channel. What it refers to must outlive the preview.
+        ChannelServices services;
+        std::vector<CodeTemplate> globalTemplates = {}; ///< For the global deploy script.
+        ValueMap globalMap = {}; ///< Must share no object with a deployed channel.
+        ValueMap globalChannelMap = {}; ///< Likewise.
+    };
+    /// How closely the scripts are followed.
+    struct Observation
+    {
+        PreviewRequest::Detail detail;
+        ScriptDebugger *debugger; ///< May be null. Must outlive the preview.
+    };
+
+    /// Compiles the channel and runs the deploy scripts. `stop` interrupts this and all later work.
+    ChannelPreview(const PreviewSetup &setup, const Workspace &workspace, Observation observation,
+                   const std::stop_token &stop);
+    ~ChannelPreview();
+    Q_DISABLE_COPY_MOVE(ChannelPreview)
+
+    /// Returns the errors that keep the channel from running.
+    const std::vector<ChannelProblem> &problems() const { return m_problems; }
+    /// Replaces PreviewSetup::replies for the following inputs.
+    void setReplies(SimulatedReplies replies) { m_replies = std::move(replies); }
+    /// Processes one input and keeps nothing of it, except for what its scripts recorded.
+    PreviewOutput process(RawMessage input);
+    /// Returns what the scripts have recorded since the last call, without outputs and maps.
+    PreviewResult takeTrace() { return m_trace->takeResult(); }
+    /// Processes `inputs` and returns the whole result.
+    PreviewResult run(const std::vector<RawMessage> &inputs);
+
+private:
+    class Host;
+
+    void open(const ChannelConfig &config, const ChannelServices &services);
+    void runGlobalDeployScript(const ChannelServices &services,
+                               const std::vector<CodeTemplate> &templates,
+                               const std::stop_token &stop);
+    void receiveLogEntry(const LogEntry &entry) const;
+
+    SimulatedReplies m_replies;
+    const ConnectorRegistry m_connectors;
+    MemoryMessageStore m_store;
+    const std::unique_ptr<Host> m_host;
+    SharedMap m_globalMap;
+    SharedMap m_globalChannelMap;
+    std::shared_ptr<ScriptTrace> m_trace;
+    std::vector<ChannelProblem> m_problems;
+    std::unique_ptr<Channel> m_channel; ///< Null if there are problems.
+    std::optional<std::stop_callback<std::function<void()>>> m_whenStopped;
+};
+
+/// Returns the data of `map` as it would be stored, so that it shares no object with a script.
+ValueMap detachedData(const ValueMap &map);
+
+} // namespace millrace

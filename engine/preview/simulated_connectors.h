@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector_registry.h"
+#include "engine/datatype/data_type.h"
+#include "engine/model/preview.h"
+
+namespace millrace {
+
+/// The replies of the simulated peers of a channel's destinations.
+using SimulatedReplies = std::map<MetaDataId, SimulatedReply>;
+
+/// Returns stand-ins for the connector types of `channel`, including those that `real` lacks. The
+/// source receives nothing. A destination renders its settings as the real one does, sends nothing,
+/// and answers as `replies` says at that time.
+///
+/// `dataTypes` and `replies` must outlive the connectors. Cannot fail. Thread-safe.
+ConnectorRegistry simulatedConnectors(const ChannelConfig &channel, const ConnectorRegistry &real,
+                                      const DataTypeRegistry &dataTypes,
+                                      const SimulatedReplies &replies);
+
+} // namespace millrace
