@@ -27,6 +27,7 @@ millrace_add_module(millrace_app AUTOMOC
         commands/java.cpp
         commands/message_jobs.cpp
         commands/open_workspace.cpp
+        commands/preview.cpp
         commands/pruner.cpp
         commands/serve.cpp
         commands/storage.cpp

@@ -254,6 +254,16 @@ void CommandParser::addMessageCommands()
         .channel()
         .destinations()
         .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)");
+    add("preview", "Run a channel on messages without deploying it, and print the results",
+        {" MESSAGE...", 1, std::numeric_limits<int>::max()})
+        .option("--channel-file", "FILE", "The channel, which need not be imported")
+        .option("--channel", "NAME", "A channel of the workspace")
+        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
+        .option("--reply", "N=REPLY",
+                "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")
+        .option("--allow", "KIND", "Let scripts use files, network, processes or jvm (repeatable)")
+        .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
+        .flag("--values", "Print the values of each line to standard error");
     add("messages", "Print stored messages, one JSON object per line")
         .channel()
         .option("--id", "N", "Only the message with this ID")
@@ -390,7 +400,9 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
         return usageError(
             u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));
     }
-    if (app->get_option_no_throw("--channel") && line.value(u"--channel"_s).isEmpty())
+    const CLI::Option *channel = app->get_option_no_throw("--channel");
+    if (channel && channel->get_description().ends_with("(required)")
+        && line.value(u"--channel"_s).isEmpty())
         return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
     if (app->get_option_no_throw("--alias") && line.value(u"--alias"_s).isEmpty())
         return usageError(u"%1 needs --alias NAME"_s.arg(line.command));

@@ -23,6 +23,7 @@ Command findCommand(const QString &name)
         {u"serve"_s, commands::serve},
         {u"send"_s, commands::send},
         {u"messages"_s, commands::messages},
+        {u"preview"_s, commands::preview},
         {u"attachment"_s, commands::attachment},
         {u"status"_s, commands::status},
         {u"import"_s, commands::importFiles},

@@ -66,6 +66,19 @@ Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const 
     return numbers<MetaDataId>(line, option);
 }
 
+Result<QJsonObject> sourceMapOption(const CommandLine &line)
+{
+    QJsonObject sourceMap;
+    for (const QString &pair : line.values(u"--source-map"_s)) {
+        const qsizetype equals = pair.indexOf(u'=');
+        if (equals < 1)
+            return Error{ErrorCode::Invalid,
+                         u"--source-map takes KEY=VALUE, not \"%1\""_s.arg(pair)};
+        sourceMap.insert(pair.left(equals), pair.mid(equals + 1));
+    }
+    return sourceMap;
+}
+
 Result<std::vector<MessageStatus>> statusNames(const CommandLine &line)
 {
     std::vector<MessageStatus> statuses;

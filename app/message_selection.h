@@ -21,6 +21,8 @@ Result<MessageSelection> messageSelection(const CommandLine &line);
 Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line);
 /// Returns all values of `option` as connector metadata IDs.
 Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const QString &option);
+/// Returns the entries of `--source-map`, whose values are strings.
+Result<QJsonObject> sourceMapOption(const CommandLine &line);
 /// Returns all values of `--status`, ignoring case.
 Result<std::vector<MessageStatus>> statusNames(const CommandLine &line);
 

@@ -2,6 +2,7 @@
 // Commands that control the channels of a running engine.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/message_selection.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -43,16 +44,12 @@ ExitCode send(const CommandLine &line)
             return ExitCode::Usage;
         request.insert(u"destinations"_s, *numbers);
     }
-    QJsonObject sourceMap;
-    for (const QString &pair : line.values(u"--source-map"_s)) {
-        const qsizetype equals = pair.indexOf(QLatin1Char('='));
-        if (equals < 1) {
-            printError(u"--source-map takes KEY=VALUE, not \"%1\""_s.arg(pair));
-            return ExitCode::Usage;
-        }
-        sourceMap.insert(pair.left(equals), pair.mid(equals + 1));
+    const Result<QJsonObject> sourceMap = sourceMapOption(line);
+    if (!sourceMap) {
+        printError(sourceMap.error().message);
+        return ExitCode::Usage;
     }
-    request.insert(u"sourceMap"_s, sourceMap);
+    request.insert(u"sourceMap"_s, *sourceMap);
     return requestAndPrint(line, request);
 }
 
