@@ -50,6 +50,7 @@ millrace_add_module(millrace_services
         script_channels.cpp
         shared_code.cpp
         status_reporter.cpp
+        test_repository.cpp
         workspace_files.cpp
         workspace_keys.cpp
         workspace_mailer.cpp

@@ -7,6 +7,7 @@
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/services/test_repository.h"
 #include "engine/services/workspace_repository.h"
 
 #include <algorithm>
@@ -292,6 +293,8 @@ Result<void> ChannelRepository::store(ChannelConfig config)
 Result<void> ChannelRepository::remove(const ChannelId &id)
 {
     const std::lock_guard saving(m_saveMutex);
+    if (auto removed = TestRepository::removeChannel(m_store, id); !removed)
+        return removed;
     if (auto removed = m_store.removeStoredChannel(id); !removed)
         return removed;
     if (auto removed = m_workspace.removeChannel(id); !removed)

@@ -39,6 +39,7 @@
 #include "engine/services/reserved_files.h"
 #include "engine/services/script_channels.h"
 #include "engine/services/status_reporter.h"
+#include "engine/services/test_repository.h"
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
 #include "engine/services/workspace_mailer.h"
@@ -187,6 +188,7 @@ struct Engine::Components
                                   options.dataDir};
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
+    TestRepository testRepository{store->configuration()};
     AttemptJournal attempts;
     DeploymentRegistry deployments;
     DeploymentRecord deploymentRecord{store->configuration()};

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/test_repository.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace millrace {
+
+namespace {
+
+// One setting per channel, so that a change is atomic: a JSON object of paths and Base64 contents.
+const QString testFilesCategory = u"channelTests"_s;
+
+bool staysInFolder(const QString &path)
+{
+    const QStringList parts = path.split(u'/');
+    return !parts.contains(QString()) && !parts.contains(u"."_s) && !parts.contains(u".."_s)
+        && !path.contains(u'\\') && !path.contains(QChar());
+}
+
+} // namespace
+
+Result<TestRepository::Files> TestRepository::read(const ChannelId &id) const
+{
+    const auto stored = m_store.setting(testFilesCategory, id);
+    if (!stored)
+        return stored.error();
+    const QJsonObject object = QJsonDocument::fromJson(stored->value_or(QString()).toUtf8()).object();
+    Files files;
+    for (auto file = object.begin(); file != object.end(); ++file)
+        files.insert(file.key(), QByteArray::fromBase64(file.value().toString().toLatin1()));
+    return files;
+}
+
+TestRepository::Files TestRepository::files(const ChannelId &id) const
+{
+    const Result<Files> stored = read(id);
+    if (stored)
+        return *stored;
+    Log::error("engine", u"The tests of a channel can't be read"_s,
+               {{"channel", id}, Log::reason(stored.error())});
+    return {};
+}
+
+Result<void> TestRepository::replaceFiles(const ChannelId &id, const Files &files)
+{
+    const std::lock_guard lock(m_changeMutex);
+    if (const Result<Files> stored = read(id); stored && *stored == files)
+        return {};
+    return write(id, files);
+}
+
+Result<void> TestRepository::modify(const ChannelId &id,
+                                    const std::function<Result<void>(Files &)> &change)
+{
+    const std::lock_guard lock(m_changeMutex);
+    Result<Files> files = read(id);
+    if (!files)
+        return files.error();
+    if (auto changed = change(*files); !changed)
+        return changed;
+    return write(id, *files);
+}
+
+// Requires m_changeMutex.
+Result<void> TestRepository::write(const ChannelId &id, const Files &files)
+{
+    QJsonObject object;
+    for (auto file = files.begin(); file != files.end(); ++file) {
+        if (!staysInFolder(file.key()))
+            return Error{ErrorCode::Invalid,
+                         u"\"%1\" is not a path inside the folder of the tests"_s.arg(file.key())};
+        object.insert(file.key(), QString::fromLatin1(file.value().toBase64()));
+    }
+    const QString text = QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
+    Result<void> written = files.isEmpty() ? removeChannel(m_store, id)
+                                           : m_store.saveSetting(testFilesCategory, id, text);
+    if (written)
+        ++m_version;
+    return written;
+}
+
+Result<void> TestRepository::removeChannel(ConfigurationStore &store, const ChannelId &id)
+{
+    return store.removeSetting(testFilesCategory, id);
+}
+
+} // namespace millrace

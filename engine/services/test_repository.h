@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/store/configuration_store.h"
+
+#include <QMap>
+
+#include <atomic>
+#include <functional>
+#include <mutex>
+
+namespace millrace {
+
+/// Keeps the saved tests of each channel in the workspace database, as the files that
+/// docs/testing.md describes. It does not interpret them.
+///
+/// Methods block, and fail like the ConfigurationStore. Thread-safe.
+class TestRepository
+{
+public:
+    /// File contents by relative path, with '/' between folders.
+    using Files = QMap<QString, QByteArray>;
+
+    /// `store` must outlive this object.
+    explicit TestRepository(ConfigurationStore &store) : m_store(store) {}
+
+    /// Returns a channel's files.
+    Result<Files> read(const ChannelId &id) const;
+    /// Like read(), but logs an error and then returns no files.
+    Files files(const ChannelId &id) const;
+    /// Replaces all files of a channel at once. Fails with Invalid if a path is absolute or leads
+    /// out of the folder.
+    Result<void> replaceFiles(const ChannelId &id, const Files &files);
+    /// Reads, changes and replaces a channel's files without another change in between. Stores
+    /// nothing if `change` fails.
+    Result<void> modify(const ChannelId &id, const std::function<Result<void>(Files &)> &change);
+    /// Returns a number that grows with each change.
+    int version() const { return m_version; }
+
+    /// Deletes the files of a channel that is being removed.
+    static Result<void> removeChannel(ConfigurationStore &store, const ChannelId &id);
+
+private:
+    Result<void> write(const ChannelId &id, const Files &files);
+
+    ConfigurationStore &m_store;
+    std::mutex m_changeMutex;
+    std::atomic<int> m_version = 0;
+};
+
+} // namespace millrace
