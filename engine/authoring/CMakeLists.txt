@@ -14,8 +14,10 @@ millrace_add_module(millrace_authoring
         connector_types.cpp
         data_types.cpp
         documents.cpp
+        field_comparison.cpp
         indentation.cpp
         outline.cpp
+        patient_fields.cpp
         scripts.cpp
         syntax_spans.cpp
 )
