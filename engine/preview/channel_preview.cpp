@@ -99,7 +99,7 @@ private:
 
 ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
                                Observation observation, const std::stop_token &stop)
-    : m_replies(setup.replies),
+    : m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
       m_store(setup.channel.id, setup.channel.name),
@@ -228,6 +228,15 @@ PreviewOutput ChannelPreview::process(RawMessage input)
             output.attachments.emplace(entry.message.messageId, std::move(entry.attachments));
         output.messages.push_back(std::move(entry.message));
     }
+    return output;
+}
+
+PreviewOutput ChannelPreview::process(RawMessage input, Replay replay)
+{
+    m_store.setNextMessageId(replay.messageId);
+    m_replies.recorded = std::move(replay.replies);
+    PreviewOutput output = process(std::move(input));
+    m_replies.recorded.clear();
     return output;
 }
 

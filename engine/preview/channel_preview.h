@@ -31,6 +31,12 @@ public:
         PreviewRequest::Detail detail;
         ScriptDebugger *debugger; ///< May be null. Must outlive the preview.
     };
+    /// What makes a stored message run as it did.
+    struct Replay
+    {
+        MessageId messageId = 1;
+        std::map<MetaDataId, RecordedReply> replies = {};
+    };
 
     /// Compiles the channel and runs the deploy scripts. `stop` interrupts this and all later work.
     ChannelPreview(const PreviewSetup &setup, const Workspace &workspace, Observation observation,
@@ -40,10 +46,10 @@ public:
 
     /// Returns the errors that keep the channel from running.
     const std::vector<ChannelProblem> &problems() const { return m_problems; }
-    /// Replaces PreviewSetup::replies for the following inputs.
-    void setReplies(SimulatedReplies replies) { m_replies = std::move(replies); }
     /// Processes one input and keeps nothing of it, except for what its scripts recorded.
     PreviewOutput process(RawMessage input);
+    /// Like process(), for the input of a stored message.
+    PreviewOutput process(RawMessage input, Replay replay);
     /// Returns what the scripts have recorded since the last call, without outputs and maps.
     PreviewResult takeTrace() { return m_trace->takeResult(); }
     /// Processes `inputs` and returns the whole result.

@@ -27,8 +27,11 @@ public:
 
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
-        const auto chosen = m_replies.find(context().config().metaDataId);
-        const SimulatedReply reply = chosen == m_replies.end() ? SimulatedReply() : chosen->second;
+        const MetaDataId id = context().config().metaDataId;
+        if (!m_real && m_replies.recorded.contains(id))
+            return replay(message, m_replies.recorded.at(id));
+        const SimulatedReply reply = m_replies.chosen.contains(id) ? m_replies.chosen.at(id)
+                                                                   : SimulatedReply();
         Response response;
         switch (reply.kind) {
         case SimulatedReply::Kind::Ack:
@@ -55,6 +58,24 @@ public:
     }
 
 private:
+    Response replay(const OutgoingMessage &message, const RecordedReply &recorded) const
+    {
+        Response response = recorded.response;
+        response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
+        if (!m_complete)
+            return response;
+        // The simulation only tells which variables the connector sets.
+        ValueMap &map = message.message->connectorMap;
+        const ValueMap before = map;
+        Response simulated = response;
+        m_complete(message, simulated);
+        for (auto entry = map.begin(); entry != map.end(); ++entry) {
+            if (!before.contains(entry.key()))
+                *entry = recorded.connectorMap.value(entry.key(), *entry);
+        }
+        return response;
+    }
+
     // Without a queue, the channel turns this into ERROR.
     static Response failure(const QString &text) { return {MessageStatus::Queued, {}, text, text}; }
 

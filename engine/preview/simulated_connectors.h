@@ -7,8 +7,20 @@
 
 namespace millrace {
 
+/// How the real peer of a destination once replied.
+struct RecordedReply
+{
+    Response response;
+    ValueMap connectorMap = {}; ///< For the variables that the connector sets, such as the status.
+};
+
 /// The replies of the simulated peers of a channel's destinations.
-using SimulatedReplies = std::map<MetaDataId, SimulatedReply>;
+struct SimulatedReplies
+{
+    std::map<MetaDataId, SimulatedReply> chosen;
+    /// These take precedence, except at a destination that really runs.
+    std::map<MetaDataId, RecordedReply> recorded = {};
+};
 
 /// Returns stand-ins for the connector types of `channel`, including those that `real` lacks. The
 /// source receives nothing. A destination renders its settings as the real one does, sends nothing,

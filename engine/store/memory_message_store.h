@@ -32,6 +32,12 @@ public:
 
     /// Removes all messages and returns them in ascending order. Their IDs are not used again.
     std::vector<Entry> takeAll();
+    /// Makes nextMessageId() continue at `id`. The store must be empty.
+    void setNextMessageId(MessageId id)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_lastId = id - 1;
+    }
 
     Result<void> openChannel(const ChannelId &channelId,
                              const std::vector<MetaDataColumn> &columns) override;
