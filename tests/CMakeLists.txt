@@ -38,6 +38,7 @@ add_subdirectory(store)
 add_subdirectory(channel)
 add_subdirectory(connectors)
 add_subdirectory(services)
+add_subdirectory(testing)
 add_subdirectory(rules)
 
 millrace_use_precompiled_header(ui_tests

@@ -11,4 +11,5 @@ millrace_add_module(millrace_api AUTOMOC
         message_service.h
         monitor_service.h
         storage_service.h
+        test_service.h
 )

@@ -8,6 +8,7 @@
 #include "engine/api/monitor_service.h"
 #include "engine/api/preview_service.h"
 #include "engine/api/storage_service.h"
+#include "engine/api/test_service.h"
 #include "engine/base/secret_key.h"
 
 namespace millrace {
@@ -34,6 +35,7 @@ struct EngineServices
     MonitorService &monitor;
     StorageService &storage;
     PreviewService &preview;
+    TestService &tests;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

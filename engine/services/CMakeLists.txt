@@ -12,6 +12,7 @@ millrace_add_module(millrace_services
         millrace_channel
         millrace_preview
         millrace_connectors
+        millrace_testing
         millrace_api
     SOURCES
         alert_manager.cpp
@@ -38,6 +39,7 @@ millrace_add_module(millrace_services
         local_monitor_service.cpp
         local_preview_service.cpp
         local_storage_service.cpp
+        local_test_service.cpp
         message_audit.cpp
         message_files.cpp
         message_jobs.cpp

@@ -29,6 +29,7 @@
 #include "engine/services/local_monitor_service.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/local_storage_service.h"
+#include "engine/services/local_test_service.h"
 #include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_router.h"
@@ -237,12 +238,18 @@ struct Engine::Components
         runner, reader, status, deployer, globalMap, connections, store->eventStore()};
     LocalStorageService storageService{runner, *store, options.dataDir};
     LocalPreviewService previewService{runner, previews};
-    const EngineServices services{
-        channelService,       deploymentService, messageService,
-        configurationService, monitorService,    storageService,
-        previewService,       options.dataDir,   store->key().derive("recovery")};
+    LocalTestService testService{runner,         reader,   audit, repository,
+                                 testRepository, previews, *store};
+    const EngineServices services{channelService,  deploymentService,
+                                  messageService,  configurationService,
+                                  monitorService,  storageService,
+                                  previewService,  testService,
+                                  options.dataDir, store->key().derive("recovery")};
     ChangeNotifier notifier{services,
-                            [this] { return configurationService.version() + pruner.version(); },
+                            [this] {
+                                return configurationService.version() + pruner.version()
+                                    + testRepository.version();
+                            },
                             deployer, events};
 };
 

@@ -7,19 +7,19 @@
 
 namespace millrace {
 
-void LocalPreviewService::audit(const PreviewSetup &setup)
+void auditSideEffects(RequestRunner &runner, const PreviewSetup &setup)
 {
     if (!setup.allowed)
         return;
-    m_runner.record({u"Preview channel with side effects"_s,
-                     {{u"channel"_s, setup.channel.name},
-                      {u"allowed"_s, sideEffectNames(setup.allowed).join(u", "_s)}}},
-                    Result<void>());
+    runner.record({u"Preview channel with side effects"_s,
+                   {{u"channel"_s, setup.channel.name},
+                    {u"allowed"_s, sideEffectNames(setup.allowed).join(u", "_s)}}},
+                  Result<void>());
 }
 
 QFuture<Result<PreviewResult>> LocalPreviewService::preview(const PreviewRequest &request)
 {
-    audit(request.setup);
+    auditSideEffects(m_runner, request.setup);
     return m_runner.runCancelable(std::nullopt,
                                   [this, request](std::stop_token stop) -> Result<PreviewResult> {
                                       const ThreadName name(u"Preview Thread"_s);
@@ -30,7 +30,7 @@ QFuture<Result<PreviewResult>> LocalPreviewService::preview(const PreviewRequest
 QFuture<Result<DebugState>> LocalPreviewService::startDebugging(
     const PreviewRequest &request, const std::vector<Breakpoint> &breakpoints, DebugStep step)
 {
-    audit(request.setup);
+    auditSideEffects(m_runner, request.setup);
     std::unique_lock lock(m_mutex);
     std::erase_if(m_sessions, [](const auto &entry) { return entry.second.expired(); });
     const DebugSessionId id = ++m_lastSession;

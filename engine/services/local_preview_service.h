@@ -13,6 +13,9 @@ class DebugSession;
 class PreviewRunner;
 class RequestRunner;
 
+/// Records in the event log that `setup` is run, if it allows a side effect.
+void auditSideEffects(RequestRunner &runner, const PreviewSetup &setup);
+
 /// Implements PreviewService in the engine's process. Only a preview that is allowed a side effect
 /// is recorded in the event log.
 class LocalPreviewService final : public PreviewService
@@ -37,7 +40,6 @@ public:
     void endDebugging(DebugSessionId session) override;
 
 private:
-    void audit(const PreviewSetup &setup);
     std::shared_ptr<DebugSession> find(DebugSessionId id);
 
     RequestRunner &m_runner;

@@ -28,7 +28,8 @@ Result<TestRepository::Files> TestRepository::read(const ChannelId &id) const
     const auto stored = m_store.setting(testFilesCategory, id);
     if (!stored)
         return stored.error();
-    const QJsonObject object = QJsonDocument::fromJson(stored->value_or(QString()).toUtf8()).object();
+    const QJsonObject object =
+        QJsonDocument::fromJson(stored->value_or(QString()).toUtf8()).object();
     Files files;
     for (auto file = object.begin(); file != object.end(); ++file)
         files.insert(file.key(), QByteArray::fromBase64(file.value().toString().toLatin1()));

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/channel_test.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Keeps and runs the tests of channels, and checks channels against their stored messages. See
+/// docs/testing.md.
+///
+/// Methods are thread-safe and do not block; see EngineServices. Channels run as previews, so they
+/// need not be saved or deployed. ConfigurationService::workspaceChanged() announces changed tests.
+class TestService
+{
+public:
+    virtual ~TestService() = default;
+
+    /// Returns a channel's tests, sorted by folder.
+    virtual QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) = 0;
+    /// Adds a test, or replaces the one in its folder, and returns its new folder. Fails with
+    /// NotFound for an unknown channel, and with Invalid if the name is empty or taken.
+    virtual QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) = 0;
+    /// Deletes a test. Succeeds if there is none.
+    virtual QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) = 0;
+
+    /// Reads a stored message, with its attachments put back. Fails with NotFound if its raw
+    /// content is not stored, with Invalid if its attachments cannot be put back, or with Corrupt.
+    virtual QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) = 0;
+    /// Replaces what identifies a patient. Fails with Invalid unless the input is HL7 v2 in ER7.
+    virtual QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) = 0;
+
+    /// Runs the input of `test`, to learn what it should expect. The test's replies and empty
+    /// global maps replace those of `setup`. Canceling the future interrupts the scripts.
+    virtual QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
+                                                      const ChannelTest &test) = 0;
+    /// Like recordTest(), and compares the results with the expected ones.
+    virtual QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
+                                                 const ChannelTest &test) = 0;
+
+    /// A job, as in MessageService, that runs a channel over its latest stored messages in their
+    /// order and compares the results with the stored ones. The event log records which it read.
+    virtual QFuture<Result<HistoryCheckReport>> checkHistory(
+        const HistoryCheckRequest &request) = 0;
+};
+
+} // namespace millrace

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Saved tests and the check against history. All types are plain values. See docs/testing.md.
+
+#include "engine/model/preview.h"
+
+#include <QStringList>
+
+namespace millrace {
+
+/// What a channel made of a message, by part. Parts have names such as "source/status",
+/// "d1/sent" and "source/channelMap/mrn".
+using TestResults = QMap<QString, QByteArray>;
+
+/// The maps whose entries a test can compare, named as in scripts.
+inline const QStringList comparableMaps{u"channelMap"_s, u"connectorMap"_s, u"responseMap"_s};
+
+/// An input for a channel, and the results that it must give.
+struct ChannelTest
+{
+    QString folder = {}; ///< Identifies the test within its channel. Empty until it is saved.
+    QString name = {};
+    QByteArray input = {};
+    ValueMap sourceMap = {};
+    std::map<MetaDataId, SimulatedReply> replies = {}; ///< Other destinations accept.
+    QStringList maps = {u"channelMap"_s}; ///< Some of comparableMaps.
+    QStringList ignored = {}; ///< Rules for the differences that do not count.
+    TestResults expected = {};
+    QString damage = {}; ///< Why the test's files cannot be read. Such a test fails.
+};
+
+/// A stored message, prepared for saving as a test.
+struct TestDraft
+{
+    ChannelTest test; ///< Has only the input and the source map, without credentials.
+    std::map<MetaDataId, QByteArray> storedReplies = {};
+};
+
+/// A test whose identifying values were replaced.
+struct Deidentified
+{
+    TestDraft draft; ///< Has no expected results.
+    QStringList replaced = {}; ///< The names of the changed fields and source map entries.
+    QStringList unverified = {}; ///< The fields with free text, which may still identify someone.
+};
+
+/// A result that is not as expected.
+struct TestDifference
+{
+    QString part; ///< A key of TestResults.
+    QString field; ///< Such as "PID-5.1". Empty if the part differs as a whole.
+    std::optional<QString> expected; ///< Unset if there was no such value.
+    std::optional<QString> actual;
+    bool isIgnored = false;
+
+    /// Returns the name of the value. It is also the rule that ignores it.
+    QString path() const { return field.isEmpty() ? part : part + u'/' + field; }
+};
+
+/// Why a channel could not be run as it would run when deployed.
+struct TestObstacle
+{
+    QString text = {}; ///< Empty if there is none.
+    /// What would have to be allowed. Without a text, the results count, but may be affected.
+    SideEffects blocked = {};
+};
+
+/// The result of running one test.
+struct TestOutcome
+{
+    TestObstacle obstacle = {};
+    std::vector<TestDifference> differences = {}; ///< Includes the ignored ones.
+    /// The results that the test would have to expect in order to pass. Parts that pass are
+    /// unchanged, so that accepting these changes few files.
+    TestResults actual = {};
+    qint64 milliseconds = 0;
+
+    bool passed() const
+    {
+        return obstacle.text.isEmpty()
+            && std::ranges::all_of(differences, &TestDifference::isIgnored);
+    }
+};
+
+/// What a channel makes of the input of a new or changed test.
+struct TestRecording
+{
+    TestObstacle obstacle = {};
+    TestResults results = {};
+    QStringList proposedRules = {}; ///< For the values that will be different the next time.
+};
+
+/// Runs a channel over its latest stored messages.
+struct HistoryCheckRequest
+{
+    PreviewSetup setup; ///< Its replies are not used; destinations reply as they did.
+    int count = 1000;
+    QStringList ignored = {};
+};
+
+/// The messages in which one field changed.
+struct HistoryDifference
+{
+    static constexpr size_t maxExamples = 20;
+
+    /// One of the messages, with the first place at which it differs. Long values are shortened.
+    struct Example
+    {
+        MessageId messageId = 0;
+        TestDifference difference;
+    };
+
+    QString field; ///< Such as "OBX[*]-5" or "d2/status". It is also the rule that ignores it.
+    /// Whether it matches a rule, or held the current time or a new UUID before and after.
+    bool isIgnored = false;
+    qint64 count = 0;
+    QStringList parts = {}; ///< Where the field changed.
+    std::vector<Example> examples = {};
+};
+
+/// Stored messages that were left out for the same reason.
+struct UncheckedMessages
+{
+    enum class Reason {
+        NoContent, ///< The storage mode did not keep the raw content, or it was removed or pruned.
+        Attachments, ///< They cannot be put back into the input.
+        Unfinished,
+        Damaged,
+        Blocked, ///< A script tried something that is not allowed.
+    };
+    Reason reason = Reason::NoContent;
+    qint64 count = 0;
+    std::vector<MessageId> examples = {}; ///< At most HistoryDifference::maxExamples.
+};
+
+/// The result of a check against history.
+struct HistoryCheckReport
+{
+    TestObstacle obstacle = {};
+    qint64 checked = 0;
+    qint64 changed = 0; ///< Of those, the ones with a difference that is not ignored.
+    qint64 statusesOnly = 0; ///< Of those checked, the ones stored without their results.
+    std::vector<HistoryDifference> differences = {}; ///< The most frequent first; ignored last.
+    std::vector<UncheckedMessages> unchecked = {};
+};
+
+} // namespace millrace

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_test_service.h"
+
+#include "engine/services/channel_repository.h"
+#include "engine/services/local_preview_service.h"
+#include "engine/services/message_audit.h"
+#include "engine/services/preview_runner.h"
+#include "engine/services/reader_thread.h"
+#include "engine/services/request_runner.h"
+#include "engine/services/test_repository.h"
+#include "engine/testing/deidentification.h"
+#include "engine/testing/history_check.h"
+#include "engine/testing/stored_input.h"
+#include "engine/testing/test_files.h"
+
+#include <QRandomGenerator>
+
+namespace millrace {
+
+namespace {
+
+// Returns the latest IDs in ascending order.
+Result<std::vector<MessageId>> latestIds(MessageReader &reader, const ChannelId &id, int count)
+{
+    constexpr int idsAtOnce = 10'000;
+    std::vector<MessageId> ids;
+    MessageQuery query;
+    query.channelId = id;
+    while ((query.limit = std::min(count - int(ids.size()), idsAtOnce)) > 0) {
+        const Result<std::vector<MessageId>> page = reader.findIds(query);
+        // A channel that was never deployed has no tables yet.
+        if (!page && page.error().code != ErrorCode::NotFound)
+            return page.error();
+        if (!page || page->empty())
+            break;
+        ids.insert(ids.end(), page->begin(), page->end());
+        query.before = page->back();
+    }
+    std::ranges::reverse(ids);
+    return ids;
+}
+
+} // namespace
+
+LocalTestService::LocalTestService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
+                                   const ChannelRepository &channels, TestRepository &repository,
+                                   const PreviewRunner &previews, MessageStore &store)
+    : m_runner(runner), m_reader(reader), m_audit(audit), m_channels(channels),
+      m_repository(repository), m_store(store),
+      m_open(std::bind_front(&PreviewRunner::open, &previews))
+{}
+
+QFuture<Result<std::vector<ChannelTest>>> LocalTestService::tests(const ChannelId &id)
+{
+    return m_runner.run([this, id]() -> Result<std::vector<ChannelTest>> {
+        const Result<TestFiles> files = m_repository.read(id);
+        if (!files)
+            return files.error();
+        return readTests(*files);
+    });
+}
+
+// The event leaves out the name of the test, which may be that of a patient.
+QFuture<Result<QString>> LocalTestService::saveTest(const ChannelId &id, const ChannelTest &test)
+{
+    const auto work = [this, id, test]() -> Result<QString> {
+        Result<QString> folder = noSuchChannel(id);
+        const Result<void> saved = m_repository.modify(id, [&](TestFiles &files) -> Result<void> {
+            if (m_channels.find(id))
+                folder = writeTest(files, test);
+            return folder ? Result<void>() : folder.error();
+        });
+        return saved ? folder : saved.error();
+    };
+    return m_runner.change(id, {u"Save test"_s, {{u"channelId"_s, id}}}, work);
+}
+
+QFuture<Result<void>> LocalTestService::removeTest(const ChannelId &id, const QString &folder)
+{
+    return m_runner.change(id, {u"Remove test"_s, {{u"channelId"_s, id}}}, [this, id, folder] {
+        return m_repository.modify(id, [&folder](TestFiles &files) {
+            removeTestFolder(files, folder);
+            return Result<void>();
+        });
+    });
+}
+
+QFuture<Result<TestDraft>> LocalTestService::draftTest(const ChannelId &id, MessageId messageId)
+{
+    // The reader thread outlives this service, so the query must not capture `this`.
+    return m_reader.read([id, messageId, channel = m_channels.find(id), &audit = m_audit,
+                          actor = Actor::current()](MessageReader &reader) -> Result<TestDraft> {
+        if (!channel)
+            return noSuchChannel(id);
+        Result<TestDraft> draft = draftFromStore(reader, *channel, messageId);
+        if (draft)
+            audit.viewed(actor, id, {messageId});
+        return draft;
+    });
+}
+
+QFuture<Result<Deidentified>> LocalTestService::deidentify(const TestDraft &draft)
+{
+    return m_runner.run(
+        [draft] { return millrace::deidentify(draft, QRandomGenerator::system()->generate64()); });
+}
+
+QFuture<Result<TestRecording>> LocalTestService::recordTest(const PreviewSetup &setup,
+                                                            const ChannelTest &test)
+{
+    auditSideEffects(m_runner, setup);
+    return m_runner.runCancelable(std::nullopt, [this, setup, test](std::stop_token stop) {
+        return TestRunner(m_open).record(setup, test, stop);
+    });
+}
+
+QFuture<Result<TestOutcome>> LocalTestService::runTest(const PreviewSetup &setup,
+                                                       const ChannelTest &test)
+{
+    auditSideEffects(m_runner, setup);
+    return m_runner.runCancelable(std::nullopt, [this, setup, test](std::stop_token stop) {
+        return TestRunner(m_open).run(setup, test, stop);
+    });
+}
+
+QFuture<Result<HistoryCheckReport>> LocalTestService::checkHistory(
+    const HistoryCheckRequest &request)
+{
+    auditSideEffects(m_runner, request.setup);
+    return m_runner.job(
+        u"History Check Thread"_s,
+        {u"Check against history"_s, {{u"channelId"_s, request.setup.channel.id}}},
+        [this, request](const JobControl &control) { return runHistoryCheck(request, control); });
+}
+
+Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckRequest &request,
+                                                             const JobControl &control) const
+{
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    const Result<std::vector<MessageId>> ids = latestIds(*reader, request.setup.channel.id,
+                                                         request.count);
+    if (!ids)
+        return ids.error();
+    control.annotate(u"messageIds"_s, messageIdRanges(*ids));
+    control.setCount(qint64(ids->size()));
+    return checkAgainstHistory(request, *ids, *reader, m_open, control.stop,
+                               [&](qint64 done) { control.report(done, qint64(ids->size())); });
+}
+
+} // namespace millrace

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/test_service.h"
+#include "engine/testing/test_runner.h"
+
+namespace millrace {
+
+class ChannelRepository;
+class MessageAudit;
+class MessageStore;
+class PreviewRunner;
+class ReaderThread;
+class RequestRunner;
+class TestRepository;
+struct JobControl;
+
+/// Implements TestService in the engine's process.
+class LocalTestService final : public TestService
+{
+public:
+    /// The arguments must outlive this object.
+    LocalTestService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
+                     const ChannelRepository &channels, TestRepository &repository,
+                     const PreviewRunner &previews, MessageStore &store);
+
+    QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override;
+    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) override;
+    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override;
+    QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override;
+    QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) override;
+    QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
+                                              const ChannelTest &test) override;
+    QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
+                                         const ChannelTest &test) override;
+    QFuture<Result<HistoryCheckReport>> checkHistory(const HistoryCheckRequest &request) override;
+
+private:
+    Result<HistoryCheckReport> runHistoryCheck(const HistoryCheckRequest &request,
+                                               const JobControl &control) const;
+
+    RequestRunner &m_runner;
+    ReaderThread &m_reader;
+    MessageAudit &m_audit;
+    const ChannelRepository &m_channels;
+    TestRepository &m_repository;
+    MessageStore &m_store;
+    const OpenPreview m_open;
+};
+
+} // namespace millrace

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_testing
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_authoring
+        millrace_store
+    PRIVATE_DEPENDS
+        millrace_channel
+        millrace_preview
+    SOURCES
+        changing_values.cpp
+        deidentification.cpp
+        history_check.cpp
+        history_tally.cpp
+        ignore_rules.cpp
+        message_results.cpp
+        stored_input.cpp
+        test_files.cpp
+        test_runner.cpp
+)

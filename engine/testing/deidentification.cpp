@@ -1,0 +1,321 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/testing/deidentification.h"
+
+#include "engine/authoring/field_comparison.h"
+#include "engine/authoring/patient_fields.h"
+
+#include <QDate>
+#include <QRegularExpression>
+#include <QSet>
+
+#include <random>
+#include <set>
+
+namespace millrace {
+
+namespace {
+
+using authoring::ContentField;
+using authoring::PatientData;
+
+// The Mask leaves the numbers of orders, specimens, documents and appointments visible, but they
+// lead to the patient too.
+std::optional<PatientData> identifyingData(const FieldPath &path)
+{
+    static const QMultiHash<QString, int> numbers{
+        {u"ORC"_s, 2}, {u"ORC"_s, 3}, {u"ORC"_s, 4},  {u"OBR"_s, 2}, {u"OBR"_s, 3},
+        {u"SPM"_s, 2}, {u"SCH"_s, 1}, {u"TXA"_s, 12}, {u"SCH"_s, 2}, {u"FT1"_s, 2}};
+    if (numbers.contains(path.segment, path.field))
+        return path.component == 1 ? std::optional(PatientData::Identifier) : std::nullopt;
+    const std::optional<PatientData> data = authoring::patientData(path.segment, path.field);
+    if (!data)
+        return std::nullopt;
+    // Channels decide by codes such as the assigning authority, so those components stay.
+    const int component = path.component;
+    const bool isCode = (*data == PatientData::Identifier && component > 2)
+        || (*data == PatientData::Name && component > 3)
+        || (*data == PatientData::Address && (component == 4 || component == 6 || component == 7))
+        || (*data == PatientData::Phone && (component == 2 || component == 3))
+        || (*data == PatientData::Date && component > 1);
+    return isCode ? std::nullopt : data;
+}
+
+// Delimiters, message type, processing ID and version.
+bool controlsParsing(const FieldPath &path)
+{
+    const bool isHeader = path.segment == u"MSH" || path.segment == u"BHS"
+        || path.segment == u"FHS";
+    return isHeader
+        && (path.field <= 2 || path.field == 9 || path.field == 11 || path.field == 12
+            || path.field == 18);
+}
+
+bool mayBeFreeText(const ContentField &field)
+{
+    constexpr qsizetype longestCodedValue = 40;
+    const FieldPath &path = field.range.path;
+    bool isNumber = false;
+    field.value.toDouble(&isNumber);
+    return path.segment.startsWith(u'Z') || path.segment.startsWith(u'(')
+        || (path.segment == u"NTE" && path.field == 3)
+        || (path.segment == u"OBX" && path.field == 5 && !isNumber)
+        || field.value.size() > longestCodedValue;
+}
+
+// Returns the date of an HL7 date or time stamp, or an invalid one.
+QDate hl7Date(const QString &value)
+{
+    static const QRegularExpression stamp(
+        uR"(\A((?:19|20)\d\d)(\d\d)(\d\d)(?:(?:\d\d){1,3}(?:\.\d{1,4})?)?(?:[-+]\d{4})?\z)"_s);
+    const QRegularExpressionMatch match = stamp.match(value);
+    return {match.captured(1).toInt(), match.captured(2).toInt(), match.captured(3).toInt()};
+}
+
+// Also takes a reply or a text without segments, whose lines are then its fields.
+std::vector<ContentField> fieldsToReplace(const QByteArray &content)
+{
+    const bool isHl7 = authoring::textKindOf(content, {}) == TextKind::Hl7;
+    return authoring::contentFields(content, isHl7 ? TextKind::Hl7 : TextKind::Plain);
+}
+
+class Deidentifier
+{
+public:
+    explicit Deidentifier(quint64 seed) : m_random(seed), m_dayShift(-30 - int(m_random() % 336)) {}
+
+    // Collects the values to look for outside their fields. Call it for all contents first.
+    void learn(const QByteArray &content)
+    {
+        for (const ContentField &field : fieldsToReplace(content)) {
+            const std::optional<PatientData> data = identifyingData(field.range.path);
+            if (!data || field.value.isEmpty())
+                continue;
+            if (data == PatientData::Date) {
+                learnDate(hl7Date(field.value));
+                continue;
+            }
+            learnText(field.value);
+            for (auto found = words().globalMatch(field.value); found.hasNext();)
+                learnText(found.next().captured(1));
+        }
+    }
+
+    // Adds the names of the changed and of the doubtful fields to `report`.
+    QByteArray replaceFields(const QByteArray &content, Deidentified &report)
+    {
+        QByteArray result;
+        qsizetype copied = 0;
+        for (const ContentField &field : fieldsToReplace(content)) {
+            const FieldPath &path = field.range.path;
+            // An empty segment is listed after its own fields.
+            if (field.value.isEmpty() || field.range.start < copied || controlsParsing(path)
+                || field.value == path.segment)
+                continue;
+            const std::optional<PatientData> data = identifyingData(path);
+            if (!data && mayBeFreeText(field))
+                report.unverified += wholeFieldName(field);
+            const QString replacement = replaceValue(field.value, data);
+            if (replacement == field.value)
+                continue;
+            report.replaced += wholeFieldName(field);
+            result += content.mid(copied, field.range.start - copied) + replacement.toUtf8();
+            copied = field.range.end;
+        }
+        return result + content.mid(copied);
+    }
+
+    QString replaceKnown(const QString &text)
+    {
+        // Each start of a word or number is tried with the lengths of the known values.
+        QString result;
+        for (qsizetype at = 0; at < text.size();) {
+            const qsizetype size = knownValueAt(text, at);
+            if (size == 0) {
+                result += text[at++];
+                continue;
+            }
+            const QString found = text.mid(at, size);
+            const auto date = m_dates.constFind(found.toLower());
+            result += date == m_dates.cend() ? replaceWords(found) : *date;
+            at += size;
+        }
+        return result;
+    }
+
+private:
+    // Captures a word or number, and skips HL7 escape sequences.
+    static const QRegularExpression &words()
+    {
+        static const QRegularExpression pattern(
+            uR"(\\(?:[FSTREHN]|\.[a-z]{2}[-+\d ]*)\\|((?:\p{L}\p{M}*)+|\p{Nd}+))"_s);
+        return pattern;
+    }
+
+    static QString wholeFieldName(const ContentField &field)
+    {
+        const FieldPath &path = field.range.path;
+        return path.field == 0 ? u"(text)"_s : u"%1-%2"_s.arg(path.segment).arg(path.field);
+    }
+
+    // Shorter values would match unrelated codes and measurements.
+    void learnText(const QString &text)
+    {
+        if (text.size() >= (text.isEmpty() || text.front().isDigit() ? 4 : 3))
+            addKnown(text);
+    }
+
+    void learnDate(QDate date)
+    {
+        if (!date.isValid())
+            return;
+        const QStringList spellings = authoring::dateSpellings(date);
+        const QStringList shifted = authoring::dateSpellings(date.addDays(m_dayShift));
+        for (qsizetype at = spellings.size(); at-- > 0;) {
+            m_dates.insert(spellings[at].toLower(), shifted[at]);
+            addKnown(spellings[at]);
+        }
+    }
+
+    void addKnown(const QString &text)
+    {
+        m_known.insert(text.toLower());
+        m_knownSizes.insert(text.size());
+    }
+
+    // Returns the size of the longest known value that starts at `at` and splits no word or number.
+    qsizetype knownValueAt(const QString &text, qsizetype at) const
+    {
+        const auto splits = [&text](qsizetype i) {
+            return i > 0 && i < text.size()
+                && ((text[i - 1].isLetter() && text[i].isLetter())
+                    || (text[i - 1].isDigit() && text[i].isDigit()));
+        };
+        if (splits(at))
+            return 0;
+        for (const qsizetype size : m_knownSizes) {
+            if (at + size <= text.size() && !splits(at + size)
+                && m_known.contains(text.mid(at, size).toLower()))
+                return size;
+        }
+        return 0;
+    }
+
+    QString replaceValue(const QString &value, std::optional<PatientData> data)
+    {
+        if (data && data != PatientData::Date)
+            return replaceWords(value);
+        if (const QDate date = hl7Date(value); date.isValid())
+            return date.addDays(m_dayShift).toString(u"yyyyMMdd"_s) + value.mid(8);
+        const bool isYear = value.size() == 4;
+        return data && !isYear ? replaceWords(value) : replaceKnown(value);
+    }
+
+    QString replaceWords(const QString &text)
+    {
+        QString result = text;
+        for (auto found = words().globalMatch(text); found.hasNext();) {
+            const QRegularExpressionMatch match = found.next();
+            const QString word = match.captured(1);
+            if (word.isEmpty())
+                continue;
+            const QString substitute = substituteFor(word);
+            for (qsizetype at = 0; at < word.size(); ++at) {
+                result[match.capturedStart(1) + at] = word[at].isUpper() ? substitute[at].toUpper()
+                                                                         : substitute[at];
+            }
+        }
+        return result;
+    }
+
+    // Has the size of `word`, and its leading zeros.
+    QString substituteFor(QString word)
+    {
+        for (QChar &c : word)
+            c = c.toLower(); // Unlike QString::toLower(), keeps the size.
+        QString &substitute = m_substitutes[word];
+        // Different words stay different unless they are too short for that.
+        for (int attempts = 100; substitute.isEmpty(); --attempts) {
+            const QString drawn = draw(word);
+            const bool isZero = word.count(u'0') == word.size();
+            if (isZero || (drawn != word && (!m_used.contains(drawn) || attempts <= 0)))
+                substitute = drawn;
+        }
+        m_used.insert(substitute);
+        return substitute;
+    }
+
+    QString draw(const QString &word)
+    {
+        QString drawn;
+        for (const QChar c : word) {
+            const bool isLeading = drawn.count(u'0') == drawn.size();
+            const std::string_view choices = !c.isDigit()
+                ? (drawn.size() % 2 ? "aeiou" : "bdfgklmnprstvz")
+                : !isLeading ? "0123456789"
+                : c == u'0'  ? "0"
+                             : "123456789";
+            drawn += QLatin1Char(choices[m_random() % choices.size()]);
+        }
+        return drawn;
+    }
+
+    std::mt19937_64 m_random;
+    const int m_dayShift;
+    QSet<QString> m_known; // In lower case.
+    std::set<qsizetype, std::greater<>> m_knownSizes;
+    QHash<QString, QString> m_dates; // From a known spelling to that of the moved date.
+    QHash<QString, QString> m_substitutes;
+    QSet<QString> m_used;
+};
+
+// An entry that is not a text is removed if it has a known value, because its form must stay valid.
+void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
+{
+    ValueMap &map = result.draft.test.sourceMap;
+    for (const QString &key : map.keys()) {
+        const QString *text = map[key].get<QString>();
+        const QString before = text ? *text : QString::fromUtf8(mapToStored({{{}, map[key]}}));
+        const QString after = deidentifier.replaceKnown(before);
+        if (after == before)
+            continue;
+        result.replaced += u"sourceMap/"_s + key;
+        if (text)
+            map[key] = after;
+        else
+            map.remove(key);
+    }
+}
+
+} // namespace
+
+Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
+{
+    if (authoring::textKindOf(draft.test.input, {}) != TextKind::Hl7)
+        return Error{ErrorCode::Invalid,
+                     u"Only HL7 v2 messages in ER7 encoding can be de-identified"_s};
+    Deidentified result{draft};
+    ChannelTest &test = result.draft.test;
+    std::vector<QByteArray *> contents{&test.input};
+    for (auto &[id, reply] : test.replies)
+        contents.push_back(&reply.text);
+    for (auto &[id, reply] : result.draft.storedReplies)
+        contents.push_back(&reply);
+
+    Deidentifier deidentifier(seed);
+    for (const QByteArray *content : contents) {
+        if (!content->isValidUtf8())
+            return Error{
+                ErrorCode::Invalid,
+                u"The message or a reply is not valid UTF-8, so it cannot be de-identified"_s};
+        deidentifier.learn(*content);
+    }
+    for (QByteArray *content : contents)
+        *content = deidentifier.replaceFields(*content, result);
+    replaceInSourceMap(deidentifier, result);
+    test.expected.clear();
+    result.replaced.removeDuplicates();
+    result.unverified.removeDuplicates();
+    return result;
+}
+
+} // namespace millrace

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/testing/history_check.h"
+
+#include "engine/base/side_thread.h"
+#include "engine/preview/channel_preview.h"
+#include "engine/testing/history_tally.h"
+#include "engine/testing/stored_input.h"
+
+#include <QDateTime>
+
+#include <deque>
+
+namespace millrace {
+
+namespace {
+
+using UncheckedReason = UncheckedMessages::Reason;
+
+// A stored message and, once it has run, its new results.
+struct Rerun
+{
+    Message stored;
+    RawMessage input;
+    PreviewOutput output = {};
+    TestObstacle obstacle = {};
+    TimeSpan span = {};
+};
+
+// Makes each destination reply as it did, so that only the edit causes differences.
+ChannelPreview::Replay replayOf(const Message &stored)
+{
+    ChannelPreview::Replay replay{stored.messageId};
+    for (const ConnectorMessage &connector : stored.connectorMessages) {
+        if (connector.isSource())
+            continue;
+        if (connector.response) {
+            replay.replies[connector.metaDataId] = {*connector.response, connector.connectorMap};
+        } else if (connector.sendAttempts > 0 && connector.status == MessageStatus::Error) {
+            replay.replies[connector.metaDataId] = {
+                {MessageStatus::Error, {}, {}, connector.processingError}};
+        }
+    }
+    return replay;
+}
+
+class HistoryCheck
+{
+public:
+    HistoryCheck(const HistoryCheckRequest &request, MessageReader &reader, std::stop_token stop,
+                 const std::function<void(qint64)> &progress)
+        : m_setup(request.setup), m_reader(reader), m_stop(std::move(stop)), m_progress(progress),
+          m_tally(m_setup.channel, request.ignored)
+    {
+        m_setup.replies.clear();
+        m_setup.timeout = testScriptTimeout;
+        disableBatch(m_setup.channel);
+    }
+
+    // The tasks refer to this object.
+    ~HistoryCheck()
+    {
+        for (const Batch &batch : m_running) {
+            if (batch.done.valid())
+                batch.done.wait();
+        }
+    }
+
+    Result<HistoryCheckReport> run(const std::vector<MessageId> &ids, const OpenPreview &open)
+    {
+        TestObstacle obstacle;
+        const Result<void> opened = start({}, [&](std::vector<Rerun> &) {
+            m_preview = open(m_setup, m_stop);
+            obstacle = takeDeployObstacle(*m_preview);
+        });
+        if (!opened)
+            return opened.error();
+        finishOldest();
+        if (!obstacle.text.isEmpty() && !m_stop.stop_requested())
+            return HistoryCheckReport{obstacle};
+
+        constexpr size_t batchesAhead = 3;
+        for (auto next = ids.begin(); next != ids.end() && !m_stop.stop_requested();) {
+            Result<std::vector<Rerun>> batch = read(next, ids.end());
+            if (!batch)
+                return batch.error();
+            if (auto started = start(std::move(*batch), [this](auto &reruns) { process(reruns); });
+                !started)
+                return started.error();
+            if (m_running.size() >= batchesAhead)
+                finishOldest();
+        }
+        while (!m_running.empty())
+            finishOldest();
+        if (m_stop.stop_requested())
+            return Error{ErrorCode::Stopped, u"The check was canceled"_s};
+        HistoryCheckReport report = m_tally.report();
+        report.obstacle.blocked = m_blocked | obstacle.blocked;
+        return report;
+    }
+
+private:
+    using IdIterator = std::vector<MessageId>::const_iterator;
+    struct Batch
+    {
+        std::vector<Rerun> reruns;
+        std::future<void> done = {};
+    };
+
+    // Batches keep the threads from waking each other for every message.
+    Result<std::vector<Rerun>> read(IdIterator &next, IdIterator end)
+    {
+        constexpr int maxMessages = 16;
+        constexpr qsizetype maxBytes = 1 << 20;
+        std::vector<Rerun> reruns;
+        qsizetype bytes = 0;
+        for (int count = 0; next != end && count < maxMessages && bytes < maxBytes; ++count) {
+            const MessageId id = *next++;
+            Result<Message> stored = m_reader.load(m_setup.channel.id, id);
+            Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
+                                              : stored.error();
+            if (input && stored->processed) {
+                bytes += input->content.size();
+                reruns.push_back({std::move(*stored), std::move(*input)});
+                continue;
+            }
+            const std::optional<UncheckedReason> reason = input ? UncheckedReason::Unfinished
+                                                                : reasonFor(input.error());
+            if (!reason)
+                return input.error();
+            m_tally.addUnchecked(id, *reason);
+            ++m_done;
+        }
+        return reruns;
+    }
+
+    static std::optional<UncheckedReason> reasonFor(const Error &error)
+    {
+        switch (error.code) {
+        case ErrorCode::NotFound: return UncheckedReason::NoContent;
+        case ErrorCode::Invalid: return UncheckedReason::Attachments;
+        case ErrorCode::Corrupt: return UncheckedReason::Damaged;
+        default: return std::nullopt;
+        }
+    }
+
+    Result<void> start(std::vector<Rerun> reruns,
+                       const std::function<void(std::vector<Rerun> &)> &work)
+    {
+        Batch &batch = m_running.emplace_back(Batch{std::move(reruns)});
+        const auto task = std::make_shared<std::packaged_task<void()>>(
+            [work, &batch] { work(batch.reruns); });
+        std::future<void> done = task->get_future();
+        Result<void> posted = m_thread.post([task] { (*task)(); });
+        if (posted)
+            batch.done = std::move(done);
+        return posted;
+    }
+
+    // Runs on m_thread.
+    void process(std::vector<Rerun> &reruns) const
+    {
+        for (Rerun &rerun : reruns) {
+            if (m_stop.stop_requested())
+                return;
+            rerun.span.from = QDateTime::currentMSecsSinceEpoch();
+            rerun.output = m_preview->process(std::move(rerun.input), replayOf(rerun.stored));
+            rerun.span.to = QDateTime::currentMSecsSinceEpoch();
+            rerun.obstacle = takeObstacle(*m_preview);
+        }
+    }
+
+    void finishOldest()
+    {
+        Batch &batch = m_running.front();
+        // Reporting progress is also how a job learns that it was canceled.
+        while (batch.done.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready)
+            m_progress(m_done);
+        for (Rerun &rerun : batch.reruns) {
+            const MessageId id = rerun.stored.messageId;
+            m_blocked |= rerun.obstacle.blocked;
+            if (rerun.obstacle.blocked)
+                m_tally.addUnchecked(id, UncheckedReason::Blocked);
+            else if (rerun.output.messages.empty())
+                m_tally.addRefused(id, rerun.output.error);
+            else
+                m_tally.compare(std::move(rerun.stored), std::move(rerun.output.messages.front()),
+                                rerun.span);
+            ++m_done;
+        }
+        m_running.pop_front();
+        m_progress(m_done);
+    }
+
+    PreviewSetup m_setup;
+    MessageReader &m_reader;
+    const std::stop_token m_stop;
+    const std::function<void(qint64)> &m_progress;
+    HistoryTally m_tally;
+    SideEffects m_blocked;
+    qint64 m_done = 0;
+    std::unique_ptr<ChannelPreview> m_preview;
+    std::deque<Batch> m_running;
+    SideThread m_thread{u"History Check Preview Thread"_s};
+};
+
+} // namespace
+
+Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &request,
+                                               const std::vector<MessageId> &ids,
+                                               MessageReader &reader, const OpenPreview &open,
+                                               const std::stop_token &stop,
+                                               const std::function<void(qint64)> &progress)
+{
+    return HistoryCheck(request, reader, stop, progress).run(ids, open);
+}
+
+} // namespace millrace

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/testing/message_results.h"
+
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/documents.h"
+#include "engine/authoring/field_comparison.h"
+#include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/model/error_text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace millrace {
+
+namespace {
+
+QByteArray withoutAttachmentIds(QByteArray text)
+{
+    while (const std::optional<AttachmentToken> token = findAttachmentToken(text))
+        text.replace(token->start, token->size, "${ATTACH}");
+    return text;
+}
+
+// Gives the same text for a value and its stored form.
+QByteArray mapValueText(const Value &value)
+{
+    if (const QString *text = value.get<QString>())
+        return text->toUtf8();
+    if (const Response *response = value.response())
+        return response->message;
+    const QJsonValue json = valueToPlainJson(value);
+    if (json.isString())
+        return json.toString().toUtf8();
+    return QJsonDocument(QJsonArray{json}).toJson(QJsonDocument::Compact).sliced(1).chopped(1);
+}
+
+const ValueMap &mapNamed(const ConnectorMessage &message, const QString &name)
+{
+    return name == u"channelMap" ? message.channelMap
+        : name == u"responseMap" ? message.responseMap
+                                 : message.connectorMap;
+}
+
+// The engine sets these to the responses of the destinations.
+bool isDestinationResponse(const QString &key, const Value &value)
+{
+    return value.response() && key.startsWith(u'd') && key.mid(1).toInt() > 0;
+}
+
+// Adds the parts of one connector message.
+class ResultCollector
+{
+public:
+    ResultCollector(TestResults &results, const ConnectorMessage &message, const ResultScope &scope)
+        : m_results(results), m_message(message), m_scope(scope),
+          m_prefix(connectorPart(message.metaDataId) + u'/')
+    {}
+
+    void collect(const ConnectorMessage &source, const ConnectorConfig *config)
+    {
+        add(u"status"_s, statusName(m_message.status).toLatin1());
+        addErrors();
+        if (m_message.encoded)
+            add(u"encoded"_s, m_message.encoded->data);
+        for (const QString &map : m_scope.maps)
+            addMap(map, source);
+        if (!m_message.isSource() && config)
+            addDestination(*config);
+        else if (m_message.isSource() && m_message.response)
+            add(u"response"_s, m_message.response->message);
+    }
+
+private:
+    void add(const QString &name, const QByteArray &value)
+    {
+        m_results.insert(m_prefix + name, withoutAttachmentIds(value));
+    }
+
+    void addErrors()
+    {
+        // The source's response error is about the connection to the sender.
+        QStringList errors{m_message.processingError, m_message.postprocessorError,
+                           m_message.isSource() ? QString() : m_message.responseError};
+        errors.removeAll(QString());
+        for (QString &error : errors)
+            error = errorSummary(error);
+        if (!errors.isEmpty())
+            add(u"error"_s, errors.join(u'\n').toUtf8());
+    }
+
+    // Leaves out what a destination has inherited from the source.
+    void addMap(const QString &name, const ConnectorMessage &source)
+    {
+        const ValueMap &map = mapNamed(m_message, name);
+        const ValueMap &inherited = mapNamed(source, name);
+        const bool inherits = !m_message.isSource() && name != u"connectorMap";
+        for (auto entry = map.begin(); entry != map.end(); ++entry) {
+            if (isDestinationResponse(entry.key(), entry.value()))
+                continue;
+            const QByteArray text = mapValueText(entry.value());
+            const auto original = inherits ? inherited.find(entry.key()) : inherited.end();
+            if (original == inherited.end() || mapValueText(*original) != text)
+                add(name + u'/' + entry.key(), text);
+        }
+    }
+
+    void addDestination(const ConnectorConfig &config)
+    {
+        const ConnectorTypeInfo *type = findConnectorType(authoring::connectorTypes(),
+                                                          config.transportName, config.mode);
+        const QByteArray payloadKey = type ? type->payloadKey : QByteArray();
+        const bool isScript =
+            type && std::ranges::any_of(type->properties, [&payloadKey](const PropertySpec &spec) {
+                return spec.key == payloadKey && spec.kind == PropertyKind::Script;
+            });
+        // The reply of a peer is an input of the test, whereas that of a script is a result.
+        if (isScript && m_message.response)
+            add(u"response"_s, m_message.response->message);
+        if (m_message.processedResponse && config.responseTransformer
+            && config.responseTransformer->hasEnabledStep())
+            add(u"processedResponse"_s, m_message.processedResponse->message);
+        if (isScript || !m_message.sent)
+            return;
+        const Result<PropertyTree> sent = authoring::readElement(m_message.sent->data);
+        if (!sent)
+            return add(u"sent"_s, m_message.sent->data);
+        const PropertyTree *payload = payloadKey.isEmpty() ? nullptr : sent->find(payloadKey);
+        if (payload)
+            add(u"sent"_s, payload->text);
+        addSettings(u"settings"_s, *sent, &config.properties, payload);
+    }
+
+    void addSettings(const QString &path, const PropertyTree &sent, const PropertyTree *configured,
+                     const PropertyTree *payload)
+    {
+        if (&sent == payload)
+            return;
+        if (sent.children.empty()
+            && (m_scope.settings == ResultScope::Settings::All || !configured
+                || configured->text.contains('$')))
+            add(path, sent.text);
+        QHash<QByteArray, int> counts;
+        for (const PropertyTree &child : sent.children) {
+            const int number = ++counts[child.name];
+            addSettings(path + u'/' + QString::fromUtf8(child.name)
+                            + (number > 1 ? u"[%1]"_s.arg(number) : QString()),
+                        child, configured ? nthChild(*configured, child.name, number) : nullptr,
+                        payload);
+        }
+    }
+
+    static const PropertyTree *nthChild(const PropertyTree &parent, const QByteArray &name, int n)
+    {
+        for (const PropertyTree &child : parent.children) {
+            if (child.name == name && --n == 0)
+                return &child;
+        }
+        return nullptr;
+    }
+
+    TestResults &m_results;
+    const ConnectorMessage &m_message;
+    const ResultScope &m_scope;
+    const QString m_prefix;
+};
+
+// A part's name has the form [message2/]connector/kind[/key].
+struct PartName
+{
+    explicit PartName(const QString &part)
+    {
+        const qsizetype start = part.startsWith(u"message") ? part.indexOf(u'/') + 1 : 0;
+        message = part.left(start);
+        connector = part.mid(start).section(u'/', 0, 0);
+        kind = part.mid(start + connector.size() + 1);
+    }
+    bool isSource() const { return connector == u"source"; }
+
+    QString message;
+    QString connector;
+    QString kind;
+};
+
+std::optional<QString> unlessEmpty(const QString &text)
+{
+    return text.isEmpty() ? std::nullopt : std::optional(text);
+}
+
+} // namespace
+
+QString connectorPart(MetaDataId id)
+{
+    return id == sourceMetaDataId ? u"source"_s : u'd' + QString::number(id);
+}
+
+TestResults resultsOf(const Message &message, const ChannelConfig &channel,
+                      const ResultScope &scope)
+{
+    TestResults results;
+    for (const ConnectorMessage &connector : message.connectorMessages) {
+        ResultCollector(results, connector, scope)
+            .collect(message.connectorMessages.front(), channel.connector(connector.metaDataId));
+    }
+    return results;
+}
+
+TextFormat partFormat(const QString &part, const QByteArray &content, const ChannelConfig &channel)
+{
+    const PartName name(part);
+    const ConnectorConfig *connector = channel.connector(
+        name.isSource() ? sourceMetaDataId : name.connector.mid(1).toInt());
+    TextFormat format;
+    format.direction = ContentDirection::Outbound;
+    if (connector && (name.kind == u"encoded" || name.kind == u"sent"))
+        format.dataType = connector->transformer.outbound;
+    else if (connector && connector->responseTransformer && name.kind == u"processedResponse")
+        format.dataType = connector->responseTransformer->outbound;
+    format.kind = authoring::textKindOf(content, format.dataType.name);
+    return format;
+}
+
+std::vector<TestDifference> compareResults(const TestResults &expected, const TestResults &actual,
+                                           const ChannelConfig &channel, const IgnoreRules &rules)
+{
+    std::vector<TestDifference> differences;
+    for (auto was = expected.begin(); was != expected.end(); ++was) {
+        const auto is = actual.find(was.key());
+        if (is == actual.end()) {
+            differences.push_back({was.key(), {}, QString::fromUtf8(*was), {}});
+        } else if (*is != *was) {
+            for (const authoring::ContentDifference &found :
+                 authoring::compareContents(*was, *is, partFormat(was.key(), *was, channel))) {
+                differences.push_back(
+                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)});
+            }
+        }
+    }
+    for (auto is = actual.begin(); is != actual.end(); ++is) {
+        if (!expected.contains(is.key()))
+            differences.push_back({is.key(), {}, {}, QString::fromUtf8(*is)});
+    }
+    for (TestDifference &difference : differences)
+        difference.isIgnored = rules.matches(difference);
+    // A cause comes before its effects.
+    std::ranges::stable_sort(differences, {}, [](const TestDifference &difference) {
+        return std::pair(!difference.part.endsWith(u"/status"),
+                         !difference.part.startsWith(u"source/"));
+    });
+    return differences;
+}
+
+void removeConsequences(std::vector<TestDifference> &differences)
+{
+    std::vector<PartName> changed;
+    for (const TestDifference &difference : differences) {
+        if (!difference.isIgnored && difference.part.endsWith(u"/status")
+            && PartName(difference.part).kind == u"status")
+            changed.emplace_back(difference.part);
+    }
+    std::erase_if(differences, [&changed](const TestDifference &difference) {
+        return std::ranges::any_of(changed, [&difference](const PartName &status) {
+            const PartName name(difference.part);
+            if (name.message != status.message)
+                return false;
+            if (name.connector == status.connector)
+                return name.kind != u"status" && name.kind != u"error";
+            return status.isSource();
+        });
+    });
+}
+
+} // namespace millrace

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/testing/stored_input.h"
+
+#include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/model/credential_mask.h"
+
+namespace millrace {
+
+namespace {
+
+bool changesAttachments(const AttachmentHandlerConfig &handler)
+{
+    const auto replacement = handler.properties.lowerBound(u"regex.replaceKey"_s);
+    return replacement != handler.properties.end()
+        && replacement.key().startsWith(u"regex.replaceKey");
+}
+
+} // namespace
+
+Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
+                               const ChannelConfig &channel)
+{
+    if (const QString damage = message.damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
+    if (message.connectorMessages.empty() || !message.connectorMessages.front().isSource()
+        || !message.connectorMessages.front().raw)
+        return Error{ErrorCode::NotFound,
+                     u"The raw content of message %1 is not stored"_s.arg(message.messageId)};
+    const auto unusable = [&message](const QString &why) {
+        return Error{ErrorCode::Invalid,
+                     u"An attachment of message %1 is %2"_s.arg(message.messageId).arg(why)};
+    };
+    if (channel.attachmentHandler.type == u"DICOM")
+        return unusable(u"DICOM pixel data"_s);
+
+    const ConnectorMessage &source = message.connectorMessages.front();
+    RawMessage input;
+    input.content = source.raw->data;
+    input.sourceMap = source.sourceMap;
+    input.sourceMap.remove(MapKey::destinationSet);
+    qsizetype from = 0;
+    while (const std::optional<AttachmentToken> token = findAttachmentToken(input.content, from)) {
+        const Result<Attachment> attachment = token->isLocal()
+            ? reader.attachment(message.channelId, message.messageId, token->id)
+            : Error{ErrorCode::NotFound, {}};
+        if (!attachment && attachment.error().code == ErrorCode::NotFound)
+            return unusable(u"not stored with it"_s);
+        if (!attachment)
+            return attachment.error();
+        if (!attachment->content.isValidUtf8())
+            return unusable(u"binary"_s);
+        if (changesAttachments(channel.attachmentHandler))
+            return unusable(u"changed by inbound replacements"_s);
+        input.content.replace(token->start, token->size, attachment->content);
+        from = token->start + attachment->content.size();
+    }
+    return input;
+}
+
+Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &channel,
+                                 MessageId messageId)
+{
+    Result<Message> message = reader.load(channel.id, messageId);
+    if (!message)
+        return message.error();
+    TestDraft draft;
+    for (ConnectorMessage &connector : message->connectorMessages) {
+        if (connector.isSource())
+            maskCredentials(connector);
+        else if (connector.response && !connector.response->message.isEmpty())
+            draft.storedReplies[connector.metaDataId] = connector.response->message;
+    }
+    const Result<RawMessage> input = storedInput(reader, *message, channel);
+    if (!input)
+        return input.error();
+    draft.test.input = input->content;
+    draft.test.sourceMap = input->sourceMap;
+    return draft;
+}
+
+} // namespace millrace

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_test.h"
+#include "engine/testing/changing_values.h"
+
+#include <functional>
+#include <memory>
+#include <stop_token>
+
+namespace millrace {
+
+class ChannelPreview;
+
+/// Compiles a channel for a preview and runs its deploy scripts.
+using OpenPreview =
+    std::function<std::unique_ptr<ChannelPreview>(const PreviewSetup &, std::stop_token)>;
+
+/// The time limit for each script of a test. Unlike a preview, a test must not fail on a busy
+/// machine.
+inline constexpr std::chrono::seconds testScriptTimeout(20);
+
+/// Returns what kept a preview from running, or else the first call that it refused. Calls to other
+/// channels do not count, because they get an answer. Takes the preview's trace.
+TestObstacle takeObstacle(ChannelPreview &preview);
+
+/// Like takeObstacle(), for a preview that was just opened. Deploy scripts often open connections
+/// that the messages do not need, so a call that they were refused gives no text.
+TestObstacle takeDeployObstacle(ChannelPreview &preview);
+
+/// Keeps `channel` from splitting its input, which is already one message of a batch.
+void disableBatch(ChannelConfig &channel);
+
+/// Runs tests, each in a preview of its own. Methods block and are thread-safe. They fail only with
+/// Stopped; what goes wrong in the channel is part of the result.
+class TestRunner
+{
+public:
+    explicit TestRunner(OpenPreview open) : m_open(std::move(open)) {}
+
+    /// See TestService::recordTest().
+    Result<TestRecording> record(const PreviewSetup &setup, const ChannelTest &test,
+                                 const std::stop_token &stop) const;
+    /// See TestService::runTest().
+    Result<TestOutcome> run(const PreviewSetup &setup, const ChannelTest &test,
+                            const std::stop_token &stop) const;
+
+private:
+    Result<TestRecording> process(PreviewSetup setup, const ChannelTest &test,
+                                  const std::stop_token &stop) const;
+
+    const OpenPreview m_open;
+};
+
+} // namespace millrace

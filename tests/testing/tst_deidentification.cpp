@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the replacement of what identifies a patient.
+#include "engine/authoring/field_comparison.h"
+#include "engine/testing/deidentification.h"
+#include "tests/support/test_main.h"
+
+#include <QDate>
+
+namespace tst_deidentification {
+
+using namespace millrace;
+
+const QByteArray message =
+    "MSH|^~\\&|LAB|HOSP|EHR|WARD|20260302101530||ORU^R01|M1|P|2.5\r"
+    "PID|1||00481516^^^HOSP^MR~987654321^^^SSA^SS||Müller\\T\\Sampleson^Robin^^^Dr^^L||19440211|F"
+    "|||12 Elmwood Road^^Testtown^NY^10452^USA^H||555-867-5309^PRN^PH\r"
+    "NK1|1|SAMPLESON^Kim|SPO\r"
+    "NTE||\r"
+    "OBR|1|ORD77123|||||20260301080000+0100\r"
+    "OBX|1|NM|WT||63.4|kg\r"
+    "OBX|2|TX|NOTE||Ms Sampleson, born 02/11/1944, MRN00481516, seen by Dr Unrelated\r"
+    "ZPI|robin\r"
+    "call Robin";
+
+QString valueOf(const QByteArray &content, const char *name)
+{
+    for (const auto &field : authoring::contentFields(content, TextKind::Hl7)) {
+        if (field.name() == QLatin1String(name))
+            return field.value;
+    }
+    return {};
+}
+
+class DeidentificationTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void replacesConsistently()
+    {
+        const TestDraft draft{
+            {.input = message,
+             .sourceMap = {{u"originalFilename"_s, u"00481516_sampleson.hl7"_s},
+                           {u"parameters"_s, ValueList{u"987654321"_s}},
+                           {u"localPort"_s, qint32(6661)}},
+             .replies = {{1, {SimulatedReply::Kind::Text, R"({"family":"Sampleson"})"}}},
+             .expected = {{u"source/encoded"_s, message}}},
+            {{2, "MSH|^~\\&|A\rMSA|AE|M1|No bed for Robin\rPID|1||55512345\r"}}};
+        for (quint64 seed = 0; seed < 20; ++seed) {
+            const Result<Deidentified> result = deidentify(draft, seed);
+            QVERIFY(result);
+            const ChannelTest &test = result->draft.test;
+            const QString all = QString::fromUtf8(test.input + mapToStored(test.sourceMap)
+                                                  + test.replies.at(1).text
+                                                  + result->draft.storedReplies.at(2));
+            for (const char *secret :
+                 {"481516", "987654321", "Müller", "Sampleson", "Robin", "19440211", "02/11/1944",
+                  "Elmwood", "Testtown", "10452", "867-5309", "77123", "20260302", "55512345"})
+                QVERIFY2(!all.contains(QString::fromUtf8(secret), Qt::CaseInsensitive), secret);
+            QVERIFY(test.expected.isEmpty());
+
+            const auto value = [&test](const char *name) { return valueOf(test.input, name); };
+            for (const char *kept : {"MSH-2", "MSH-4", "MSH-9.1", "PID-3.4", "PID-5.7", "PID-8",
+                                     "PID-11.4", "PID-13.2", "OBX-5", "NTE"})
+                QCOMPARE(value(kept), valueOf(message, kept));
+            QCOMPARE(QString::fromUtf8(test.input).size(), QString::fromUtf8(message).size());
+            const QString family = value("PID-5.1").section(u"\\T\\"_s, 1);
+            const QString mrn = value("PID-3.1");
+            const QDate born = QDate::fromString(value("PID-7"), u"yyyyMMdd"_s);
+            QVERIFY(mrn.startsWith(u"00") && mrn.toInt() > 99999);
+            QCOMPARE(value("NK1-2.1"), family.toUpper());
+            QCOMPARE(value("OBX[2]-5"),
+                     u"Ms %1, born %2, MRN%3, seen by Dr Unrelated"_s.arg(
+                         family, born.toString(u"MM/dd/yyyy"_s), mrn));
+            QCOMPARE(born.daysTo(QDate::fromString(value("OBR-7").left(8), u"yyyyMMdd"_s)),
+                     QDate(1944, 2, 11).daysTo({2026, 3, 1}));
+            QVERIFY(value("OBR-7").endsWith(u"080000+0100"));
+            QCOMPARE(test.sourceMap.keys(), (QStringList{u"localPort"_s, u"originalFilename"_s}));
+            QCOMPARE(test.sourceMap[u"originalFilename"_s].toText(),
+                     u"%1_%2.hl7"_s.arg(mrn, family.toLower()));
+            QVERIFY(result->replaced.contains(u"PID-5"_s));
+            QCOMPARE(result->unverified, (QStringList{u"OBX-5"_s, u"ZPI-1"_s, u"(text)"_s}));
+        }
+    }
+
+    void refusesWhatItCannotHandle()
+    {
+        for (const QByteArray &input :
+             {QByteArray(R"({"name":"Doe"})"), QByteArray("<HL7Message><PID/></HL7Message>"),
+              QByteArray("Doe,Jo"), message + "\xff"})
+            QCOMPARE(deidentify({{.input = input}}, 1).error().code, ErrorCode::Invalid);
+    }
+};
+
+MILLRACE_TEST(DeidentificationTest)
+
+} // namespace tst_deidentification
+
+#include "tst_deidentification.moc"
