@@ -176,9 +176,10 @@ std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults)
         {.key = "sourceConnectorProperties/respondAfterProcessing",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = SpecText::tr("Source queue off"),
-         .help = SpecText::tr("Responds after processing. Clear this to turn the source queue "
-                              "on: messages are then stored, acknowledged and processed later.")},
+         .label = SpecText::tr("Source queue"),
+         .help = SpecText::tr("If off, the response is sent after processing. If on, messages are "
+                              "stored, acknowledged and processed later."),
+         .choices = {{"true", SpecText::tr("Off")}, {"false", SpecText::tr("On")}}},
         {.key = "sourceConnectorProperties/processBatch",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",

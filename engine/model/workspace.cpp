@@ -7,6 +7,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -135,6 +136,8 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"smtpAuth"_s, u"smtp.auth"_s, &WorkspaceSettings::smtpAuth},
         {u"smtpUsername"_s, u"smtp.username"_s, &WorkspaceSettings::smtpUsername},
         {u"smtpPassword"_s, u"smtp.password"_s, &WorkspaceSettings::smtpPassword},
+        {u"environmentName"_s, u"environment.name"_s, &WorkspaceSettings::environmentName},
+        {u"environmentColor"_s, u"environment.color"_s, &WorkspaceSettings::environmentColor},
     };
     return all;
 }
@@ -221,6 +224,10 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
             return invalid(u"\"%1\" is reserved or not a valid column name. "
                            "Use letters, digits and _, beginning with a letter"_s.arg(column.name));
     }
+    static const QRegularExpression color(uR"(\A(#[0-9a-fA-F]{6})?\z)"_s);
+    if (!color.match(settings.environmentColor).hasMatch())
+        return invalid(u"environmentColor is empty or has the form #rrggbb, not \"%1\""_s.arg(
+            settings.environmentColor));
     return checkSmtpSettings(settings);
 }
 

@@ -387,6 +387,7 @@ private Q_SLOTS:
         QCOMPARE(read, WorkspaceSettings());
         QVERIFY(!checkSettings({.scriptSeconds = -1}));
         QVERIFY(!checkSettings({.scriptMegabytes = 15}));
+        QVERIFY(!checkSettings({.environmentColor = u"red"_s}));
     }
 
     void settingsRoundTripAsText()
@@ -397,7 +398,9 @@ private Q_SLOTS:
                     && storedNames.insert(setting.storedName).second);
             WorkspaceSettings changed;
             if (std::holds_alternative<WorkspaceSetting::Text>(setting.value)) {
-                QVERIFY(setting.set(changed, setting.name == "smtpSecure"_L1 ? u"ssl"_s : u"77"_s));
+                const QMap<QString, QString> valid{{u"smtpSecure"_s, u"ssl"_s},
+                                                   {u"environmentColor"_s, u"#00aa77"_s}};
+                QVERIFY(setting.set(changed, valid.value(setting.name, u"77"_s)));
                 QVERIFY(changed != WorkspaceSettings());
                 QCOMPARE(settingsFrom(settingValues(changed)), changed);
                 continue;

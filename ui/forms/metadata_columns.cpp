@@ -28,10 +28,10 @@ constexpr MetaDataColumnType columnTypes[] = {
 QString typeTitle(MetaDataColumnType type)
 {
     switch (type) {
-    case MetaDataColumnType::String: return MetaDataColumnsTable::tr("Text");
+    case MetaDataColumnType::String: return MetaDataColumnsTable::tr("String");
     case MetaDataColumnType::Number: return MetaDataColumnsTable::tr("Number");
     case MetaDataColumnType::Boolean: return MetaDataColumnsTable::tr("Boolean");
-    case MetaDataColumnType::Timestamp: return MetaDataColumnsTable::tr("Time");
+    case MetaDataColumnType::Timestamp: return MetaDataColumnsTable::tr("Timestamp");
     }
     return {};
 }

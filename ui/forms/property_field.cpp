@@ -85,7 +85,10 @@ PropertyField *makePropertyField(const PropertySpec &spec,
             return new QueueField(spec, *sendFirst, parent);
     }
     switch (spec.kind) {
-    case PropertyKind::Flag: return new FlagField(spec, parent);
+    case PropertyKind::Flag:
+        if (!spec.choices.empty()) // Both values have a name of their own.
+            return new ChoiceField(spec, parent);
+        return new FlagField(spec, parent);
     case PropertyKind::Hidden: break;
     case PropertyKind::ChoiceSet: return new ChoiceSetField(spec, parent);
     case PropertyKind::ElementChoice:

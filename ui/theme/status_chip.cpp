@@ -237,7 +237,7 @@ QString connectionStateLabel(ConnectionState state)
     case ConnectionState::Connected: return StatusTr::tr("Connected");
     case ConnectionState::Receiving: return StatusTr::tr("Receiving");
     case ConnectionState::Sending: return StatusTr::tr("Sending");
-    case ConnectionState::WaitingForResponse: return StatusTr::tr("Waiting for reply");
+    case ConnectionState::WaitingForResponse: return StatusTr::tr("Waiting for response");
     case ConnectionState::Disconnected: return StatusTr::tr("Disconnected");
     case ConnectionState::Failure: return StatusTr::tr("Failed");
     }
