@@ -15,6 +15,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         message_text.cpp
         page.cpp
         navigation_target.cpp
+        save_bar.cpp
         value_text.cpp
         write_file.cpp
 )

@@ -12,21 +12,26 @@ namespace millrace::ui {
 void showExported(MessageBar *bar, ConfigurationService &configuration, const QByteArrayList &files,
                   const QString &lead, const QString &text)
 {
-    const auto showSuccess = [bar, lead, text] { bar->show(MessageBar::Kind::Good, lead, text); };
-    const auto showResult = [bar, lead, text, showSuccess](const QStringList &warnings) {
-        if (warnings.isEmpty())
-            return showSuccess();
-        constexpr qsizetype maxListed = 5;
-        QStringList lines{
-            text, QCoreApplication::translate("ExportNotice", "This will not work in OIE:")};
-        lines += warnings.mid(0, maxListed);
-        if (warnings.size() > maxListed) {
-            lines += QCoreApplication::translate("ExportNotice", "… and %1 more.")
-                         .arg(warnings.size() - maxListed);
-        }
-        bar->show(MessageBar::Kind::Warning, lead, lines.join(u'\n'));
+    const auto show = [bar, lead, text](const QStringList &warnings) {
+        showExported(bar, warnings, lead, text);
     };
-    whenReady(bar, configuration.checkPortability(files), showResult, showSuccess);
+    whenReady(bar, configuration.checkPortability(files), show, [show] { show({}); });
+}
+
+void showExported(MessageBar *bar, const QStringList &warnings, const QString &lead,
+                  const QString &text)
+{
+    if (warnings.isEmpty())
+        return bar->show(MessageBar::Kind::Good, lead, text);
+    constexpr qsizetype maxListed = 5;
+    QStringList lines{text,
+                      QCoreApplication::translate("ExportNotice", "This will not work in OIE:")};
+    lines += warnings.mid(0, maxListed);
+    if (warnings.size() > maxListed) {
+        lines += QCoreApplication::translate("ExportNotice", "… and %1 more.")
+                     .arg(warnings.size() - maxListed);
+    }
+    bar->show(MessageBar::Kind::Warning, lead, lines.join(u'\n'));
 }
 
 } // namespace millrace::ui

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <QByteArrayList>
-#include <QString>
+#include <QStringList>
 
 namespace millrace {
 class ConfigurationService;
@@ -17,5 +17,8 @@ class MessageBar;
 /// only.
 void showExported(MessageBar *bar, ConfigurationService &configuration, const QByteArrayList &files,
                   const QString &lead, const QString &text);
+/// Like the above, with `warnings` that are already known.
+void showExported(MessageBar *bar, const QStringList &warnings, const QString &lead,
+                  const QString &text);
 
 } // namespace millrace::ui

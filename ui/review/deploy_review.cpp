@@ -85,7 +85,6 @@ private:
         for (const ChannelReview &review : reviews) {
             auto *channel = new QTreeWidgetItem(tree, QStringList{review.name});
             channel->setFont(0, semibold(font()));
-            channel->setFirstColumnSpanned(true);
             if (review.accesses.empty())
                 channel->addChild(new QTreeWidgetItem(QStringList{tr("No access found")}));
             for (const ChannelAccess &use : review.accesses) {
@@ -96,6 +95,9 @@ private:
                     row->setIcon(0, icon(u"warning"_s, Token::Warning));
             }
         }
+        // Each of these calls lays out the rows that were added since the previous one.
+        for (int row = 0; row < tree->topLevelItemCount(); ++row)
+            tree->topLevelItem(row)->setFirstColumnSpanned(true);
         tree->expandAll();
         return tree;
     }

@@ -13,6 +13,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         focus_target.cpp
         header_state.cpp
         color_label.cpp
+        compact_row.cpp
         key_cap.cpp
         link_button.cpp
         message_bar.cpp

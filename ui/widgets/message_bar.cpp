@@ -99,6 +99,7 @@ void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::
         connect(button, &LinkButton::clicked, this, std::move(link.action));
         m_links->addWidget(button);
     }
+    setFocusProxy(m_hasLinks ? m_links->itemAt(0)->widget() : nullptr);
     restyle();
     update(); // The frame's color depends on the kind.
     QFrame::show();

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/core/save_bar.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/page.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/tokens.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/text.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QPushButton>
+
+namespace millrace::ui {
+
+SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
+{
+    auto *text = new ElidedLabel(this);
+    text->setText(hint);
+    text->setForegroundRole(QPalette::PlaceholderText);
+
+    auto *save = new QPushButton(tr("Save"), this);
+    save->setObjectName(u"pageSave"_s);
+    save->setToolTip(
+        withKey(save->text(), QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
+    save->setFocusPolicy(Qt::TabFocus); // A click leaves the cursor in the editor.
+    save->setEnabled(false);
+    connect(save, &QPushButton::clicked, page, &Page::save);
+    connect(page, &Page::titleChanged, save,
+            [page, save] { save->setEnabled(page->isModified()); });
+
+    auto *layout = new QHBoxLayout(this);
+    layout->setContentsMargins(scaled(12, this), scaled(5, this), scaled(12, this),
+                               scaled(6, this));
+    layout->addWidget(text, 1);
+    layout->addWidget(save);
+}
+
+void SaveBar::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    const Tokens &tokens = Tokens::of(palette());
+    painter.fillRect(rect(), tokens[Token::Base]);
+    painter.fillRect(QRect(0, height() - 1, width(), 1), tokens[Token::Line]);
+}
+
+} // namespace millrace::ui

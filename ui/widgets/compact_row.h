@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+#include <vector>
+
+class QAbstractButton;
+
+namespace millrace::ui {
+
+/// A row of controls whose buttons shrink to their icons when space is short, so that none is
+/// pushed out of view. The caller provides the layout. No operation can fail. UI thread only.
+class CompactRow : public QWidget
+{
+public:
+    using QWidget::QWidget;
+
+    /// Lets `button`, a tool or push button with an icon in this row's layout, drop its text.
+    /// Buttons do so in the order in which they were added.
+    void addCompactable(QAbstractButton *button);
+
+    QSize minimumSizeHint() const override;
+
+protected:
+    bool event(QEvent *event) override;
+
+private:
+    struct Entry
+    {
+        QAbstractButton *button = nullptr;
+        QString text;
+        int savedWidth = 0;
+    };
+
+    void fit();
+
+    std::vector<Entry> m_entries;
+    size_t m_compactCount = 0; ///< The number of leading entries that show only their icon.
+};
+
+} // namespace millrace::ui
