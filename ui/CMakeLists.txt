@@ -10,6 +10,10 @@ qt_add_lrelease(millrace_resources
     QM_FILES_OUTPUT_VARIABLE compiled_translations)
 qt_add_resources(millrace_resources translations
     PREFIX /translations BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${compiled_translations})
+# The Help page shows the documentation.
+file(GLOB_RECURSE documents CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/docs/*.md")
+qt_add_resources(millrace_resources documentation
+    PREFIX /docs BASE "${PROJECT_SOURCE_DIR}/docs" FILES ${documents})
 
 add_compile_options(${MILLRACE_UI_OPTIMIZATION})
 millrace_use_precompiled_header(ui DEPENDS Qt6::Widgets HEADERS ${MILLRACE_WIDGET_HEADERS})
@@ -18,6 +22,7 @@ add_subdirectory(theme)
 add_subdirectory(widgets)
 add_subdirectory(hl7)
 add_subdirectory(core)
+add_subdirectory(help)
 add_subdirectory(document)
 add_subdirectory(review)
 add_subdirectory(commands)

@@ -77,6 +77,7 @@ const std::vector<Module> modules = {
     uiModule("widgets", "theme"),
     uiModule("hl7", "theme"),
     uiModule("core", "theme widgets"),
+    uiModule("help", "theme widgets core"),
     uiModule("document", ""),
     uiModule("review", "theme"),
     uiModule("commands", "theme widgets core review document"),

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_help AUTOMOC
+    DEPENDS
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+    SOURCES
+        context_help.cpp
+        help_library.cpp
+        help_page.cpp
+        help_view.cpp
+)

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/help/help_page.h"
+
+#include "ui/help/help_view.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/filter_edit.h"
+
+#include <QAction>
+#include <QLabel>
+#include <QListWidget>
+#include <QPainter>
+#include <QSplitter>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+#include <map>
+
+namespace millrace::ui {
+
+namespace {
+
+enum HelpRole { FileRole = Qt::UserRole + 1, AnchorRole, ExcerptRole };
+
+// Paints a section's title above an excerpt.
+class HelpResultDelegate : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    {
+        return {scaled(120, option.font), scaled(46, option.font)};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
+    {
+        const Tokens &tokens = Tokens::of(option.palette);
+        if (option.state & QStyle::State_Selected)
+            painter->fillRect(option.rect, tokens[Token::Selection]);
+        const int padding = scaled(5, option.font);
+        const QRect area = option.rect.adjusted(2 * padding, padding, -padding, -padding);
+        const auto draw = [&](int role, const QFont &font, Token ink, Qt::Alignment alignment) {
+            painter->setFont(font);
+            painter->setPen(tokens[ink]);
+            painter->drawText(area, int(alignment),
+                              QFontMetrics(font).elidedText(index.data(role).toString(),
+                                                            Qt::ElideRight, area.width()));
+        };
+        painter->save();
+        draw(Qt::DisplayRole, option.font, Token::Text, Qt::AlignTop);
+        draw(ExcerptRole, secondaryFont(option.font), Token::Text2, Qt::AlignBottom);
+        painter->restore();
+    }
+};
+
+// Starts a word or two before `word`.
+QString excerptAround(const QString &text, const QString &word)
+{
+    const qsizetype at = text.indexOf(word, 0, Qt::CaseInsensitive);
+    const qsizetype start = at < 12 ? 0 : text.lastIndexOf(u' ', at - 8) + 1;
+    return (start > 0 ? u"… "_s : QString()) + text.mid(start, 200);
+}
+
+} // namespace
+
+HelpPage::HelpPage(QWidget *parent) : Page(parent)
+{
+    setObjectName(u"helpPage"_s);
+    auto *splitter = new QSplitter(this);
+    splitter->addWidget(makeSide());
+    m_view = new HelpView(m_library, splitter);
+    splitter->setChildrenCollapsible(false);
+    splitter->setStretchFactor(1, 1);
+    splitter->setSizes({scaled(250, this), scaled(700, this)});
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(splitter);
+    setFocusProxy(m_view);
+    listTopics();
+
+    auto *find = new QAction(icon(u"search"_s), tr("Search the documentation"), this);
+    find->setObjectName(u"page.searchHelp"_s);
+    find->setShortcut(QKeySequence::Find);
+    find->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    addAction(find);
+    connect(find, &QAction::triggered, this, [this] {
+        m_search->setFocus(Qt::ShortcutFocusReason);
+        m_search->selectAll();
+    });
+    connect(m_search, &QLineEdit::textChanged, this, &HelpPage::search);
+    connect(m_search, &QLineEdit::returnPressed, this, [this] {
+        if (m_results->count() > 0) // Each Enter shows the next result.
+            m_results->setCurrentRow((m_results->currentRow() + 1) % m_results->count());
+    });
+    connect(m_view, &HelpView::linkActivated, this, &HelpPage::follow);
+    connect(m_topics, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem *item) {
+        const QString file = item ? item->data(0, FileRole).toString() : QString();
+        if (file != m_view->position().file)
+            follow({file});
+    });
+    connect(m_results, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem *item) {
+        if (item)
+            follow({item->data(FileRole).toString(), item->data(AnchorRole).toString()});
+    });
+}
+
+QWidget *HelpPage::makeSide()
+{
+    auto *side = new QWidget(this);
+    side->setBackgroundRole(QPalette::Base);
+    side->setAutoFillBackground(true);
+    m_search = new FilterEdit(u"search"_s, tr("Search the documentation"), side);
+    m_search->setObjectName(u"helpSearch"_s);
+
+    m_topics = new QTreeWidget(side);
+    m_topics->setObjectName(u"helpTopics"_s);
+    m_topics->setAccessibleName(tr("Topics"));
+    m_topics->setHeaderHidden(true);
+    m_topics->setFrameShape(QFrame::NoFrame);
+    m_topics->setItemDelegate(new TextDelegate(m_topics));
+
+    m_results = new QListWidget(side);
+    m_results->setObjectName(u"helpResults"_s);
+    m_results->setAccessibleName(tr("Search results"));
+    m_results->setFrameShape(QFrame::NoFrame);
+    m_results->setItemDelegate(new HelpResultDelegate(m_results));
+    m_results->setUniformItemSizes(true);
+    m_results->hide();
+
+    m_noResults = new QLabel(tr("No section contains all of these words."), side);
+    m_noResults->setObjectName(u"helpNoResults"_s);
+    m_noResults->setWordWrap(true);
+    m_noResults->setMargin(scaled(10, this));
+    m_noResults->hide();
+
+    auto *searchRow = new QHBoxLayout;
+    searchRow->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this),
+                                  scaled(6, this));
+    searchRow->addWidget(m_search);
+    auto *layout = new QVBoxLayout(side);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(searchRow);
+    layout->addWidget(m_noResults);
+    layout->addWidget(m_topics, 1);
+    layout->addWidget(m_results, 1);
+    return side;
+}
+
+// The files of a folder appear below the file with the folder's name.
+void HelpPage::listTopics()
+{
+    std::map<QString, QTreeWidgetItem *> items;
+    for (const HelpTopic &topic : m_library.topics()) {
+        const auto parent = items.find(topic.file.section(u'/', 0, -2) + u".md"_s);
+        auto *item = new QTreeWidgetItem(parent == items.end() ? m_topics->invisibleRootItem()
+                                                               : parent->second,
+                                         QStringList{topic.title});
+        item->setData(0, FileRole, topic.file);
+        items.emplace(topic.file, item);
+    }
+}
+
+void HelpPage::search()
+{
+    const QStringList words = m_search->text().split(u' ', Qt::SkipEmptyParts);
+    const bool isSearching = m_search->text().trimmed().size() > 1;
+    m_results->setCurrentRow(-1);
+    m_results->clear();
+    if (isSearching) {
+        for (const HelpSection &section : m_library.search(words)) {
+            const QString topic = m_library.topic(section.link.file)->title;
+            auto *item = new QListWidgetItem(
+                topic == section.heading ? topic : u"%1 · %2"_s.arg(section.heading, topic));
+            item->setData(FileRole, section.link.file);
+            item->setData(AnchorRole, section.link.anchor);
+            item->setData(ExcerptRole, excerptAround(section.text, words.front()));
+            m_results->addItem(item);
+        }
+    }
+    m_topics->setVisible(!isSearching);
+    m_results->setVisible(isSearching);
+    m_noResults->setVisible(isSearching && m_results->count() == 0);
+    m_view->setMarkedWords(isSearching ? words : QStringList());
+}
+
+void HelpPage::follow(const HelpLink &link)
+{
+    m_view->showPosition(link);
+    const QModelIndexList rows = m_topics->model()->match(m_topics->model()->index(0, 0), FileRole,
+                                                          m_view->position().file, 1,
+                                                          Qt::MatchExactly | Qt::MatchRecursive);
+    m_topics->setCurrentIndex(rows.value(0));
+    Q_EMIT moved();
+}
+
+NavigationTarget HelpPage::location() const
+{
+    return {u"help"_s, {}, {m_view->position().file, m_view->position().anchor}};
+}
+
+void HelpPage::goTo(const NavigationTarget &location)
+{
+    if (m_library.topic(location.subpath.value(0)))
+        follow({location.subpath.value(0), location.subpath.value(1)});
+    else if (m_view->position().file.isEmpty())
+        follow({m_library.topics().front().file});
+}
+
+} // namespace millrace::ui
+
+#include "moc_help_page.cpp"
