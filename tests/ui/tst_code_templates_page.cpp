@@ -236,7 +236,7 @@ private Q_SLOTS:
         m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
         auto *editor = find<ScriptEditor>("templateCode");
         auto *type = find<QComboBox>("templateType");
-        QCOMPARE(type->currentText(), u"Drag and drop"_s);
+        QCOMPARE(type->currentText(), u"Drag-and-drop code"_s);
         QVERIFY(editor->problems().empty());
         type->setFocus();
         QTest::keyClick(type, Qt::Key_Home);

@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(m_workspace->engine().configuration().globalScripts().deploy,
                  u"globalMap.put('a', 1);"_s);
         auto *bar = page.findChild<MessageBar *>();
-        QCOMPARE(bar->kind(), MessageBar::Kind::Good);
+        QVERIFY(bar->isHidden()); // A notice would move the code.
 
         GlobalScriptsPage again(m_workspace->engine().configuration());
         again.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});

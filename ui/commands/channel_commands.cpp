@@ -8,6 +8,8 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QMenu>
 #include <QMetaEnum>
 
@@ -27,8 +29,11 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
     addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("F9"),
               tr("Save any changes and deploy the channel"));
-    addAction(Undeploy, tr("&Undeploy"), u"undeploy"_s, key("Shift+F9"),
-              tr("Stop and undeploy the channel"));
+    addAction(Undeploy, tr("&Undeploy"), u"undeploy"_s, {}, tr("Stop and undeploy the channel"));
+    addAction(DeployAll, tr("Deploy all…"), {}, key("Shift+F9"),
+              tr("Save any changes and deploy all enabled channels"));
+    addAction(RedeployAll, tr("Redeploy all…"), {}, {},
+              tr("Undeploy all channels, then deploy the enabled ones"));
     addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"), tr("Start receiving"));
     addAction(Pause, tr("&Pause"), u"pause"_s, key("Ctrl+Alt+F9"),
               tr("Stop receiving; queues keep sending"));
@@ -36,7 +41,7 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
               tr("Finish current messages, then stop"));
     addAction(Halt, tr("&Halt"), u"halt"_s, {},
               tr("Stop immediately, leaving current messages unfinished"));
-    addAction(SendMessage, tr("Send &message…"), u"send"_s, key("Ctrl+Shift+M"),
+    addAction(SendMessage, tr("Send messa&ge…"), u"send"_s, key("Ctrl+Shift+M"),
               tr("Send a message to the channel"));
     addAction(Messages, tr("&Messages"), u"search"_s, key("Ctrl+M"),
               tr("View the channel's messages"));
@@ -47,12 +52,13 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
     addAction(Edit, tr("&Edit"), u"channel"_s, key("Ctrl+Shift+E"), tr("Open the channel editor"));
     addAction(Rename, tr("Re&name"), {}, {}, tr("Rename the channel in the editor"));
     addAction(Clone, tr("&Clone"), u"copy"_s, {}, tr("Create and open a copy of the channel"));
+    addAction(CopyId, tr("Copy ID"), {}, {}, tr("Copy the channel ID to the clipboard"));
     addAction(Enable, tr("En&able"), u"check"_s, {}, tr("Allow the channel to be deployed"));
     addAction(Disable, tr("D&isable"), u"close"_s, {}, tr("Exclude the channel from deployment"));
-    addAction(Export, tr("&Export…"), u"export"_s, key("Ctrl+E"),
-              tr("Export the channel to a file"));
-    addAction(Remove, tr("Remo&ve channel…"), u"trash"_s, {},
-              tr("Remove the channel and its messages"));
+    addAction(Export, tr("E&xport…"), u"export"_s, key("Ctrl+E"),
+              tr("Export each selected channel to a file"));
+    addAction(Remove, tr("De&lete channel…"), u"trash"_s, {},
+              tr("Delete the channel and its messages"));
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelCommands::updateActions);
     connect(&channels, &ChannelList::listChanged, this, [this] {
         std::erase_if(m_selection, [this](const ChannelId &id) { return !m_channels.find(id); });
@@ -77,8 +83,8 @@ void ChannelCommands::addTo(QMenu *menu) const
 {
     using enum Command;
     for (const Command command :
-         {Messages, SendMessage, Edit, Rename, Clone, Deploy, Undeploy, Start, Pause, Stop, Halt,
-          Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
+         {Messages, SendMessage, Edit, Rename, Clone, CopyId, Deploy, Undeploy, Start, Pause, Stop,
+          Halt, Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
         if (command == Edit || command == Deploy || command == Enable || command == ClearStatistics
             || command == Export)
             menu->addSeparator();
@@ -104,6 +110,8 @@ bool ChannelCommands::fits(Command command, const ChannelSnapshot &channel) cons
         return channel.enabled
             && (state == Undeployed || state == Started || state == Paused || state == Stopped);
     case Command::Enable: return !channel.enabled;
+    case Command::DeployAll:
+    case Command::RedeployAll:
     case Command::Disable: return channel.enabled;
     case Command::Undeploy: return state == Started || state == Paused || state == Stopped;
     case Command::Start: return state == Paused || state == Stopped;
@@ -117,32 +125,37 @@ bool ChannelCommands::fits(Command command, const ChannelSnapshot &channel) cons
     case Command::Edit:
     case Command::Rename:
     case Command::Clone:
+    case Command::CopyId:
     case Command::Export:
     case Command::Remove: return true;
     }
     return false;
 }
 
+// Returns the channels that the command would act on.
+std::vector<ChannelId> ChannelCommands::targetsOf(Command command, size_t limit) const
+{
+    std::vector<ChannelId> ids;
+    const bool isForAll = command == Command::DeployAll || command == Command::RedeployAll;
+    const size_t count = isForAll ? m_channels.all().size() : m_selection.size();
+    for (size_t at = 0; at < count && ids.size() < limit; ++at) {
+        const ChannelSnapshot *channel = isForAll ? &m_channels.all()[at]
+                                                  : m_channels.find(m_selection[at]);
+        if (channel && fits(command, *channel))
+            ids.push_back(channel->id);
+    }
+    return ids;
+}
+
 void ChannelCommands::updateActions()
 {
-    for (int at = 0; at < commandCount; ++at) {
-        const auto command = Command(at);
-        m_actions[size_t(at)]->setEnabled(
-            std::any_of(m_selection.begin(), m_selection.end(), [&](const ChannelId &id) {
-                const ChannelSnapshot *channel = m_channels.find(id);
-                return channel && fits(command, *channel);
-            }));
-    }
+    for (int at = 0; at < commandCount; ++at)
+        m_actions[size_t(at)]->setEnabled(!targetsOf(Command(at), 1).empty());
 }
 
 void ChannelCommands::trigger(Command command)
 {
-    std::vector<ChannelId> fitting; // the commands may change the selection
-    std::copy_if(m_selection.begin(), m_selection.end(), std::back_inserter(fitting),
-                 [&](const ChannelId &id) {
-                     const ChannelSnapshot *channel = m_channels.find(id);
-                     return channel && fits(command, *channel);
-                 });
+    const std::vector<ChannelId> fitting = targetsOf(command);
     if (fitting.empty())
         return;
     switch (command) {
@@ -158,6 +171,12 @@ void ChannelCommands::trigger(Command command)
         for (const ChannelId &id : fitting)
             Q_EMIT cloneRequested(id);
         return;
+    case Command::CopyId:
+        QGuiApplication::clipboard()->setText(
+            QStringList(fitting.begin(), fitting.end()).join(u'\n'));
+        return;
+    case Command::DeployAll:
+    case Command::RedeployAll: Q_EMIT deployAllRequested(command); return;
     case Command::Export: Q_EMIT exportRequested(fitting); return;
     case Command::RemoveMessages: Q_EMIT removeMessagesRequested(fitting); return;
     case Command::ClearStatistics: Q_EMIT clearStatisticsRequested(fitting); return;
@@ -183,30 +202,47 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
             run(command, id);
         return;
     }
-    const auto runAction =
-        [this, channelAction = channelAction->second](const std::vector<ChannelId> &fit) {
-            whenReady(this, m_deploymentService.applyToSet(channelAction, fit),
-                      [this, channelAction, fit,
-                       count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
-                          if (channelAction == ChannelAction::Deploy)
-                              checkQueueAddresses(fit);
-                          QStringList reasons;
-                          for (const ChannelFailure &failure : failures)
-                              reasons << failure.error.message;
-                          if (!reasons.isEmpty())
-                              Q_EMIT failed(failures.size() == 1
-                                                ? tr("The action failed for 1 channel.")
-                                                : tr("The action failed for %n channels.", nullptr,
-                                                     int(failures.size())),
-                                            reasons.join(QLatin1Char('\n')));
-                          else if (channelAction == ChannelAction::Deploy)
-                              Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
-                      });
-        };
+    const auto runAction = [this,
+                            action = channelAction->second](const std::vector<ChannelId> &fit) {
+        reportSet(m_deploymentService.applyToSet(action, fit), action, fit);
+    };
     if (command == Command::Deploy)
         whenSaved(ids, runAction);
     else
         runAction(ids);
+}
+
+void ChannelCommands::deployAll(Command command)
+{
+    const std::vector<ChannelId> ids = targetsOf(command);
+    if (command == Command::DeployAll) {
+        runForAll(Command::Deploy, ids);
+        return;
+    }
+    whenSaved(ids, [this, ids](const std::vector<ChannelId> &saved) {
+        if (saved == ids) // Otherwise a failed save has been reported.
+            reportSet(m_deploymentService.redeployAll(), ChannelAction::Deploy, ids);
+    });
+}
+
+void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done,
+                                ChannelAction action, const std::vector<ChannelId> &ids)
+{
+    whenReady(this, done, [this, action, ids](const std::vector<ChannelFailure> &failures) {
+        constexpr size_t maxListed = 5;
+        if (action == ChannelAction::Deploy)
+            checkQueueAddresses(ids);
+        QStringList reasons;
+        for (size_t at = 0; at < std::min(failures.size(), maxListed); ++at)
+            reasons << failures[at].error.message;
+        if (failures.size() > maxListed)
+            reasons << tr("Select a channel on the Dashboard to see its error.");
+        if (!failures.empty())
+            Q_EMIT failed(tr("The action failed for %n channels.", nullptr, int(failures.size())),
+                          reasons.join(u'\n'));
+        else if (action == ChannelAction::Deploy)
+            Q_EMIT deployed(tr("%n channels are deployed.", nullptr, int(ids.size())));
+    });
 }
 
 // Saves the channels in order, then has imported ones reviewed. One that fails to save is reported
@@ -241,7 +277,13 @@ void ChannelCommands::whenSaved(
         document->save();
         return;
     }
-    whenReviewed(m_deploymentService, ids, this, [ids, then] { then(ids); });
+    const auto review = [this, ids, then] {
+        whenReviewed(m_deploymentService, ids, this, [ids, then] { then(ids); });
+    };
+    if (m_deployGuard)
+        m_deployGuard(ids, review);
+    else
+        review();
 }
 
 void ChannelCommands::deploy(const ChannelId &id)
@@ -383,7 +425,7 @@ void ChannelCommands::report(const QFuture<Result<void>> &done, const QString &l
 void ChannelCommands::remove(const ChannelId &id)
 {
     report(m_channelService.removeChannel(id),
-           tr("%1 could not be removed.").arg(m_channels.name(id)));
+           tr("%1 could not be deleted.").arg(m_channels.name(id)));
 }
 
 } // namespace millrace::ui

@@ -31,6 +31,8 @@ public:
     enum class Command {
         Deploy,
         Undeploy,
+        DeployAll,
+        RedeployAll,
         Start,
         Pause,
         Stop,
@@ -42,6 +44,7 @@ public:
         Edit,
         Rename,
         Clone,
+        CopyId,
         Enable,
         Disable,
         Export,
@@ -57,9 +60,14 @@ public:
     /// Sets the open documents, whose edits are saved before their channel is deployed. `documents`
     /// may be null and must otherwise outlive this object.
     void setDocuments(ChannelDocuments *documents) { m_documents = documents; }
+    /// Decides whether and when the channels `ids` are deployed, by calling `deploy`.
+    using DeployGuard =
+        std::function<void(const std::vector<ChannelId> &ids, const std::function<void()> &deploy)>;
+    /// Sets a function that every deployment goes through after the channels have been saved.
+    void setDeployGuard(DeployGuard guard) { m_deployGuard = std::move(guard); }
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
-    /// Adds all actions to `menu`, as in a channel's context menu.
+    /// Adds the actions for the selection to `menu`, as in a channel's context menu.
     void addTo(QMenu *menu) const;
     const std::vector<ChannelId> &selection() const { return m_selection; }
     void setSelection(std::vector<ChannelId> selection);
@@ -67,6 +75,8 @@ public:
     void run(Command command, const ChannelId &id);
     /// Runs a lifecycle command on several channels in dependency order.
     void runForAll(Command command, const std::vector<ChannelId> &ids);
+    /// Runs DeployAll or RedeployAll without asking for confirmation.
+    void deployAll(Command command);
     /// Removes all messages of the channels without asking for confirmation.
     void removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics);
     void clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what);
@@ -89,6 +99,8 @@ Q_SIGNALS:
     void noticeRaised(const QString &lead, const QString &text);
     /// Reports, after a deployment, the queues whose messages still have a former address.
     void queuesOutdated(const std::vector<millrace::OutdatedQueue> &queues);
+    /// Asks to confirm DeployAll or RedeployAll.
+    void deployAllRequested(millrace::ui::ChannelCommands::Command command);
     void removeMessagesRequested(const std::vector<QString> &channelIds);
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
@@ -105,11 +117,14 @@ Q_SIGNALS:
 private:
     void addAction(Command command, const QString &text, const QString &iconName,
                    const QKeySequence &key, const QString &what);
+    std::vector<ChannelId> targetsOf(Command command, size_t limit = SIZE_MAX) const;
     void updateActions();
     void trigger(Command command);
     void whenSaved(std::vector<ChannelId> ids,
                    const std::function<void(const std::vector<ChannelId> &saved)> &then);
     void deploy(const ChannelId &id);
+    void reportSet(const QFuture<std::vector<ChannelFailure>> &done, ChannelAction action,
+                   const std::vector<ChannelId> &ids);
     void checkQueueAddresses(const std::vector<ChannelId> &ids);
     bool reportQueuedMessages(const ChannelSnapshot &channel);
     void report(const QFuture<Result<void>> &done, const QString &lead);
@@ -120,6 +135,7 @@ private:
     MessageService &m_messageService;
     const ChannelList &m_channels;
     ChannelDocuments *m_documents = nullptr;
+    DeployGuard m_deployGuard;
     std::array<QAction *, commandCount> m_actions{};
     std::vector<ChannelId> m_selection;
 };

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "ui/core/channel_list.h"
 #include "ui/theme/status_chip.h"
 
 #include <QCoreApplication>
@@ -48,11 +49,17 @@ QString connectionStateText(const ConnectorSnapshot &connector)
     return connectionStateLabel(hasClientLeft ? ConnectionState::Idle : connector.connection);
 }
 
-QString endpointText(const ConnectorSnapshot &connector)
+QString addressText(const ConnectorSnapshot &connector, const ChannelList &channels)
 {
-    return connector.endpoint.isEmpty()
-        ? connector.transportName
-        : u"%1 %2"_s.arg(connector.transportName, connector.endpoint);
+    if (const ChannelSnapshot *target = channels.find(connector.endpoint))
+        return u"→ "_s + target->name;
+    return connector.endpoint == u"none"_s ? QString() : connector.endpoint;
+}
+
+QString endpointText(const ConnectorSnapshot &connector, const ChannelList &channels)
+{
+    const QString address = addressText(connector, channels);
+    return address.isEmpty() ? connector.transportName : connector.transportName + u' ' + address;
 }
 
 } // namespace millrace::ui

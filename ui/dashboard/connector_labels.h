@@ -2,13 +2,15 @@
 #pragma once
 
 /// \file
-/// Labels and icons for connectors in channel lists. No operation can fail. Thread-safe.
+/// Labels and icons for connectors in channel lists. No operation can fail. UI thread only.
 
 #include "engine/model/channel_state.h"
 
 #include <QString>
 
 namespace millrace::ui {
+
+class ChannelList;
 
 /// Returns a name such as "Source" or "D2 Lab".
 QString connectorName(const ConnectorSnapshot &connector);
@@ -17,6 +19,8 @@ QString connectorIcon(const ConnectorSnapshot &connector);
 /// Returns a state such as "2 connected" or "Disabled".
 QString connectionStateText(const ConnectorSnapshot &connector);
 /// Returns the connector's type and address.
-QString endpointText(const ConnectorSnapshot &connector);
+QString endpointText(const ConnectorSnapshot &connector, const ChannelList &channels);
+/// Returns the connector's address or target channel, or an empty string if it has none.
+QString addressText(const ConnectorSnapshot &connector, const ChannelList &channels);
 
 } // namespace millrace::ui

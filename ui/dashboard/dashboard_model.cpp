@@ -20,6 +20,13 @@ namespace {
 
 const QString nothing = u"–"_s;
 
+QString shortDateTime(Timestamp time)
+{
+    return time == 0
+        ? QString()
+        : QLocale().toString(QDateTime::fromMSecsSinceEpoch(time), QLocale::ShortFormat);
+}
+
 bool isCounter(int column)
 {
     return column >= DashboardModel::Received && column <= DashboardModel::Errors;
@@ -49,6 +56,7 @@ qint64 valueOf(const Counters &counters, int column)
 struct DashboardModel::Node
 {
     Node *parent = nullptr;
+    size_t row = 0;
     Kind kind = Kind::Group;
     ChannelGroup group; // Group
     ChannelSnapshot snapshot; // Channel
@@ -58,15 +66,14 @@ struct DashboardModel::Node
     {
         return kind == Kind::Connector ? parent->snapshot : snapshot;
     }
-    size_t row() const
-    {
-        const auto found = std::find_if(parent->children.begin(), parent->children.end(),
-                                        [this](const auto &child) { return child.get() == this; });
-        return size_t(found - parent->children.begin());
-    }
     const ConnectorSnapshot *connector() const
     {
-        return kind == Kind::Connector ? &parent->snapshot.connectors[row()] : nullptr;
+        return kind == Kind::Connector ? &parent->snapshot.connectors[row] : nullptr;
+    }
+    // A channel's endpoint is that of its source.
+    const ConnectorSnapshot *endpoint() const
+    {
+        return snapshot.connectors.empty() ? connector() : &snapshot.connectors.front();
     }
 };
 
@@ -101,7 +108,7 @@ DashboardModel::Node *DashboardModel::nodeOf(const QModelIndex &index) const
 
 QModelIndex DashboardModel::indexOf(const Node *node, int column) const
 {
-    return node == m_root.get() ? QModelIndex() : createIndex(int(node->row()), column, node);
+    return node == m_root.get() ? QModelIndex() : createIndex(int(node->row), column, node);
 }
 
 QModelIndex DashboardModel::indexOf(const ChannelId &id) const
@@ -112,15 +119,7 @@ QModelIndex DashboardModel::indexOf(const ChannelId &id) const
 
 DashboardModel::Node *DashboardModel::findChannel(const ChannelId &id) const
 {
-    for (const auto &node : m_root->children) {
-        if (node->kind == Kind::Channel && node->snapshot.id == id)
-            return node.get();
-        for (const auto &child : node->children) {
-            if (child->kind == Kind::Channel && child->snapshot.id == id)
-                return child.get();
-        }
-    }
-    return nullptr;
+    return m_channelNodes.value(id);
 }
 
 DashboardModel::Node *DashboardModel::findGroup(const QString &id) const
@@ -158,6 +157,9 @@ DashboardModel::Node *DashboardModel::append(Node *parent, std::unique_ptr<Node>
     const int row = int(parent->children.size());
     beginInsertRows(indexOf(parent), row, row);
     child->parent = parent;
+    child->row = size_t(row);
+    if (child->kind == Kind::Channel)
+        m_channelNodes.insert(child->snapshot.id, child.get());
     parent->children.push_back(std::move(child));
     endInsertRows();
     return parent->children.back().get();
@@ -166,10 +168,14 @@ DashboardModel::Node *DashboardModel::append(Node *parent, std::unique_ptr<Node>
 std::unique_ptr<DashboardModel::Node> DashboardModel::take(Node *node)
 {
     Node *parent = node->parent;
-    const size_t row = node->row();
+    const size_t row = node->row;
     beginRemoveRows(indexOf(parent), int(row), int(row));
     std::unique_ptr<Node> taken = std::move(parent->children[row]);
     parent->children.erase(parent->children.begin() + qsizetype(row));
+    for (size_t later = row; later < parent->children.size(); ++later)
+        parent->children[later]->row = later;
+    if (taken->kind == Kind::Channel)
+        m_channelNodes.remove(taken->snapshot.id);
     endRemoveRows();
     taken->parent = nullptr;
     return taken;
@@ -361,6 +367,7 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
     case MetaDataIdRole: return node.kind == Kind::Connector ? node.connector()->metaDataId : -1;
     case SortRole: return sortValue(node, column);
     case ProblemRole: return node.kind == Kind::Group ? QString() : node.channel().problem;
+    case AddressRole: return node.endpoint() ? addressText(*node.endpoint(), m_list) : QString();
     case FilterRole: return isChannel ? filterText(node) : QString();
     default: return {};
     }
@@ -409,19 +416,15 @@ QVariant DashboardModel::display(const Node &node, int column) const
         return channel.state == ChannelState::Undeployed
             ? tr("Disabled")
             : tr("%1, disabled").arg(channelStateLabel(channel.state));
-    case Endpoint:
-        if (connector)
-            return endpointText(*connector);
-        return channel.connectors.empty() ? QString() : endpointText(channel.connectors.front());
+    case Endpoint: return node.endpoint() ? endpointText(*node.endpoint(), m_list) : QString();
     case LastMessage:
         return connector ? QString()
                          : age(channel.lastMessageDate, QDateTime::currentMSecsSinceEpoch());
     case Revision: return connector ? QString() : QString::number(channel.revision);
-    case Deployed:
-        return connector || channel.deployedDate == 0
-            ? QString()
-            : QLocale().toString(QDateTime::fromMSecsSinceEpoch(channel.deployedDate),
-                                 QLocale::ShortFormat);
+    case Deployed: return connector ? QString() : shortDateTime(channel.deployedDate);
+    case Modified: return connector ? QString() : shortDateTime(channel.lastModified);
+    case Id: return connector ? QString::number(connector->metaDataId) : channel.id;
+    case Description: return connector ? QString() : channel.description.simplified();
     default: return {};
     }
 }
@@ -447,7 +450,10 @@ QVariant DashboardModel::ink(const Node &node, int column) const
     case Endpoint:
     case LastMessage:
     case Revision:
-    case Deployed: return int(Token::Text2);
+    case Deployed:
+    case Modified:
+    case Id:
+    case Description: return int(Token::Text2);
     default:
         return int((connector && !connector->enabled) || !node.channel().enabled ? Token::Text2
                                                                                  : Token::Text);
@@ -472,7 +478,9 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
             return changeText(channel);
         return connector ? connector->transportName : channel.description;
     case State: return connector ? QString() : channel.problem;
-    case Endpoint: return display(node, column);
+    case Endpoint:
+    case Id:
+    case Description: return display(node, column);
     case LastMessage:
         return channel.lastMessageDate == 0 ? tr("No messages since startup")
                                             : dateAndTime(channel.lastMessageDate);
@@ -502,6 +510,7 @@ QVariant DashboardModel::sortValue(const Node &node, int column) const
     }
     case Revision: return node.snapshot.revision;
     case Deployed: return node.snapshot.deployedDate;
+    case Modified: return node.snapshot.lastModified;
     default: return display(node, column).toString().toCaseFolded();
     }
 }
@@ -535,9 +544,12 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
     case Sent: return tr("Sent");
     case Errors: return tr("Errors");
     case LastMinutes: return tr("Last 5 min");
-    case LastMessage: return tr("Last msg");
+    case LastMessage: return tr("Last message");
     case Revision: return tr("Revision");
-    case Deployed: return tr("Deployed");
+    case Deployed: return tr("Last deployed");
+    case Modified: return tr("Last modified");
+    case Id: return tr("ID");
+    case Description: return tr("Description");
     default: return {};
     }
 }

@@ -5,6 +5,7 @@
 #include "ui/core/channel_list.h"
 
 #include <QAbstractItemModel>
+#include <QHash>
 #include <QTimer>
 
 #include <memory>
@@ -34,6 +35,9 @@ public:
         LastMessage,
         Revision,
         Deployed,
+        Modified,
+        Id,
+        Description,
         ColumnCount
     };
     /// Selects current or lifetime statistics.
@@ -48,6 +52,7 @@ public:
         ProblemRole, ///< The channel's deployment error, or empty.
         TagsRole, ///< The channel's std::vector<ChannelTag>.
         FilterRole, ///< The searchable text: name, state, endpoint, group and tags.
+        AddressRole, ///< The endpoint without the connector type.
     };
 
     DashboardModel(const ChannelList &channels, const Activity &activity,
@@ -97,6 +102,7 @@ private:
     const ChannelList &m_list;
     const Activity &m_activity;
     std::unique_ptr<Node> m_root;
+    QHash<ChannelId, Node *> m_channelNodes;
     Period m_period = Period::SinceStart;
     QTimer m_ageTimer;
 };

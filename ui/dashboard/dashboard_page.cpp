@@ -6,6 +6,7 @@
 #include "ui/dashboard/dashboard_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/compact_row.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -15,6 +16,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
+#include <QSet>
 #include <QSettings>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -26,6 +28,18 @@ namespace millrace::ui {
 namespace {
 
 const QString foldedKey = u"dashboard/foldedGroups"_s;
+
+// QItemSelectionModel::selectedRows() takes quadratic time if the selection has many ranges.
+QModelIndexList selectedRowsOf(const QTreeView *view)
+{
+    QModelIndexList rows;
+    for (const QItemSelectionRange &range : view->selectionModel()->selection()) {
+        for (int row = range.top(); row <= range.bottom() && range.isValid() && range.left() == 0;
+             ++row)
+            rows << range.model()->index(row, 0, range.parent());
+    }
+    return rows;
+}
 
 QToolButton *makeButton(QWidget *parent, const QString &name, const QString &text)
 {
@@ -101,6 +115,11 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
         showStorageProblem();
         refreshConnectorActions();
     });
+    connect(&commands, &ChannelCommands::failed, this,
+            [this](const QString &, const QString &reason) {
+                m_reportedProblem = reason;
+                showProblem();
+            });
     connect(&commands, &ChannelCommands::selectionChanged, this, [this] {
         if (!m_leading && m_commands.selection().size() == 1)
             selectChannel(m_commands.selection().front());
@@ -123,7 +142,7 @@ QTreeView *DashboardPage::view() const
 QWidget *DashboardPage::makeHeader()
 {
     using enum ChannelCommands::Command;
-    auto *header = new QWidget(this);
+    auto *header = new CompactRow(this);
     header->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     header->setBackgroundRole(QPalette::Base);
     header->setAutoFillBackground(true);
@@ -131,11 +150,12 @@ QWidget *DashboardPage::makeHeader()
     layout->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
     layout->setSpacing(scaled(8, this));
     m_filter->setObjectName(u"dashboardFilter"_s);
-    m_filter->setFixedWidth(scaled(280, this));
+    m_filter->setMinimumWidth(scaled(150, this));
+    m_filter->setMaximumWidth(scaled(280, this));
     m_period->setObjectName(u"dashboardPeriod"_s);
     m_period->addSegment(tr("Current"), {}, tr("Statistics since they were last cleared"));
     m_period->addSegment(tr("Lifetime"), {}, tr("Statistics since the channel was created"));
-    layout->addWidget(m_filter);
+    layout->addWidget(m_filter, 1);
     layout->addWidget(m_period);
     layout->addStretch();
     for (ChannelCommands::Command command : {SendMessage, Messages, Undeploy, Halt}) {
@@ -145,15 +165,16 @@ QWidget *DashboardPage::makeHeader()
         button->setDefaultAction(m_commands.action(command));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         layout->addWidget(button);
+        header->addCompactable(button);
     }
     auto *more = makeButton(header, u"dashboardMore"_s, tr("More commands"));
     more->setIcon(icon(u"more"_s));
     more->setToolTip(tr("More commands for the selected channels"));
     more->setPopupMode(QToolButton::InstantPopup);
     auto *menu = new QMenu(more);
-    for (ChannelCommands::Command command :
-         {Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
-        if (command == ClearStatistics || command == Export)
+    for (ChannelCommands::Command command : {DeployAll, RedeployAll, Enable, Disable,
+                                             ClearStatistics, RemoveMessages, Export, Remove}) {
+        if (command == Enable || command == ClearStatistics || command == Export)
             menu->addSeparator();
         menu->addAction(m_commands.action(command));
     }
@@ -276,11 +297,13 @@ void DashboardPage::showEvent(QShowEvent *event)
 void DashboardPage::selectionChanged()
 {
     std::vector<ChannelId> selection;
-    const auto add = [&selection](const ChannelId &id) {
-        if (std::find(selection.begin(), selection.end(), id) == selection.end())
+    QSet<ChannelId> seen;
+    const auto add = [&](const ChannelId &id) {
+        if (!seen.contains(id))
             selection.push_back(id);
+        seen.insert(id);
     };
-    for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
+    for (const QModelIndex &index : selectedRowsOf(m_view)) {
         if (dashboardRowKind(index) != DashboardModel::Kind::Group) {
             add(index.data(DashboardModel::ChannelIdRole).toString());
             continue;
@@ -294,6 +317,7 @@ void DashboardPage::selectionChanged()
         m_leading = false;
     }
     refreshConnectorActions();
+    m_reportedProblem.clear();
     showProblem();
 }
 
@@ -301,7 +325,7 @@ void DashboardPage::refreshConnectorActions()
 {
     bool canStart = false;
     bool canStop = false;
-    for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
+    for (const QModelIndex &index : selectedRowsOf(m_view)) {
         const ChannelSnapshot *channel = m_channels.find(
             index.data(DashboardModel::ChannelIdRole).toString());
         const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
@@ -322,7 +346,7 @@ void DashboardPage::refreshConnectorActions()
 
 void DashboardPage::runOnConnectors(ChannelCommands::ConnectorCommand command)
 {
-    for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
+    for (const QModelIndex &index : selectedRowsOf(m_view)) {
         if (const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
             metaDataId >= 0)
             m_commands.run(command, index.data(DashboardModel::ChannelIdRole).toString(),
@@ -332,11 +356,11 @@ void DashboardPage::runOnConnectors(ChannelCommands::ConnectorCommand command)
 
 void DashboardPage::showProblem()
 {
-    const QModelIndexList rows = m_view->selectionModel()->selectedRows();
+    const QModelIndexList rows = selectedRowsOf(m_view);
     const ChannelSnapshot *channel = rows.size() == 1
         ? m_channels.find(rows.first().data(DashboardModel::ChannelIdRole).toString())
         : nullptr;
-    if (!channel || channel->problem.isEmpty()) {
+    if (!channel || channel->problem.isEmpty() || m_reportedProblem.contains(channel->problem)) {
         m_problem->dismiss();
         return;
     }

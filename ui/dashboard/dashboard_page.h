@@ -82,6 +82,7 @@ private:
     LinkButton *m_emptyLink;
     MessageBar *m_problem;
     MessageBar *m_storageProblem;
+    QString m_reportedProblem; ///< Already shown by the window, until the selection changes.
     QAction *m_startConnector = nullptr;
     QAction *m_stopConnector = nullptr;
     bool m_following = false; ///< True while applying a selection made elsewhere.

@@ -25,7 +25,8 @@ constexpr double maxNameClaim = 400; // Longer names take no more from other col
 
 int defaultColumnWidth(const QHeaderView *header, int column)
 {
-    constexpr double widths[] = {240, 136, 216, 84, 76, 76, 84, 72, 130, 84, 76, 128};
+    constexpr double widths[] = {240, 136, 216, 84,  76,  76,  84, 72,
+                                 130, 84,  76,  128, 128, 300, 280};
     return titledColumnWidth(widths[column], header, column);
 }
 
@@ -40,6 +41,11 @@ protected:
     {
         TextDelegate::initStyleOption(option, index);
         option->textElideMode = Qt::ElideMiddle;
+        const QString address = index.data(DashboardModel::AddressRole).toString();
+        const int available = option->rect.width() - scaled(16, option->font);
+        if (!option->text.isEmpty() && !address.isEmpty()
+            && option->fontMetrics.horizontalAdvance(option->text) > available)
+            option->text = address; // The tooltip has the connector type.
     }
 };
 
@@ -59,9 +65,13 @@ void DashboardProxy::setFilterText(const QString &text)
 
 bool DashboardProxy::matches(const QModelIndex &channel) const
 {
+    if (m_words.isEmpty())
+        return true;
     const QString text = channel.data(DashboardModel::FilterRole).toString();
     return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) {
-        return text.contains(word, Qt::CaseInsensitive);
+        // Part of an ID would match short words by chance.
+        return text.contains(word, Qt::CaseInsensitive)
+            || word == channel.data(DashboardModel::ChannelIdRole).toString();
     });
 }
 
@@ -169,8 +179,8 @@ void DashboardView::setUpColumns()
     header()->setMinimumSectionSize(scaled(48, this));
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
         header()->resizeSection(column, defaultColumnWidth(header(), column));
-    setColumnHidden(DashboardModel::Revision, true);
-    setColumnHidden(DashboardModel::Deployed, true);
+    for (int column = DashboardModel::Revision; column < DashboardModel::ColumnCount; ++column)
+        setColumnHidden(column, true);
     restoreHeader(header(), headerKey);
     header()->setSectionResizeMode(DashboardModel::Name, QHeaderView::Fixed);
     header()->setResizeContentsPrecision(200);
@@ -210,7 +220,7 @@ void DashboardView::fitColumns()
     const int wanted = std::clamp(sizeHintForColumn(DashboardModel::Name), least,
                                   scaled(maxNameClaim, this));
     constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::LastMinutes, 48},
-                                                      {DashboardModel::Endpoint, 116}};
+                                                      {DashboardModel::Endpoint, 124}};
     for (const auto &[column, leastWidth] : leastWidths) {
         // The user's width is kept. A default width may be off a little after a change of scale.
         if (isColumnHidden(column)

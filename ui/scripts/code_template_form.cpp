@@ -58,12 +58,12 @@ std::vector<std::pair<QString, std::vector<ContextRow>>> contextRows()
           {CodeContext::Attachment, CodeTemplateForm::tr("Attachment handler")},
           {CodeContext::Batch, CodeTemplateForm::tr("Batch splitter")}}},
         {CodeTemplateForm::tr("Source"),
-         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("Receiver Scripts")},
+         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("Receiver scripts")},
           {CodeContext::SourceFilterTransformer, CodeTemplateForm::tr("Filter and transformer")}}},
         {CodeTemplateForm::tr("Destinations"),
          {{CodeContext::DestinationFilterTransformer,
            CodeTemplateForm::tr("Filter and transformer")},
-          {CodeContext::DestinationDispatcher, CodeTemplateForm::tr("Dispatcher Scripts")},
+          {CodeContext::DestinationDispatcher, CodeTemplateForm::tr("Dispatcher scripts")},
           {CodeContext::ResponseTransformer, CodeTemplateForm::tr("Response transformer")}}},
     };
 }
@@ -119,8 +119,8 @@ QWidget *CodeTemplateForm::buildHeader()
     m_type->setObjectName(u"templateType"_s);
     m_type->setAccessibleName(tr("Type"));
     m_type->addItem(tr("Function"), int(CodeTemplateType::Function));
-    m_type->addItem(tr("Compiled code"), int(CodeTemplateType::CompiledCode));
-    m_type->addItem(tr("Drag and drop"), int(CodeTemplateType::DragAndDropCode));
+    m_type->addItem(tr("Compiled code block"), int(CodeTemplateType::CompiledCode));
+    m_type->addItem(tr("Drag-and-drop code"), int(CodeTemplateType::DragAndDropCode));
     m_typeText = new ElidedLabel(header);
     m_typeText->setForegroundRole(QPalette::PlaceholderText);
     line->addWidget(m_name, 2);

@@ -4,9 +4,11 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/export_notice.h"
+#include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/scripts/code_library_form.h"
@@ -32,6 +34,8 @@
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeView>
+
+#include <algorithm>
 
 namespace millrace::ui {
 
@@ -83,6 +87,7 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
     layout->addWidget(m_bar);
     layout->addWidget(splitter, 1);
     setFocusProxy(m_tree);
@@ -271,6 +276,26 @@ NavigationTarget CodeTemplatesPage::location() const
     if (const QString id = currentId(); !id.isEmpty())
         location.subpath = {id};
     return location;
+}
+
+bool CodeTemplatesPage::hasEditsUsedBy(const QString &channelId) const
+{
+    // The global deploy script runs with the templates of all libraries.
+    const bool usesAll = !isEmptyScript(m_configurationService.globalScripts().deploy);
+    const auto used = [&](const CodeLibraries::Libraries &libraries) {
+        std::vector<CodeTemplate> templates = codeTemplatesOf(channelId, libraries);
+        for (const CodeTemplate &each :
+             usesAll ? codeTemplatesOf(libraries) : std::vector<CodeTemplate>()) {
+            if (each.contexts.contains(CodeContext::GlobalDeploy))
+                templates.push_back(each);
+        }
+        return templates;
+    };
+    return !std::ranges::equal(
+        used(m_libraries.all()), used(m_configurationService.codeTemplateLibraries()),
+        [](const CodeTemplate &edited, const CodeTemplate &saved) {
+            return edited.code == saved.code && edited.contexts == saved.contexts;
+        });
 }
 
 QJsonObject CodeTemplatesPage::recoveryState() const

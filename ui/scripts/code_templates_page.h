@@ -40,6 +40,7 @@ public:
     QString iconName() const override { return u"braces"_s; }
     QString statusText() const override;
     bool isModified() const override { return m_libraries.isModified(); }
+    bool hasEditsUsedBy(const QString &channelId) const override;
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override { m_libraries.save(); }

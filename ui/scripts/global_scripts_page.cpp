@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/save_bar.h"
 #include "ui/scripts/script_set.h"
 #include "ui/widgets/message_bar.h"
 
@@ -58,6 +59,7 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
     layout->addWidget(m_bar);
     layout->addWidget(m_scripts, 1);
     setFocusProxy(m_scripts);
@@ -185,8 +187,7 @@ void GlobalScriptsPage::saved()
     m_saved = m_sent;
     edited(); // Edits made during the save remain unsaved.
     if (outcome->isEmpty())
-        m_bar->show(MessageBar::Kind::Good, tr("Saved."),
-                    tr("Changes apply when a channel is next deployed."));
+        m_bar->dismiss();
     else
         m_bar->show(MessageBar::Kind::Warning,
                     tr("Saved, but no channel can be deployed with them:"),

@@ -32,6 +32,7 @@ public:
     QString iconName() const override { return u"globe"_s; }
     QString statusText() const override;
     bool isModified() const override { return m_isModified; }
+    bool hasEditsUsedBy(const QString &) const override { return m_isModified; }
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;

@@ -8,6 +8,7 @@
 #include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>
@@ -43,16 +44,12 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
-    row->setSpacing(scaled(8, this));
-    QAction *choose = addToolCommand(this, row, u"certificates.import"_s, tr("Import…"),
-                                     u"import"_s);
-    QAction *generate = addToolCommand(this, row, u"certificates.create"_s,
-                                       tr("Create for development…"), u"plus"_s);
-    m_export = addToolCommand(this, row, u"certificates.export"_s, tr("Export…"), u"export"_s);
-    m_remove = addToolCommand(this, row, u"certificates.remove"_s, tr("Remove"), u"trash"_s);
-    row->addStretch();
+    CompactRow *row = makeToolRow(this);
+    QAction *choose = addToolCommand(row, u"certificates.import"_s, tr("Import…"), u"import"_s);
+    QAction *generate = addToolCommand(row, u"certificates.create"_s, tr("Create for development…"),
+                                       u"plus"_s);
+    m_export = addToolCommand(row, u"certificates.export"_s, tr("Export…"), u"export"_s);
+    m_remove = addToolCommand(row, u"certificates.remove"_s, tr("Remove"), u"trash"_s);
 
     m_table->setObjectName(u"certificateTable"_s);
     m_table->setAccessibleName(tr("Certificates"));
@@ -72,7 +69,7 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(row);
+    layout->addWidget(row);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
     layout->addWidget(m_bar);

@@ -8,6 +8,8 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/compact_row.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -91,14 +93,14 @@ ConfigurationPage::~ConfigurationPage()
 
 QWidget *ConfigurationPage::makeHeader()
 {
-    auto *header = new QWidget(this);
+    auto *header = new CompactRow(this);
     header->setBackgroundRole(QPalette::Base);
     header->setAutoFillBackground(true);
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(8, this), scaled(6, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("Scripts in any channel can read these values with $cfg('key')."),
-                            header);
+    auto *text = new ElidedLabel(header);
+    text->setText(tr("Scripts in any channel can read these values with $cfg('key')."));
     text->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(text, 1);
     for (QAction *action : {m_add, m_remove, m_import, m_export}) {
@@ -109,6 +111,7 @@ QWidget *ConfigurationPage::makeHeader()
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         button->setFocusPolicy(Qt::TabFocus);
         layout->addWidget(button);
+        header->addCompactable(button);
     }
     m_save = new QToolButton(header); // The Save command itself belongs to the main window.
     m_save->setObjectName(u"configurationSave"_s);
@@ -129,19 +132,20 @@ QWidget *ConfigurationPage::makeEmptyState()
     auto *empty = new QWidget(this);
     empty->setBackgroundRole(QPalette::Base);
     empty->setAutoFillBackground(true);
-    auto *layout = new QHBoxLayout(empty);
+    auto *layout = new QVBoxLayout(empty);
     layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
                                scaled(12, this));
     layout->setSpacing(scaled(4, this));
-    layout->addWidget(new QLabel(tr("There are no values. Use this map for settings that vary by "
-                                    "environment, such as hosts and folders."),
-                                 empty));
+    auto *text = new QLabel(tr("There are no values. Use this map for settings that vary by "
+                               "environment, such as hosts and folders."),
+                            empty);
+    text->setWordWrap(true);
+    layout->addWidget(text);
     auto *link = new LinkButton(tr("Add value"), empty);
     link->setObjectName(u"configurationAddFirst"_s);
     link->setAccessibleName(link->text());
     connect(link, &LinkButton::clicked, this, &ConfigurationPage::addEntry);
     layout->addWidget(link);
-    layout->addStretch();
     return empty;
 }
 

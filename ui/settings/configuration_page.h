@@ -34,6 +34,7 @@ public:
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;
+    bool hasEditsUsedBy(const QString &) const override { return isModified(); }
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;

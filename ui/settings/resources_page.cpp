@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>
@@ -23,15 +24,11 @@ ResourcesPage::ResourcesPage(ConfigurationService &service, QWidget *parent)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    auto *tools = new QHBoxLayout;
-    tools->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
-    tools->setSpacing(scaled(8, this));
-    QAction *add = addToolCommand(this, tools, u"resources.add"_s, tr("Add resource…"), u"plus"_s);
-    QAction *change = addToolCommand(this, tools, u"resources.edit"_s, tr("Edit…"), u"settings"_s);
-    m_remove = addToolCommand(this, tools, u"resources.remove"_s, tr("Remove"), u"trash"_s);
-    QAction *refresh = addToolCommand(this, tools, u"resources.refresh"_s, tr("Refresh"),
-                                      u"refresh"_s);
-    tools->addStretch();
+    CompactRow *tools = makeToolRow(this);
+    QAction *add = addToolCommand(tools, u"resources.add"_s, tr("Add resource…"), u"plus"_s);
+    QAction *change = addToolCommand(tools, u"resources.edit"_s, tr("Edit…"), u"settings"_s);
+    m_remove = addToolCommand(tools, u"resources.remove"_s, tr("Remove"), u"trash"_s);
+    QAction *refresh = addToolCommand(tools, u"resources.refresh"_s, tr("Refresh"), u"refresh"_s);
 
     m_table = makeTable(u"resourceTable"_s, tr("Resources"),
                         {tr("Name"), tr("Global scripts"), tr("Load parent-first"), tr("Directory"),
@@ -54,7 +51,7 @@ ResourcesPage::ResourcesPage(ConfigurationService &service, QWidget *parent)
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
-    column->addLayout(tools);
+    column->addWidget(tools);
     column->addWidget(m_table, 2);
     column->addWidget(m_libraries, 3);
     column->addWidget(m_status);

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/export_notice.h"
+#include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
 #include "ui/settings/storage_panel.h"
@@ -12,6 +13,7 @@
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/tag_chips.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
@@ -32,6 +34,8 @@
 namespace millrace::ui {
 
 namespace {
+
+const QString sectionHeading = u"sectionHeading"_s;
 
 // Consecutive edits of the same kind merge into one undo step.
 class SettingsChange : public QUndoCommand
@@ -59,6 +63,12 @@ private:
     const std::function<void(const SettingsPage::State &)> m_show;
 };
 
+void addColor(QComboBox *box, const QString &name, const QString &color)
+{
+    box->addItem(name, color);
+    box->setItemData(box->count() - 1, QColor(color), Qt::DecorationRole);
+}
+
 // Labels share one width so that the fields of all sections line up.
 QLabel *fieldLabel(const QString &text, QWidget *field)
 {
@@ -83,6 +93,7 @@ SettingsPage::SettingsPage(MessageService &messageService,
     sections->setContentsMargins(scaled(24, this), scaled(16, this), scaled(24, this),
                                  scaled(24, this));
     sections->setSpacing(scaled(8, this));
+    makeEnvironmentSection(sections);
     makeWorkspaceSection(sections);
     makeNewChannelSection(sections);
     makeScriptSection(sections);
@@ -92,18 +103,19 @@ SettingsPage::SettingsPage(MessageService &messageService,
     sections->addStretch();
     form->setMaximumWidth(scaled(760, this));
 
-    auto *scroll = new QScrollArea(this);
-    scroll->setObjectName(u"settingsScroll"_s);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    scroll->viewport()->setBackgroundRole(QPalette::Base);
-    scroll->setWidget(form);
+    m_scroll = new QScrollArea(this);
+    m_scroll->setObjectName(u"settingsScroll"_s);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    m_scroll->viewport()->setBackgroundRole(QPalette::Base);
+    m_scroll->setWidget(form);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(new SaveBar(tr("These settings apply to the whole workspace."), this));
     layout->addWidget(m_bar);
-    layout->addWidget(scroll, 1);
+    layout->addWidget(m_scroll, 1);
 
     connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
@@ -158,9 +170,37 @@ void SettingsPage::recover(const QJsonObject &state)
     m_undo->resetClean();
 }
 
-void SettingsPage::goTo(const NavigationTarget &)
+void SettingsPage::goTo(const NavigationTarget &location)
 {
-    m_deployAtStart->setFocus(Qt::OtherFocusReason);
+    QWidget *field = location.subpath.isEmpty() ? nullptr
+                                                : findChild<QWidget *>(location.subpath.front());
+    if (!field) {
+        m_deployAtStart->setFocus(Qt::OtherFocusReason);
+        return;
+    }
+    field->setFocus(Qt::OtherFocusReason);
+    // A new page has its size only after the pending layout requests.
+    QMetaObject::invokeMethod(
+        field, [this, field] { m_scroll->ensureWidgetVisible(field, 0, m_scroll->height() / 3); },
+        Qt::QueuedConnection);
+}
+
+std::vector<SettingsPage::Field> SettingsPage::fields() const
+{
+    std::vector<Field> fields;
+    QString section;
+    for (const QWidget *widget : m_scroll->widget()->findChildren<QWidget *>()) {
+        const auto *button = qobject_cast<const QAbstractButton *>(widget);
+        const QString label = widget->accessibleName().isEmpty() && button
+            ? button->text()
+            : widget->accessibleName();
+        if (widget->objectName() == sectionHeading)
+            section = static_cast<const QLabel *>(widget)->text();
+        else if (widget->focusPolicy() != Qt::NoFocus && widget->isVisibleTo(this)
+                 && !widget->objectName().isEmpty() && !label.isEmpty())
+            fields.push_back({widget->objectName(), label, section});
+    }
+    return fields;
 }
 
 QString SettingsPage::title() const
@@ -183,6 +223,7 @@ void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const Q
     if (layout->count() > 0)
         layout->addSpacing(scaled(16, this));
     auto *heading = new QLabel(title, this);
+    heading->setObjectName(sectionHeading);
     heading->setFont(semibold(font()));
     layout->addWidget(heading);
     if (help.isEmpty())
@@ -233,10 +274,29 @@ QLineEdit *SettingsPage::addLine(QFormLayout *form, const QString &name, const Q
     auto *line = new QLineEdit(this);
     line->setObjectName(name);
     line->setAccessibleName(label);
-    line->setMinimumWidth(scaled(300, this));
+    line->setMinimumWidth(scaled(280, this));
     connect(line, &QLineEdit::textChanged, this, &SettingsPage::edited);
     form->addRow(fieldLabel(label, line), line);
     return line;
+}
+
+void SettingsPage::makeEnvironmentSection(QVBoxLayout *layout)
+{
+    addSection(layout, tr("Environment"),
+               tr("A name and color at the top of the window tell this workspace from others."));
+    QFormLayout *form = addForm(layout);
+    QLineEdit *name = addLine(form, u"environmentName"_s, tr("Environment name"));
+    name->setPlaceholderText(tr("Such as Test or Production"));
+    m_lines.emplace_back(name, &WorkspaceSettings::environmentName);
+
+    m_color = new QComboBox(this);
+    m_color->setObjectName(u"environmentColor"_s);
+    m_color->setAccessibleName(tr("Environment color"));
+    m_color->addItem(tr("None"), u""_s);
+    for (const auto &[colorName, color] : tagColors())
+        addColor(m_color, colorName, QColor(color.red, color.green, color.blue).name());
+    connect(m_color, &QComboBox::currentIndexChanged, this, &SettingsPage::edited);
+    form->addRow(fieldLabel(m_color->accessibleName(), m_color), m_color);
 }
 
 void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
@@ -291,7 +351,7 @@ void SettingsPage::makeEmailSection(QVBoxLayout *layout)
                tr("The mail server for alerts and scripts. Destinations have their own settings."));
     QFormLayout *form = addForm(layout);
     const auto add = [&](const QString &name, const QString &label, WorkspaceSetting::Text text) {
-        return m_smtpLines.emplace_back(addLine(form, name, label), text).first;
+        return m_lines.emplace_back(addLine(form, name, label), text).first;
     };
     add(u"smtpHost"_s, tr("SMTP host"), &WorkspaceSettings::smtpHost);
     add(u"smtpPort"_s, tr("SMTP port"), &WorkspaceSettings::smtpPort);
@@ -412,10 +472,11 @@ SettingsPage::State SettingsPage::formState() const
     workspace.scriptMegabytes = m_megabytes->value();
     workspace.messageSeconds = m_messageSeconds->value();
     workspace.messageMegabytes = m_messageMegabytes->value();
-    for (const auto &[line, text] : m_smtpLines)
+    for (const auto &[line, text] : m_lines)
         workspace.*text = line->text();
     workspace.smtpSecure = m_smtpSecure->currentData().toString();
     workspace.smtpAuth = m_smtpAuth->isChecked();
+    workspace.environmentColor = m_color->currentData().toString();
     PrunerSettings &pruner = state.pruner;
     pruner.enabled = m_prunes->isChecked();
     pruner.schedule = m_schedule->text().trimmed();
@@ -442,12 +503,16 @@ void SettingsPage::showState(const State &state)
     m_megabytes->setValue(state.workspace.scriptMegabytes);
     m_messageSeconds->setValue(state.workspace.messageSeconds);
     m_messageMegabytes->setValue(state.workspace.messageMegabytes);
-    for (const auto &[line, text] : m_smtpLines) {
+    for (const auto &[line, text] : m_lines) {
         if (line->text() != state.workspace.*text)
             line->setText(state.workspace.*text);
     }
     m_smtpSecure->setCurrentIndex(m_smtpSecure->findData(state.workspace.smtpSecure));
     m_smtpAuth->setChecked(state.workspace.smtpAuth);
+    const QString &color = state.workspace.environmentColor;
+    if (m_color->findData(color) < 0) // The command line accepts any color.
+        addColor(m_color, color, color);
+    m_color->setCurrentIndex(m_color->findData(color));
     m_prunes->setChecked(state.pruner.enabled);
     if (m_schedule->text().trimmed() != state.pruner.schedule)
         m_schedule->setText(state.pruner.schedule);
@@ -573,7 +638,7 @@ void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
         if (!report.archives.isEmpty())
             line += tr(", archived in %1").arg(report.archives.join(u", "_s));
         if (report.isHalted)
-            line += tr(", cancelled");
+            line += tr(", canceled");
         if (!report.problem.isEmpty())
             line += u". "_s + report.problem;
         lines << line;

@@ -14,6 +14,7 @@ class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+class QScrollArea;
 class QSpinBox;
 class QVBoxLayout;
 
@@ -24,7 +25,8 @@ class LinkButton;
 class MessageBar;
 class MetaDataColumnsTable;
 
-/// The page "settings", for workspace settings, the Data Pruner and backups. It has no subpaths.
+/// The page "settings", for workspace settings, the Data Pruner and backups. The subpath
+/// is the name of a Field.
 ///
 /// Edits can be undone and take effect when saved. Errors appear in the page's message bar or below
 /// the schedule field, and the edits are kept. UI thread only.
@@ -48,6 +50,16 @@ public:
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
+    /// A setting or button on the page.
+    struct Field
+    {
+        QString name;
+        QString label;
+        QString section;
+    };
+    /// Returns all fields, for searching.
+    std::vector<Field> fields() const;
+
     /// The values of the form.
     struct State
     {
@@ -58,6 +70,7 @@ public:
     };
 
 private:
+    void makeEnvironmentSection(QVBoxLayout *layout);
     void makeWorkspaceSection(QVBoxLayout *layout);
     void makeNewChannelSection(QVBoxLayout *layout);
     void makeScriptSection(QVBoxLayout *layout);
@@ -94,6 +107,8 @@ private:
     bool m_saveFailed = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 
+    QScrollArea *m_scroll = nullptr;
+    QComboBox *m_color = nullptr;
     QCheckBox *m_deployAtStart = nullptr;
     QCheckBox *m_clearGlobalMap = nullptr;
     QCheckBox *m_portability = nullptr;
@@ -105,7 +120,7 @@ private:
     QSpinBox *m_megabytes = nullptr;
     QSpinBox *m_messageSeconds = nullptr;
     QSpinBox *m_messageMegabytes = nullptr;
-    std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_smtpLines;
+    std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_lines;
     QComboBox *m_smtpSecure = nullptr;
     QCheckBox *m_smtpAuth = nullptr;
     QPushButton *m_testEmail = nullptr;

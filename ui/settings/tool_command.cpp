@@ -2,7 +2,9 @@
 #include "ui/settings/tool_command.h"
 
 #include "engine/base/literals.h"
+#include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/compact_row.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -10,19 +12,31 @@
 
 namespace millrace::ui {
 
-QAction *addToolCommand(QWidget *page, QBoxLayout *row, const QString &id, const QString &text,
+CompactRow *makeToolRow(QWidget *page)
+{
+    auto *row = new CompactRow(page);
+    auto *layout = new QHBoxLayout(row);
+    layout->setContentsMargins(scaled(8, row), scaled(6, row), scaled(8, row), scaled(6, row));
+    layout->setSpacing(scaled(8, row));
+    layout->setAlignment(Qt::AlignLeft);
+    return row;
+}
+
+QAction *addToolCommand(CompactRow *row, const QString &id, const QString &text,
                         const QString &symbol)
 {
+    QWidget *page = row->parentWidget();
     auto *action = new QAction(icon(symbol), text, page);
     action->setObjectName(id);
     page->addAction(action);
-    auto *button = new QToolButton(page);
+    auto *button = new QToolButton(row);
     button->setObjectName(u"tool."_s + id);
     button->setAccessibleName(text);
     button->setDefaultAction(action);
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setFocusPolicy(Qt::TabFocus);
-    row->addWidget(button);
+    row->layout()->addWidget(button);
+    row->addCompactable(button);
     return action;
 }
 

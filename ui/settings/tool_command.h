@@ -4,14 +4,17 @@
 #include <QString>
 
 class QAction;
-class QBoxLayout;
 class QWidget;
 
 namespace millrace::ui {
 
-/// Adds a command to `page` and a button for it to `row`, and returns the command. `symbol` names
-/// its icon. Cannot fail. UI thread only.
-QAction *addToolCommand(QWidget *page, QBoxLayout *row, const QString &id, const QString &text,
+class CompactRow;
+
+/// Returns an empty toolbar row for `page`, its parent. Cannot fail. UI thread only.
+CompactRow *makeToolRow(QWidget *page);
+/// Adds a command to the page of `row` and a button for it to `row`, and returns the command.
+/// `symbol` names its icon. Cannot fail. UI thread only.
+QAction *addToolCommand(CompactRow *row, const QString &id, const QString &text,
                         const QString &symbol);
 
 } // namespace millrace::ui
