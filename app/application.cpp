@@ -119,7 +119,7 @@ void Application::showWindow()
             &Application::openAnother, Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
             Qt::QueuedConnection);
-    m_window->show();
+    m_window->showWithinScreen();
     QGuiApplication::setQuitOnLastWindowClosed(quits);
 }
 

@@ -1566,10 +1566,6 @@
         <translation>Aus: Es ist ein Fehler. An: Eine Nachricht kann zweimal gesendet werden, wenn die Gegenstelle sie abgenommen hat und nur die Antwort verloren ging.</translation>
     </message>
     <message>
-        <source>Responds after processing. Clear this to turn the source queue on: messages are then stored, acknowledged and processed later.</source>
-        <translation>Antwortet nach der Verarbeitung. Ohne Haken ist die Warteschlange der Quelle an: Nachrichten werden gespeichert, quittiert und später verarbeitet.</translation>
-    </message>
-    <message>
         <source>If off, the MIME types are a comma-separated list of prefixes.</source>
         <translation>Aus: eine Liste mit Kommas, womit die Typen beginnen.</translation>
     </message>
@@ -1756,10 +1752,6 @@
     <message>
         <source>Replies with one of these codes, separated by commas, mean the message was sent.</source>
         <translation>Antworten mit einem dieser Codes, durch Kommas getrennt, bedeuten, dass die Nachricht gesendet ist.</translation>
-    </message>
-    <message>
-        <source>Source queue off</source>
-        <translation>Warteschlange der Quelle aus</translation>
     </message>
     <message>
         <source>Respond on</source>
@@ -3693,6 +3685,22 @@
         <source>Run post-process script</source>
         <translation>Nachbearbeitung</translation>
     </message>
+    <message>
+        <source>Source queue</source>
+        <translation>Warteschlange der Quelle</translation>
+    </message>
+    <message>
+        <source>If off, the response is sent after processing. If on, messages are stored, acknowledged and processed later.</source>
+        <translation>Wenn aus, folgt die Antwort nach der Verarbeitung. Wenn an, werden Nachrichten gespeichert, quittiert und später verarbeitet.</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>An</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -3919,16 +3927,16 @@
         <translation>Sendet</translation>
     </message>
     <message>
-        <source>Waiting for reply</source>
-        <translation>Wartet auf Antwort</translation>
-    </message>
-    <message>
         <source>Disconnected</source>
         <translation>Getrennt</translation>
     </message>
     <message>
         <source>Failed</source>
         <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Waiting for response</source>
+        <translation>Wartet auf Antwort</translation>
     </message>
 </context>
 <context>
@@ -4902,10 +4910,6 @@
         <translation>Auf der Stelle anhalten; laufende Nachrichten bleiben unvollendet</translation>
     </message>
     <message>
-        <source>Send &amp;message…</source>
-        <translation>&amp;Nachricht senden…</translation>
-    </message>
-    <message>
         <source>Send a message to the channel</source>
         <translation>Dem Kanal eine Nachricht übergeben</translation>
     </message>
@@ -4916,22 +4920,6 @@
     <message>
         <source>View the channel&apos;s messages</source>
         <translation>Die Nachrichten des Kanals lesen</translation>
-    </message>
-    <message>
-        <source>&amp;Export…</source>
-        <translation>&amp;Exportieren…</translation>
-    </message>
-    <message>
-        <source>Export the channel to a file</source>
-        <translation>Die Datei des Kanals schreiben</translation>
-    </message>
-    <message>
-        <source>Remo&amp;ve channel…</source>
-        <translation>&amp;Kanal entfernen…</translation>
-    </message>
-    <message>
-        <source>Remove the channel and its messages</source>
-        <translation>Den Kanal und seine Nachrichten entfernen</translation>
     </message>
     <message>
         <source>%1 could not be deployed.</source>
@@ -4956,10 +4944,6 @@
     <message>
         <source>%1 could not be halted.</source>
         <translation>%1 ließ sich nicht sofort anhalten.</translation>
-    </message>
-    <message>
-        <source>%1 could not be removed.</source>
-        <translation>%1 ließ sich nicht entfernen.</translation>
     </message>
     <message>
         <source>Remove all messages…</source>
@@ -4992,10 +4976,6 @@
     <message>
         <source>Exclude the channel from deployment</source>
         <translation>Den Kanal auslassen, wenn alle bereitgestellt werden</translation>
-    </message>
-    <message>
-        <source>The action failed for 1 channel.</source>
-        <translation>Die Aktion ist bei 1 Kanal fehlgeschlagen.</translation>
     </message>
     <message numerus="yes">
         <source>The action failed for %n channels.</source>
@@ -5090,6 +5070,58 @@
         <source>Some messages for %1 still have the old address.</source>
         <translation>Einige Nachrichten für %1 haben noch die alte Adresse.</translation>
     </message>
+    <message>
+        <source>Deploy all…</source>
+        <translation>Alle bereitstellen…</translation>
+    </message>
+    <message>
+        <source>Save any changes and deploy all enabled channels</source>
+        <translation>Änderungen speichern und alle aktivierten Kanäle bereitstellen</translation>
+    </message>
+    <message>
+        <source>Redeploy all…</source>
+        <translation>Alle neu bereitstellen…</translation>
+    </message>
+    <message>
+        <source>Undeploy all channels, then deploy the enabled ones</source>
+        <translation>Alle Kanäle zurückziehen, dann die aktivierten bereitstellen</translation>
+    </message>
+    <message>
+        <source>Send messa&amp;ge…</source>
+        <translation>&amp;Nachricht senden…</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
+        <translation>Id kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the channel ID to the clipboard</source>
+        <translation>Die Id des Kanals in die Zwischenablage kopieren</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>&amp;Exportieren…</translation>
+    </message>
+    <message>
+        <source>Export each selected channel to a file</source>
+        <translation>Jeden ausgewählten Kanal in eine Datei exportieren</translation>
+    </message>
+    <message>
+        <source>De&amp;lete channel…</source>
+        <translation>&amp;Kanal löschen…</translation>
+    </message>
+    <message>
+        <source>Delete the channel and its messages</source>
+        <translation>Den Kanal und seine Nachrichten löschen</translation>
+    </message>
+    <message>
+        <source>Select a channel on the Dashboard to see its error.</source>
+        <translation>Das Dashboard zeigt den Fehler des ausgewählten Kanals.</translation>
+    </message>
+    <message>
+        <source>%1 could not be deleted.</source>
+        <translation>%1 ließ sich nicht löschen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDialogs</name>
@@ -5170,16 +5202,8 @@
         <translation>Die Datei des Kanals in diesem Arbeitsbereich und seine Nachrichten (%1 empfangen) werden gelöscht; das lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
-        <source>Remove %1?</source>
-        <translation>%1 entfernen?</translation>
-    </message>
-    <message>
         <source>Export first</source>
         <translation>Vorher exportieren</translation>
-    </message>
-    <message>
-        <source>Remove channel and messages</source>
-        <translation>Kanal und Nachrichten entfernen</translation>
     </message>
     <message>
         <source>Keep channel</source>
@@ -5288,6 +5312,42 @@
     <message>
         <source>Migration report</source>
         <translation>Migrationsbericht</translation>
+    </message>
+    <message>
+        <source>All channels are undeployed, and the enabled ones are deployed again.</source>
+        <translation>Alle Kanäle werden zurückgezogen und die aktivierten wieder bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>Running channels are restarted, and those that you undeployed run again.</source>
+        <translation>Laufende Kanäle starten neu, und zurückgezogene laufen wieder.</translation>
+    </message>
+    <message>
+        <source>The global map is cleared.</source>
+        <translation>Die Global Map wird geleert.</translation>
+    </message>
+    <message>
+        <source>Redeploy all channels?</source>
+        <translation>Alle Kanäle neu bereitstellen?</translation>
+    </message>
+    <message>
+        <source>Deploy all enabled channels?</source>
+        <translation>Alle aktivierten Kanäle bereitstellen?</translation>
+    </message>
+    <message>
+        <source>Redeploy all</source>
+        <translation>Alle neu bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy all</source>
+        <translation>Alle bereitstellen</translation>
+    </message>
+    <message>
+        <source>Delete %1?</source>
+        <translation>%1 löschen?</translation>
+    </message>
+    <message>
+        <source>Delete channel and messages</source>
+        <translation>Kanal und Nachrichten löschen</translation>
     </message>
 </context>
 <context>
@@ -5420,18 +5480,6 @@
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>Saving…</source>
-        <translation>Wird gespeichert…</translation>
-    </message>
-    <message>
-        <source>Deploying…</source>
-        <translation>Wird bereitgestellt…</translation>
-    </message>
-    <message>
-        <source>The channel was saved but could not be deployed.</source>
-        <translation>Der Kanal ist gespeichert, ließ sich aber nicht bereitstellen.</translation>
-    </message>
-    <message>
         <source>The channel was changed elsewhere.</source>
         <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
@@ -5456,20 +5504,12 @@
         <translation>Skripte</translation>
     </message>
     <message>
-        <source>%1 destination</source>
-        <translation>Ziel %1</translation>
-    </message>
-    <message>
         <source>The channel can be saved, but not deployed. %1: %2</source>
         <translation>Speichern ist möglich, Bereitstellen nicht. %1: %2</translation>
     </message>
     <message>
         <source>Storage: %1</source>
         <translation>Speicherung: %1</translation>
-    </message>
-    <message>
-        <source>The channel is deployed.</source>
-        <translation>Der Kanal ist bereitgestellt.</translation>
     </message>
     <message>
         <source>Import connector…</source>
@@ -5498,6 +5538,26 @@
     <message>
         <source>Imported.</source>
         <translation>Importiert.</translation>
+    </message>
+    <message>
+        <source>Export connector…</source>
+        <translation>Konnektor exportieren…</translation>
+    </message>
+    <message>
+        <source>Export connector</source>
+        <translation>Konnektor exportieren</translation>
+    </message>
+    <message>
+        <source>The connector was not exported.</source>
+        <translation>Der Konnektor wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>Exported the connector</source>
+        <translation>Konnektor exportiert</translation>
+    </message>
+    <message>
+        <source>to %1.</source>
+        <translation>nach %1.</translation>
     </message>
 </context>
 <context>
@@ -5753,14 +5813,6 @@
         <translation>Funktion</translation>
     </message>
     <message>
-        <source>Compiled code</source>
-        <translation>Übersetzter Code</translation>
-    </message>
-    <message>
-        <source>Drag and drop</source>
-        <translation>Drag-and-drop</translation>
-    </message>
-    <message>
         <source>Rename a code template</source>
         <translation>Codevorlage umbenennen</translation>
     </message>
@@ -5821,10 +5873,6 @@
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>Receiver Scripts</source>
-        <translation>Receiver-Skripte</translation>
-    </message>
-    <message>
         <source>Filter and transformer</source>
         <translation>Filter und Transformer</translation>
     </message>
@@ -5833,12 +5881,24 @@
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>Dispatcher Scripts</source>
+        <source>Response transformer</source>
+        <translation>Antwort-Transformer</translation>
+    </message>
+    <message>
+        <source>Receiver scripts</source>
+        <translation>Receiver-Skripte</translation>
+    </message>
+    <message>
+        <source>Dispatcher scripts</source>
         <translation>Dispatcher-Skripte</translation>
     </message>
     <message>
-        <source>Response transformer</source>
-        <translation>Antwort-Transformer</translation>
+        <source>Compiled code block</source>
+        <translation>Kompilierter Code</translation>
+    </message>
+    <message>
+        <source>Drag-and-drop code</source>
+        <translation>Drag-and-drop-Code</translation>
     </message>
 </context>
 <context>
@@ -5978,6 +6038,10 @@
     <message>
         <source>Show differences</source>
         <translation>Unterschiede anzeigen</translation>
+    </message>
+    <message>
+        <source>Changes apply when a channel is next deployed.</source>
+        <translation>Änderungen gelten ab der nächsten Bereitstellung eines Kanals.</translation>
     </message>
 </context>
 <context>
@@ -6208,6 +6272,10 @@
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
+    <message>
+        <source>More commands</source>
+        <translation>Weitere Befehle</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentHeader</name>
@@ -6368,10 +6436,6 @@
         <translation>Letzte 5 min</translation>
     </message>
     <message>
-        <source>Last msg</source>
-        <translation>Letzte</translation>
-    </message>
-    <message>
         <source>1 channel</source>
         <translation>1 Kanal</translation>
     </message>
@@ -6388,8 +6452,24 @@
         <translation>Revision</translation>
     </message>
     <message>
-        <source>Deployed</source>
+        <source>Last message</source>
+        <translation>Letzte</translation>
+    </message>
+    <message>
+        <source>Last deployed</source>
         <translation>Bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Last modified</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
     </message>
 </context>
 <context>
@@ -6493,28 +6573,56 @@
         <translation>Wo</translation>
     </message>
     <message>
-        <source>in</source>
-        <translation>ein</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>aus</translation>
-    </message>
-    <message>
-        <source>response in</source>
-        <translation>Antwort ein</translation>
-    </message>
-    <message>
-        <source>response out</source>
-        <translation>Antwort aus</translation>
-    </message>
-    <message>
         <source>Data type</source>
         <translation>Datentyp</translation>
     </message>
     <message>
         <source>Changing the type resets its properties to the defaults.</source>
         <translation>Ein anderer Typ beginnt mit seinen Standardeinstellungen.</translation>
+    </message>
+    <message>
+        <source>Apply to</source>
+        <translation>Übertragen auf</translation>
+    </message>
+    <message>
+        <source>Copy the selected data type and its properties to other entries</source>
+        <translation>Den ausgewählten Datentyp und seine Eigenschaften auf andere Einträge übertragen</translation>
+    </message>
+    <message>
+        <source>All entries</source>
+        <translation>Alle Einträge</translation>
+    </message>
+    <message>
+        <source>All entries with this data type</source>
+        <translation>Alle Einträge mit diesem Datentyp</translation>
+    </message>
+    <message>
+        <source>All destinations</source>
+        <translation>Alle Ziele</translation>
+    </message>
+    <message>
+        <source>All responses</source>
+        <translation>Alle Antworten</translation>
+    </message>
+    <message>
+        <source>Apply data type</source>
+        <translation>Datentyp übertragen</translation>
+    </message>
+    <message>
+        <source>Inbound</source>
+        <translation>Eingehend</translation>
+    </message>
+    <message>
+        <source>Outbound</source>
+        <translation>Ausgehend</translation>
+    </message>
+    <message>
+        <source>Response inbound</source>
+        <translation>Antwort eingehend</translation>
+    </message>
+    <message>
+        <source>Response outbound</source>
+        <translation>Antwort ausgehend</translation>
     </message>
 </context>
 <context>
@@ -6625,10 +6733,6 @@
 <context>
     <name>millrace::ui::DestinationTableModel</name>
     <message>
-        <source>Chain · wait</source>
-        <translation>Kette · warten</translation>
-    </message>
-    <message>
         <source>On</source>
         <translation>An</translation>
     </message>
@@ -6704,6 +6808,14 @@
         <source>Start a new chain</source>
         <translation>Kette beginnen</translation>
     </message>
+    <message>
+        <source>A checked destination waits for the previous one</source>
+        <translation>Ein Ziel mit Haken wartet auf das vorige</translation>
+    </message>
+    <message>
+        <source>Chain</source>
+        <translation>Kette</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationsInput</name>
@@ -6766,6 +6878,18 @@
         <source>Move destination</source>
         <translation>Ziel verschieben</translation>
     </message>
+    <message>
+        <source>Rename destination</source>
+        <translation>Ziel umbenennen</translation>
+    </message>
+    <message>
+        <source>Move destination up</source>
+        <translation>Ziel nach oben</translation>
+    </message>
+    <message>
+        <source>Move destination down</source>
+        <translation>Ziel nach unten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DiffView</name>
@@ -6802,10 +6926,6 @@
     <message>
         <source>Engine running, %1</source>
         <translation>Engine läuft, %1</translation>
-    </message>
-    <message>
-        <source>Engine running</source>
-        <translation>Engine läuft</translation>
     </message>
 </context>
 <context>
@@ -6991,16 +7111,16 @@
         <translation>deaktiviert</translation>
     </message>
     <message>
-        <source>Post</source>
-        <translation>Post</translation>
-    </message>
-    <message>
         <source>no script</source>
         <translation>kein Skript</translation>
     </message>
     <message>
         <source>script</source>
         <translation>Skript</translation>
+    </message>
+    <message>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
     </message>
 </context>
 <context>
@@ -7046,10 +7166,6 @@
         <translation>Die globalen Skripte wurden nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Saved.</source>
-        <translation>Gespeichert.</translation>
-    </message>
-    <message>
         <source>Changes apply when a channel is next deployed.</source>
         <translation>Kanäle erhalten sie mit ihrer nächsten Bereitstellung.</translation>
     </message>
@@ -7068,6 +7184,36 @@
     <message>
         <source>Reload</source>
         <translation>Neu laden</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::HelpPage</name>
+    <message>
+        <source>Search the documentation</source>
+        <translation>Dokumentation durchsuchen</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Themen</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>No section contains all of these words.</source>
+        <translation>Kein Abschnitt enthält alle diese Wörter. Die Dokumentation ist englisch.</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::HelpView</name>
+    <message>
+        <source>Documentation</source>
+        <translation>Dokumentation</translation>
     </message>
 </context>
 <context>
@@ -7630,6 +7776,10 @@
         <source>Message %1</source>
         <translation>Nachricht %1</translation>
     </message>
+    <message>
+        <source>Not available for the current page or selection</source>
+        <translation>Für diese Seite oder Auswahl nicht verfügbar</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::LogPanel</name>
@@ -7916,10 +8066,6 @@
         <translation>Alle Tabs außer dem vorderen schließen</translation>
     </message>
     <message>
-        <source>S&amp;plit or join</source>
-        <translation>&amp;Teilen oder zusammenführen</translation>
-    </message>
-    <message>
         <source>Turn split view on or off</source>
         <translation>Zwei Seiten nebeneinander oder wieder eine</translation>
     </message>
@@ -8098,6 +8244,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show certificates</source>
         <translation>Zertifikate anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Help for this page</source>
+        <translation>&amp;Hilfe zu dieser Seite</translation>
+    </message>
+    <message>
+        <source>Open the documentation of the current page</source>
+        <translation>Die Dokumentation der aktuellen Seite öffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Documentation</source>
+        <translation>&amp;Dokumentation</translation>
+    </message>
+    <message>
+        <source>Browse and search the documentation</source>
+        <translation>Die englische Dokumentation lesen und durchsuchen</translation>
+    </message>
+    <message>
+        <source>S&amp;plit view</source>
+        <translation>Ansicht &amp;teilen</translation>
     </message>
 </context>
 <context>
@@ -8793,20 +8959,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::MetaDataColumnsTable</name>
     <message>
-        <source>Text</source>
-        <translation>Text</translation>
-    </message>
-    <message>
         <source>Number</source>
         <translation>Zahl</translation>
     </message>
     <message>
         <source>Boolean</source>
         <translation>Ja oder nein</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
     </message>
     <message>
         <source>Type</source>
@@ -8847,6 +9005,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Variable mapping</source>
         <translation>Aus Variable</translation>
+    </message>
+    <message>
+        <source>String</source>
+        <translation>String</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>Zeitstempel</translation>
     </message>
 </context>
 <context>
@@ -9635,6 +9801,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SaveBar</name>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ScriptEditor</name>
     <message>
         <source>Script</source>
@@ -10018,10 +10191,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>, archiviert in %1</translation>
     </message>
     <message>
-        <source>, cancelled</source>
-        <translation>, abgebrochen</translation>
-    </message>
-    <message>
         <source>Nothing to do: no channel has pruning enabled.</source>
         <translation>Nichts zu tun: Kein Kanal gibt seine Nachrichten zum Entfernen frei.</translation>
     </message>
@@ -10152,6 +10321,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Warn about features that do not work on OIE</source>
         <translation>Vor Funktionen warnen, die in OIE nicht laufen</translation>
+    </message>
+    <message>
+        <source>These settings apply to the whole workspace.</source>
+        <translation>Diese Einstellungen gelten für den ganzen Arbeitsbereich.</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>Umgebung</translation>
+    </message>
+    <message>
+        <source>A name and color at the top of the window tell this workspace from others.</source>
+        <translation>Name und Farbe oben im Fenster unterscheiden diesen Arbeitsbereich von anderen.</translation>
+    </message>
+    <message>
+        <source>Environment name</source>
+        <translation>Name der Umgebung</translation>
+    </message>
+    <message>
+        <source>Such as Test or Production</source>
+        <translation>Zum Beispiel Test oder Produktion</translation>
+    </message>
+    <message>
+        <source>Environment color</source>
+        <translation>Farbe der Umgebung</translation>
+    </message>
+    <message>
+        <source>, canceled</source>
+        <translation>, abgebrochen</translation>
     </message>
 </context>
 <context>
@@ -10909,10 +11106,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Transformierte, verarbeitete Antwort</translation>
     </message>
     <message>
-        <source>Maps at receipt</source>
-        <translation>Maps beim Empfang</translation>
-    </message>
-    <message>
         <source>Channel, connector, response maps</source>
         <translation>Channel, Connector, Response Map</translation>
     </message>
@@ -10955,10 +11148,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Pruner can remove</source>
         <translation>Pruner kann entfernen</translation>
-    </message>
-    <message>
-        <source>by handler</source>
-        <translation>Handler</translation>
     </message>
     <message>
         <source>yes</source>
@@ -11043,6 +11232,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Data remaining after the message completes</source>
         <translation>Was davon bleibt, wenn die Nachricht fertig ist</translation>
+    </message>
+    <message>
+        <source>Source map</source>
+        <translation>Source Map</translation>
+    </message>
+    <message>
+        <source>if enabled</source>
+        <translation>wenn an</translation>
     </message>
 </context>
 <context>
@@ -11254,10 +11451,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nur aktivierte Kanäle lassen sich bereitstellen.</translation>
     </message>
     <message>
-        <source>Clear the global channel map on deploy</source>
-        <translation>Global Channel Map beim Bereitstellen leeren</translation>
-    </message>
-    <message>
         <source>If off, the map keeps its values across deployments.</source>
         <translation>Aus: Sie behält, was Skripte hineingelegt haben.</translation>
     </message>
@@ -11270,28 +11463,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aus: Sie werden aus der Nachricht genommen und verworfen.</translation>
     </message>
     <message>
-        <source>Pruning</source>
-        <translation>Bereinigung</translation>
-    </message>
-    <message>
-        <source>Messages, days</source>
-        <translation>Nachrichten, Tage</translation>
-    </message>
-    <message>
         <source>Older messages are removed completely. Leave empty to keep them indefinitely.</source>
         <translation>Ältere Nachrichten werden ganz entfernt. Leer: nie.</translation>
     </message>
     <message>
-        <source>Content, days</source>
-        <translation>Inhalte, Tage</translation>
-    </message>
-    <message>
         <source>The content of older messages is removed; their metadata is kept. Leave empty to keep it indefinitely.</source>
         <translation>Ältere Nachrichten verlieren ihren Inhalt und behalten ihren Status. Leer: nie.</translation>
-    </message>
-    <message>
-        <source>Also prune errored messages</source>
-        <translation>Auch Nachrichten mit Fehlern bereinigen</translation>
     </message>
     <message>
         <source>If off, messages with errors are kept.</source>
@@ -11368,6 +11545,50 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Change resources</source>
         <translation>Ressourcen ändern</translation>
+    </message>
+    <message>
+        <source>Clear global channel map on deploy</source>
+        <translation>Global Channel Map beim Bereitstellen leeren</translation>
+    </message>
+    <message>
+        <source>Message pruning</source>
+        <translation>Bereinigung</translation>
+    </message>
+    <message>
+        <source>Metadata (days)</source>
+        <translation>Metadaten (Tage)</translation>
+    </message>
+    <message>
+        <source>Content (days)</source>
+        <translation>Inhalte (Tage)</translation>
+    </message>
+    <message>
+        <source>Prune errored messages</source>
+        <translation>Nachrichten mit Fehlern bereinigen</translation>
+    </message>
+    <message>
+        <source>Code template libraries that this channel uses. Changes are saved immediately.</source>
+        <translation>Bibliotheken mit Codevorlagen, die dieser Kanal verwendet. Änderungen werden sofort gespeichert.</translation>
+    </message>
+    <message>
+        <source>Libraries</source>
+        <translation>Bibliotheken</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
+        <translation>Id kopieren</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>%1, last modified %2</source>
+        <translation>%1, geändert am %2</translation>
     </message>
 </context>
 <context>
@@ -11530,6 +11751,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>A deployment uses only what is saved.</source>
+        <translation>Eine Bereitstellung verwendet nur Gespeichertes.</translation>
+    </message>
+    <message>
+        <source>Save and deploy</source>
+        <translation>Speichern und bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy without saving</source>
+        <translation>Ohne Speichern bereitstellen</translation>
+    </message>
+    <message>
+        <source>The deployment waits until this is saved: %1.</source>
+        <translation>Die Bereitstellung wartet, bis dies gespeichert ist: %1.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
     </message>
 </context>
 <context>

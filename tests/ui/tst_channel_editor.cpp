@@ -87,9 +87,9 @@ private:
     }
     void openPage()
     {
-        m_page = std::make_unique<ChannelPage>(
-            document(), m_workspace->engine().deployment(), m_workspace->engine().messages(),
-            m_workspace->engine().configuration(), *m_channels, *m_commands, *m_problems);
+        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().messages(),
+                                               m_workspace->engine().configuration(), *m_channels,
+                                               *m_commands, *m_problems);
         m_page->resize(1200, 760);
         m_page->show();
         m_page->activateWindow();
@@ -178,6 +178,7 @@ private Q_SLOTS:
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
                                                          m_workspace->engine().dataDir(),
                                                          m_workspace->engine().recoveryKey());
+        m_commands->setDocuments(m_documents.get());
         m_problems = std::make_unique<ProblemList>(
             m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
         openPage();
@@ -394,8 +395,7 @@ private Q_SLOTS:
         const auto inWindow = [this](const QStringList &shown) {
             auto window = std::make_unique<QWidget>();
             auto *layout = new QVBoxLayout(window.get());
-            auto *page = new ChannelPage(document(), m_workspace->engine().deployment(),
-                                         m_workspace->engine().messages(),
+            auto *page = new ChannelPage(document(), m_workspace->engine().messages(),
                                          m_workspace->engine().configuration(), *m_channels,
                                          *m_commands, *m_problems, shown.front(), window.get());
             layout->addWidget(page);
@@ -441,8 +441,7 @@ private Q_SLOTS:
     // Its commands, in the menu and the locator, are there before the table is.
     void destinationsCanBeChangedBeforeTheyAreShown()
     {
-        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().deployment(),
-                                               m_workspace->engine().messages(),
+        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().messages(),
                                                m_workspace->engine().configuration(), *m_channels,
                                                *m_commands, *m_problems, u"summary"_s);
         QVERIFY(!destinations());
@@ -669,12 +668,12 @@ private Q_SLOTS:
         const int revision = m_workspace->engine().channels().channelConfig(m_id)->revision;
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
+        QSignalSpy reported(m_commands.get(), &ChannelCommands::deployed);
         QTest::mouseClick(deploy, Qt::LeftButton);
         QVERIFY(waitForIdle());
         QVERIFY(m_channels->find(m_id)->state == ChannelState::Started && deploy->isEnabled());
         QCOMPARE(m_channels->find(m_id)->deployedRevision, revision + 1);
-        QCOMPARE(m_page->findChild<MessageBar *>(u"editorBar"_s)->text().trimmed(),
-                 u"The channel is deployed."_s);
+        QCOMPARE(reported.size(), 1);
         QVERIFY(m_page->findChild<QPushButton *>(u"editorSend"_s)->isEnabled());
         QVERIFY(waitForIdle());
         QCOMPARE(m_page->findChild<QLabel *>(u"channelState"_s)->text(), u"Started"_s);

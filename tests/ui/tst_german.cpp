@@ -228,6 +228,7 @@ void tst_German::screens_data()
                                "reprocess",
                                "export",
                                "keys",
+                               "help",
                                "globalScripts",
                                "codeTemplates",
                                "configurationMap",

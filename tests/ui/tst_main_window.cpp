@@ -645,11 +645,13 @@ void tst_MainWindow::deployingSavesFirst()
     const int revision = channel(u"Edited"_s)->revision;
     type({u"channel"_s, id, {u"source"_s, u"listenerConnectorProperties/port"_s}},
          "field.properties/listenerConnectorProperties/port", QString::number(port));
+    QSignalSpy reported(qobject_cast<ChannelCommands *>(action(u"Deploy"_s)->parent()),
+                        &ChannelCommands::deployed);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
     QVERIFY(waitForIdle());
     QCOMPARE(channel(u"Edited"_s)->deployedRevision, revision + 1);
-    // The notice hides itself after a while, but keeps its text.
-    QCOMPARE(notice()->text().trimmed(), u"Edited is deployed."_s);
+    QCOMPARE(reported.size(), 1);
+    QCOMPARE(reported.front().front().toString(), u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
     QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
 }
@@ -715,7 +717,7 @@ void tst_MainWindow::lifecycleFromTheToolBar()
     click(button(u"Start"_s));
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
-    QTest::keyClick(m_window.get(), Qt::Key_F9, Qt::ShiftModifier);
+    m_window->registry()->run(u"channel.undeploy"_s);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Undeployed);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
@@ -733,14 +735,14 @@ void tst_MainWindow::removeWarnsAboutDataLoss()
     QVERIFY(m_window->findChild<MessageBrowser *>());
     QCOMPARE(channel(u"Doomed"_s)->statistics.lifetime.received, 1);
     QVERIFY(waitForIdle());
-    action(u"Remove channel…"_s)->trigger();
+    action(u"Delete channel…"_s)->trigger();
     QVERIFY(waitForIdle());
-    QVERIFY(question()->text().contains(u"Remove Doomed?"_s));
+    QVERIFY(question()->text().contains(u"Delete Doomed?"_s));
     clickLink(question(), u"Keep channel"_s);
     QVERIFY(!question()->isVisible());
     QVERIFY(channel(u"Doomed"_s));
-    action(u"Remove channel…"_s)->trigger();
-    clickLink(question(), u"Remove channel and messages"_s);
+    action(u"Delete channel…"_s)->trigger();
+    clickLink(question(), u"Delete channel and messages"_s);
     QVERIFY(waitForIdle());
     QVERIFY(!channel(u"Doomed"_s));
     QVERIFY(!m_window->findChild<MessageBrowser *>());

@@ -14,6 +14,8 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace millrace::ui {
 
 namespace {
@@ -81,7 +83,7 @@ protected:
 } // namespace
 
 ChannelHeader::ChannelHeader(QWidget *parent)
-    : QWidget(parent), m_name(new QLabel(this)), m_state(new StateLabel(this)),
+    : CompactRow(parent), m_name(new ElidedLabel(this)), m_state(new StateLabel(this)),
       m_tag(new TagLabel(this)), m_running(new ElidedLabel(this)),
       m_send(new QPushButton(tr("Send message"), this)),
       m_messages(new QPushButton(tr("Messages"), this)), m_save(new QPushButton(tr("Save"), this)),
@@ -92,7 +94,7 @@ ChannelHeader::ChannelHeader(QWidget *parent)
     glyph->setFixedSize(scaled(16, this), scaled(16, this));
     m_name->setObjectName(u"channelName"_s);
     m_name->setFont(titleFont(font()));
-    m_name->setTextFormat(Qt::PlainText);
+    m_name->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     m_state->setObjectName(u"channelState"_s);
     m_tag->setObjectName(u"revisionTag"_s);
     m_running->setForegroundRole(QPalette::PlaceholderText);
@@ -123,6 +125,8 @@ ChannelHeader::ChannelHeader(QWidget *parent)
     for (QPushButton *button : {m_send, m_messages, m_save, m_deploy})
         layout->addWidget(button);
     layout->setStretchFactor(m_running, 100);
+    for (QPushButton *button : {m_send, m_messages, m_deploy})
+        addCompactable(button);
     connect(m_send, &QPushButton::clicked, this, &ChannelHeader::sendRequested);
     connect(m_messages, &QPushButton::clicked, this, &ChannelHeader::messagesRequested);
     connect(m_save, &QPushButton::clicked, this, &ChannelHeader::saveRequested);
@@ -140,6 +144,7 @@ void ChannelHeader::show(const QString &name, const std::optional<ChannelSnapsho
 {
     m_name->setText(fontMetrics().elidedText(name, Qt::ElideRight, scaled(320, this)));
     m_name->setToolTip(name);
+    m_name->setMinimumWidth(std::min(m_name->sizeHint().width(), scaled(100, this)));
     const ChannelState state = snapshot ? snapshot->state : ChannelState::Undeployed;
     static_cast<StateLabel *>(m_state)->setState(state);
     const bool differs = snapshot && snapshot->isChangedSinceDeployed();
@@ -159,17 +164,14 @@ void ChannelHeader::show(const QString &name, const std::optional<ChannelSnapsho
     m_send->setEnabled(state == ChannelState::Started || state == ChannelState::Paused);
     m_send->setToolTip(m_send->isEnabled() ? tr("Send a message to the channel")
                                            : tr("The channel is not started"));
+    const bool isBusy = state == ChannelState::Deploying || state == ChannelState::Undeploying;
+    m_busy = isBusy ? channelStateLabel(state) : QString();
+    updateDeploy();
 }
 
 void ChannelHeader::setBlocked(const QString &reason)
 {
     m_reason = reason;
-    updateDeploy();
-}
-
-void ChannelHeader::setBusy(const QString &what)
-{
-    m_busy = what;
     updateDeploy();
 }
 

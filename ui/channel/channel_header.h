@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/channel_state.h"
-
-#include <QWidget>
+#include "ui/widgets/compact_row.h"
 
 #include <optional>
 
@@ -14,7 +13,7 @@ namespace millrace::ui {
 
 /// The bar at the top of the channel editor: name, state, saved and deployed revisions, and the
 /// main buttons. It only displays values and emits requests, so it cannot fail. UI thread only.
-class ChannelHeader : public QWidget
+class ChannelHeader : public CompactRow
 {
     Q_OBJECT
 
@@ -25,8 +24,6 @@ public:
     void show(const QString &name, const std::optional<ChannelSnapshot> &snapshot);
     /// Disables deploying and shows `reason`. An empty string enables it again.
     void setBlocked(const QString &reason);
-    /// Disables deploying while the operation `what` runs. Pass an empty string when it ends.
-    void setBusy(const QString &what);
     /// Sets whether there are unsaved changes.
     void setModified(bool isModified);
 
@@ -51,7 +48,7 @@ private:
     QPushButton *m_save;
     QPushButton *m_deploy;
     QString m_reason;
-    QString m_busy;
+    QString m_busy; ///< The state of a deployment in progress.
 };
 
 } // namespace millrace::ui

@@ -3,21 +3,23 @@
 
 #include "engine/authoring/channel_parts.h"
 #include "engine/base/literals.h"
-#include "engine/base/when_ready.h"
 #include "engine/model/property_values.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/connector_pane.h"
+#include "ui/channel/destination_table.h"
 #include "ui/channel/destinations_view.h"
 #include "ui/channel/flow_strip.h"
 #include "ui/channel/storage_view.h"
 #include "ui/channel/summary_view.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/export_notice.h"
 #include "ui/core/message_text.h"
+#include "ui/core/write_file.h"
 #include "ui/document/channel_documents.h"
+#include "ui/document/channel_edits.h"
 #include "ui/forms/property_check.h"
 #include "ui/problems/problem_list.h"
-#include "ui/review/deploy_review.h"
 #include "ui/scripts/channel_scripts_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -26,6 +28,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QStackedWidget>
@@ -43,6 +46,12 @@ const QString summaryTab = u"summary"_s;
 const QString sourceTab = u"source"_s;
 const QString destinationsTab = u"destinations"_s;
 const QString scriptsTab = u"scripts"_s;
+
+// The window's height decides, so that opening a tool pane does not move the tabs.
+FlowDensity flowDensityFor(const QWidget &page)
+{
+    return page.window()->height() < scaled(800, &page) ? FlowDensity::Compact : FlowDensity::Full;
+}
 
 // Qt appends new widgets to the end of the tab order. Moves those in `made` to follow `before`.
 void insertIntoTabOrder(QWidget *before, QWidget *made)
@@ -63,17 +72,15 @@ void insertIntoTabOrder(QWidget *before, QWidget *made)
 
 } // namespace
 
-ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document,
-                         DeploymentService &deploymentService, MessageService &messageService,
+ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                          ConfigurationService &configurationService, ChannelList &channels,
                          ChannelCommands &commands, ProblemList &problems, const QString &tab,
                          QWidget *parent)
-    : Page(parent), m_document(std::move(document)), m_deploymentService(deploymentService),
-      m_messageService(messageService), m_configurationService(configurationService),
-      m_channels(channels), m_problems(problems), m_types(authoring::connectorTypes()),
-      m_header(new ChannelHeader(this)), m_bar(new MessageBar(this)),
-      m_strip(new FlowStrip(channels, this)), m_tabs(new QTabBar(this)),
-      m_views(new QStackedWidget(this))
+    : Page(parent), m_document(std::move(document)), m_messageService(messageService),
+      m_configurationService(configurationService), m_channels(channels), m_problems(problems),
+      m_types(authoring::connectorTypes()), m_header(new ChannelHeader(this)),
+      m_bar(new MessageBar(this)), m_strip(new FlowStrip(channels, this)),
+      m_tabs(new QTabBar(this)), m_views(new QStackedWidget(this))
 {
     setObjectName(u"channelPage"_s);
     m_bar->setObjectName(u"editorBar"_s);
@@ -85,12 +92,13 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document,
         layout->addWidget(part);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
-    addImportCommand();
+    addFileCommands();
     connectParts();
     const ChannelId id = m_document->id();
     m_header->setModified(m_document->isModified());
     connect(m_header, &ChannelHeader::saveRequested, this, &ChannelPage::save);
-    connect(m_header, &ChannelHeader::deployRequested, this, &ChannelPage::saveAndDeploy);
+    connect(m_header, &ChannelHeader::deployRequested, &commands,
+            [&commands, id] { commands.run(ChannelCommands::Command::Deploy, id); });
     connect(m_header, &ChannelHeader::sendRequested, &commands,
             [&commands, id] { Q_EMIT commands.sendRequested(id); });
     connect(m_header, &ChannelHeader::messagesRequested, this,
@@ -113,12 +121,7 @@ void ChannelPage::connectParts()
         m_header->setModified(isModified);
         Q_EMIT titleChanged();
     });
-    connect(m_document.get(), &ChannelDocument::saved, this, [this] {
-        m_header->setBusy({});
-        syncWithEngine();
-        if (std::exchange(m_deployAfterSave, false))
-            deploy();
-    });
+    connect(m_document.get(), &ChannelDocument::saved, this, &ChannelPage::syncWithEngine);
     connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
         m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
                     tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
@@ -127,8 +130,6 @@ void ChannelPage::connectParts()
                                                               }}});
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
-        m_header->setBusy({});
-        m_deployAfterSave = false;
         m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);
     });
     connect(&m_channels, &ChannelList::channelsChanged, this, &ChannelPage::syncWithEngine);
@@ -197,6 +198,7 @@ QWidget *ChannelPage::makeSource()
 {
     m_source = new ConnectorPane(*m_document, m_types, m_channels);
     m_source->setConnector(sourceMetaDataId);
+    m_source->addMenuActions({m_importConnector, m_exportConnector});
     m_source->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_source, &ConnectorPane::stepsRequested, this,
             [this](StepsPart part) { openSteps(sourceMetaDataId, part); });
@@ -207,6 +209,8 @@ QWidget *ChannelPage::makeSource()
 QWidget *ChannelPage::makeDestinations()
 {
     m_destinations = new DestinationsView(*m_document, m_channels);
+    m_destinations->pane()->addMenuActions({m_importConnector, m_exportConnector});
+    m_destinations->table()->addActions({m_importConnector, m_exportConnector});
     m_destinations->setProblems(m_problemCounts);
     m_destinations->pane()->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_destinations, &DestinationsView::currentChanged, this, [this] {
@@ -245,7 +249,7 @@ void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
 void ChannelPage::addDestinationCommands()
 {
     for (const DestinationCommand &command : destinationCommands()) {
-        auto *action = new QAction(tr("%1 destination").arg(command.text), this);
+        auto *action = new QAction(command.menuText, this);
         if (!command.iconName.isEmpty())
             action->setIcon(icon(command.iconName));
         action->setObjectName(u"page."_s + command.name);
@@ -258,17 +262,63 @@ void ChannelPage::addDestinationCommands()
     }
 }
 
-void ChannelPage::addImportCommand()
+void ChannelPage::addFileCommands()
 {
-    auto *action = new QAction(icon(u"import"_s), tr("Import connector…"), this);
-    action->setObjectName(u"page.importConnector"_s);
-    connect(action, &QAction::triggered, this, [this] {
+    m_importConnector = new QAction(icon(u"import"_s), tr("Import connector…"), this);
+    m_importConnector->setObjectName(u"page.importConnector"_s);
+    connect(m_importConnector, &QAction::triggered, this, [this] {
         const QString fileName = QFileDialog::getOpenFileName(
             this, tr("Import connector"), {}, tr("XML files (*.xml);;All files (*)"));
         if (!fileName.isEmpty())
             importConnector(fileName);
     });
-    addAction(action);
+
+    m_exportConnector = new QAction(icon(u"export"_s), tr("Export connector…"), this);
+    m_exportConnector->setObjectName(u"page.exportConnector"_s);
+    connect(m_exportConnector, &QAction::triggered, this, [this] {
+        QString name = shownConnector()->isSource() ? title() : shownConnector()->name;
+        const QString fileName = QFileDialog::getSaveFileName(
+            this, tr("Export connector"), name.replace(u'/', u'_') + u".xml"_s,
+            tr("XML files (*.xml);;All files (*)"));
+        if (!fileName.isEmpty())
+            exportConnector(fileName);
+    });
+    addActions({m_importConnector, m_exportConnector});
+    connect(this, &Page::statusTextChanged, m_exportConnector,
+            [this] { m_exportConnector->setEnabled(shownConnector()); });
+}
+
+const ConnectorConfig *ChannelPage::shownConnector() const
+{
+    const QString tab = m_tabNames.value(m_tabs->currentIndex());
+    if (tab == sourceTab)
+        return &m_document->channel().source;
+    return tab == destinationsTab && m_destinations
+        ? m_document->channel().connector(m_destinations->current())
+        : nullptr;
+}
+
+void ChannelPage::exportConnector(const QString &fileName)
+{
+    m_document->flush();
+    const ConnectorConfig *connector = shownConnector();
+    if (!connector)
+        return;
+    PropertyTree document = m_document->tree();
+    PropertyTree &element = *connectorElement(document, connector->metaDataId);
+    element.name = "connector";
+    if (const QString problem = writeFile(fileName, writeProperties(element)); !problem.isEmpty()) {
+        m_bar->show(MessageBar::Kind::Error, tr("The connector was not exported."), problem);
+        return;
+    }
+    QStringList warnings;
+    for (const ChannelProblem &problem : m_problems.problemsOf(m_document->id())) {
+        if (problem.kind == ProblemKind::Portability
+            && problem.location.connector == connector->metaDataId)
+            warnings << problem.sentence();
+    }
+    showExported(m_bar, warnings, tr("Exported the connector"),
+                 tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
 }
 
 void ChannelPage::importConnector(const QString &fileName)
@@ -347,8 +397,8 @@ void ChannelPage::showTab(int tab)
 void ChannelPage::syncWithDocument()
 {
     if (m_bar->kind() == MessageBar::Kind::Good)
-        m_bar->dismiss(); // The deployment notice is out of date.
-    m_strip->setChannel(m_document->channel());
+        m_bar->dismiss(); // The export is out of date.
+    m_strip->setChannel(m_document->channel(), flowDensityFor(*this));
     showProblems();
     enableDestinationCommands();
     updateStrip();
@@ -543,6 +593,18 @@ QString ChannelPage::statusText() const
                                  : QString();
 }
 
+QString ChannelPage::helpKeyword() const
+{
+    return shownConnector() ? shownConnector()->transportName : QString();
+}
+
+void ChannelPage::resizeEvent(QResizeEvent *event)
+{
+    Page::resizeEvent(event);
+    if (flowDensityFor(*this) != m_strip->density())
+        m_strip->setChannel(m_document->channel(), flowDensityFor(*this));
+}
+
 bool ChannelPage::isModified() const
 {
     return m_document->isModified();
@@ -557,41 +619,6 @@ void ChannelPage::save()
 {
     m_bar->dismiss();
     m_document->save();
-}
-
-void ChannelPage::saveAndDeploy()
-{
-    m_bar->dismiss();
-    if (!m_document->isModified()) {
-        deploy();
-        return;
-    }
-    m_deployAfterSave = true;
-    m_header->setBusy(tr("Saving…"));
-    m_document->save();
-}
-
-void ChannelPage::deploy()
-{
-    m_header->setBusy({});
-    whenReviewed(m_deploymentService, {m_document->id()}, this, [this] { deployReviewed(); });
-}
-
-void ChannelPage::deployReviewed()
-{
-    m_header->setBusy(tr("Deploying…"));
-    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_document->id()),
-              [this](const Result<void> &done) {
-                  m_header->setBusy({});
-                  m_channels.reload();
-                  syncWithEngine();
-                  if (done)
-                      m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
-                  else
-                      m_bar->show(MessageBar::Kind::Error,
-                                  tr("The channel was saved but could not be deployed."),
-                                  done.error().message);
-              });
 }
 
 } // namespace millrace::ui

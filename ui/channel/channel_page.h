@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
-#include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "engine/authoring/connector_types.h"
 #include "ui/core/page.h"
@@ -33,7 +32,7 @@ struct FlowTarget;
 enum class StepsPart;
 
 /// The channel editor: a header, the flow strip, and tabs that all edit one ChannelDocument. Tabs
-/// are created on first use so that the page opens quickly. Save and deploy errors appear in a
+/// are created on first use so that the page opens quickly. Save errors appear in a
 /// message bar, and validation problems as badges on the tabs. UI thread only.
 ///
 /// Navigation paths are {"summary", item}, {"source", key}, {"destinations", metaDataId, key} and
@@ -45,10 +44,10 @@ class ChannelPage : public Page
 public:
     /// Opens on `tab`, or on Destinations if it is empty. The services, `channels`, `commands` and
     /// `problems` must outlive this object.
-    ChannelPage(std::shared_ptr<ChannelDocument> document, DeploymentService &deploymentService,
-                MessageService &messageService, ConfigurationService &configurationService,
-                ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
-                const QString &tab = {}, QWidget *parent = nullptr);
+    ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
+                ConfigurationService &configurationService, ChannelList &channels,
+                ChannelCommands &commands, ProblemList &problems, const QString &tab = {},
+                QWidget *parent = nullptr);
     ~ChannelPage() override;
 
     /// Creates the page for a navigation target. Returns null if the channel cannot be opened.
@@ -57,14 +56,18 @@ public:
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override;
+    QString helpKeyword() const override;
     bool isModified() const override;
     void save() override;
     QUndoStack *undoStack() const override;
 
-    /// Saves the channel and deploys it if saving succeeds.
-    void saveAndDeploy();
     /// Adds an exported destination, or replaces the source, as one undo step.
     void importConnector(const QString &fileName);
+    /// Writes the source or the current destination, as edited, in OIE's format.
+    void exportConnector(const QString &fileName);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void addTab(const QString &name, const QString &title);
@@ -77,15 +80,14 @@ private:
     QWidget *makeScripts();
     void openSteps(MetaDataId connector, StepsPart part);
     void addDestinationCommands();
-    void addImportCommand();
+    void addFileCommands();
+    const ConnectorConfig *shownConnector() const; ///< Null if the tab shows none.
     void enableDestinationCommands();
     void showTab(int tab);
     void setBadge(const QString &name, int count);
     void syncWithDocument();
     void syncWithEngine();
     void showProblems();
-    void deploy();
-    void deployReviewed();
     void goToItem(const NavigationTarget &location);
     void focusPart();
     void goToFlowTarget(const FlowTarget &subpath);
@@ -93,7 +95,6 @@ private:
     int tabOf(const QString &name) const; ///< Returns -1 for an unknown name.
 
     std::shared_ptr<ChannelDocument> m_document;
-    DeploymentService &m_deploymentService;
     MessageService &m_messageService;
     ConfigurationService &m_configurationService;
     ChannelList &m_channels;
@@ -114,7 +115,8 @@ private:
     ChannelScriptsView *m_scripts = nullptr;
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
     std::map<MetaDataId, int> m_problemCounts;
-    bool m_deployAfterSave = false;
+    QAction *m_importConnector = nullptr;
+    QAction *m_exportConnector = nullptr;
 };
 
 } // namespace millrace::ui

@@ -18,11 +18,14 @@
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/compact_row.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPainter>
 #include <QScrollArea>
 #include <QToolButton>
@@ -67,19 +70,20 @@ QString stepsPartName(StepsPart part)
 ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTypeInfo> types,
                              const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_document(document), m_channels(channels), m_types(std::move(types)),
-      m_dataTypes(authoring::dataTypes()), m_title(new QLabel(this)), m_type(new QComboBox(this)),
-      m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
+      m_dataTypes(authoring::dataTypes()), m_title(new ElidedLabel(this)),
+      m_type(new QComboBox(this)), m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
       m_form(new PropertyForm(document, channels)), m_unknown(new QLabel),
       m_help(new FieldHelp(this))
 {
     m_title->setFont(semibold(font()));
-    m_title->setTextFormat(Qt::PlainText);
+    m_title->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     m_type->setObjectName(u"connectorType"_s);
     m_type->setAccessibleName(tr("Connector type"));
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_problems->setObjectName(u"connectorProblems"_s);
     m_problems->setWordWrap(false);
-    auto *header = new QHBoxLayout;
+    auto *headerRow = new CompactRow(this);
+    auto *header = new QHBoxLayout(headerRow);
     header->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this),
                                scaled(4, this));
     header->setSpacing(scaled(8, this));
@@ -96,14 +100,22 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
         connect(m_steps[at], &QToolButton::clicked, this,
                 [this, at] { Q_EMIT stepsRequested(StepsPart(at)); });
         header->addWidget(m_steps[at]);
+        headerRow->addCompactable(m_steps[at]);
     }
+    m_more = new QToolButton(this);
+    m_more->setObjectName(u"connectorMore"_s);
+    m_more->setIcon(icon(u"more"_s));
+    m_more->setAccessibleName(tr("More commands"));
+    m_more->setToolTip(m_more->accessibleName());
+    m_more->setPopupMode(QToolButton::InstantPopup);
+    m_more->setMenu(new QMenu(m_more));
+    header->addWidget(m_more);
 
     m_form->setTabPredecessor(m_type);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setBackgroundRole(QPalette::Base);
     m_scroll->viewport()->setAutoFillBackground(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidget(m_form);
     m_unknown->setParent(m_scroll);
@@ -121,7 +133,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(header);
+    layout->addWidget(headerRow);
     layout->addWidget(m_unknown);
     m_settingError = new ErrorLine(this);
     m_settingError->setContentsMargins(0, scaled(8, this), 0, 0);
@@ -366,6 +378,7 @@ void ConnectorPane::updateHeader()
     if (!connector)
         return;
     m_title->setText(connectorLabel(m_id, connector->isSource() ? QString() : connector->name));
+    m_title->setMinimumWidth(std::min(m_title->sizeHint().width(), scaled(80, this)));
     const int problems = int(propertyProblems(m_specs, connector->properties).size());
     m_problems->setText(problems == 1 ? tr("1 field needs attention")
                                       : tr("%n fields need attention", nullptr, problems));
@@ -406,6 +419,11 @@ void ConnectorPane::focusForm()
 {
     if (!goTo(m_currentKey))
         m_type->setFocus(Qt::OtherFocusReason);
+}
+
+void ConnectorPane::addMenuActions(const QList<QAction *> &actions)
+{
+    m_more->menu()->addActions(actions);
 }
 
 QByteArray ConnectorPane::currentKey() const

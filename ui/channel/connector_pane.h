@@ -49,6 +49,8 @@ public:
     /// Focuses the field of property `key`. Returns false if it is unknown or hidden.
     bool goTo(const QByteArray &key);
     void focusForm();
+    /// Adds commands to the menu at the end of the header.
+    void addMenuActions(const QList<QAction *> &actions);
     /// Returns the key of the field that last had the focus.
     QByteArray currentKey() const;
     PropertyForm *form() const { return m_form; }
@@ -106,6 +108,7 @@ private:
     QComboBox *m_type;
     ErrorLine *m_problems;
     QToolButton *m_steps[3];
+    QToolButton *m_more;
     QScrollArea *m_scroll;
     PropertyForm *m_form;
     QLabel *m_unknown;

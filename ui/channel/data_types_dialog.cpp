@@ -7,9 +7,11 @@
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/menu_button.h"
 
 #include <QDialogButtonBox>
 #include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -43,10 +45,10 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     setObjectName(u"dataTypesDialog"_s);
     setWindowTitle(tr("Data types of %1").arg(document.channel().name));
     setAttribute(Qt::WA_DeleteOnClose);
-    resize(scaled(920, this), scaled(600, this));
+    resize(scaled(960, this), scaled(600, this));
     m_list->setObjectName(u"dataTypeList"_s);
     m_list->setAccessibleName(tr("Location"));
-    m_list->setFixedWidth(scaled(280, this));
+    m_list->setFixedWidth(scaled(340, this));
     m_list->setSpacing(scaled(2, this));
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -64,11 +66,14 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     body->addWidget(scroll, 1);
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(body, 1);
-    layout->addWidget(buttons);
+    auto *footer = new QHBoxLayout;
+    footer->addWidget(makeApplyButton());
+    footer->addWidget(buttons, 1);
+    layout->addLayout(footer);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataTypesDialog::showTypeSlot);
     connect(&document, &ChannelDocument::changed, this, &DataTypesDialog::syncWithDocument);
     m_form->setAfterEdit([this](PropertyTree &transformer, const PropertySpec &spec) {
-        const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
+        const bool isIn = m_shown.isInbound();
         if (spec.key != (isIn ? "inboundDataType" : "outboundDataType"))
             return;
         if (const DataTypeDescription *type = findDataType(m_types, transformer.trimmed(spec.key)))
@@ -77,6 +82,63 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     fill();
     m_list->setCurrentRow(0);
     m_list->setFocus();
+}
+
+PropertyTree *DataTypesDialog::DataTypeSlot::transformerIn(PropertyTree &document) const
+{
+    PropertyTree *element = connectorElement(document, connector);
+    return element ? element->child(isResponse() ? "responseTransformer" : "transformer") : nullptr;
+}
+
+QWidget *DataTypesDialog::makeApplyButton()
+{
+    auto *button = new MenuButton(tr("Apply to"), this);
+    button->setObjectName(u"applyDataType"_s);
+    button->setToolTip(tr("Copy the selected data type and its properties to other entries"));
+    button->setAutoDefault(false);
+    auto *menu = new QMenu(button);
+    const auto add = [this, menu](const QString &text,
+                                  const std::function<bool(const DataTypeSlot &)> &isTarget) {
+        menu->addAction(text, this, [this, isTarget] { applyTo(isTarget); });
+    };
+    add(tr("All entries"), [](const DataTypeSlot &) { return true; });
+    add(tr("All entries with this data type"),
+        [this](const DataTypeSlot &slot) { return typeName(slot) == typeName(m_shown); });
+    add(tr("All destinations"), [](const DataTypeSlot &slot) {
+        return slot.connector != sourceMetaDataId && !slot.isResponse();
+    });
+    add(tr("All responses"), [](const DataTypeSlot &slot) { return slot.isResponse(); });
+    button->setMenu(menu);
+    return button;
+}
+
+// A target keeps the properties that are not shown for the selected entry, such as those of
+// acknowledgments.
+void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &isTarget)
+{
+    const DataTypeDescription *type = findDataType(m_types, typeName(m_shown));
+    if (!type)
+        return;
+    const auto apply = [&](PropertyTree &document) {
+        const PropertyTree original = *m_shown.transformerIn(document);
+        for (const DataTypeSlot &slot : m_typeSlots) {
+            PropertyTree *transformer = slot.transformerIn(document);
+            if (!transformer || !isTarget(slot))
+                continue;
+            if (typeName(slot) != type->name)
+                setDataType(*transformer, slot.isInbound() ? DataSide::Inbound : DataSide::Outbound,
+                            *type);
+            for (const PropertySpec &spec : relevant(*type, m_shown)) {
+                const QByteArray from = m_shown.propertiesPrefix() + spec.key;
+                const QByteArray to = slot.propertiesPrefix() + spec.key;
+                const QByteArray value = original.value(from, spec.defaultValue);
+                if (transformer->value(to, spec.defaultValue) != value)
+                    transformer->set(to, value);
+            }
+        }
+    };
+    [[maybe_unused]] const auto done = m_document.edit(tr("Apply data type"), apply);
+    Q_ASSERT(done.ok());
 }
 
 QString DataTypesDialog::typeName(const DataTypeSlot &subpath) const
@@ -117,7 +179,8 @@ void DataTypesDialog::fill()
             m_list->addItem(QString());
         m_typeSlots = typeSlots;
     }
-    const QString parts[] = {tr("in"), tr("out"), tr("response in"), tr("response out")};
+    const QString parts[] = {tr("Inbound"), tr("Outbound"), tr("Response inbound"),
+                             tr("Response outbound")};
     for (size_t at = 0; at < m_typeSlots.size(); ++at) {
         const ConnectorConfig *connector = m_document.channel().connector(
             m_typeSlots[at].connector);
@@ -170,8 +233,7 @@ void DataTypesDialog::showTypeSlot()
         return;
     m_shown = m_typeSlots[size_t(row)];
     m_shownType = typeName(m_shown);
-    const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
-    const bool isResponse = m_shown.part == Part::ResponseIn || m_shown.part == Part::ResponseOut;
+    const bool isIn = m_shown.isInbound();
     PropertySpec choice{.key = isIn ? "inboundDataType" : "outboundDataType",
                         .kind = PropertyKind::Choice,
                         .defaultValue = "HL7V2",
@@ -181,7 +243,7 @@ void DataTypesDialog::showTypeSlot()
         choice.choices.push_back({type.name.toUtf8(), type.label});
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};
     if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
-        const QByteArray prefix = isIn ? "inboundProperties/" : "outboundProperties/";
+        const QByteArray prefix = m_shown.propertiesPrefix();
         for (FormGroup group : formGroups(relevant(*type, m_shown))) {
             for (PropertySpec &spec : group.specs) {
                 spec.key = prefix + spec.key;
@@ -192,12 +254,7 @@ void DataTypesDialog::showTypeSlot()
         }
     }
     m_form->show(
-        groups,
-        [id = m_shown.connector, isResponse](PropertyTree &document) -> PropertyTree * {
-            PropertyTree *connector = connectorElement(document, id);
-            return connector ? connector->child(isResponse ? "responseTransformer" : "transformer")
-                             : nullptr;
-        },
+        groups, [slot = m_shown](PropertyTree &document) { return slot.transformerIn(document); },
         u"types:%1:%2"_s.arg(m_shown.connector).arg(int(m_shown.part)));
 }
 

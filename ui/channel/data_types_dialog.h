@@ -5,6 +5,8 @@
 
 #include <QDialog>
 
+#include <functional>
+
 class QListWidget;
 class QScrollArea;
 
@@ -18,8 +20,8 @@ class PropertyForm;
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types);
 
 /// Edits the data types and their properties for all connectors of a channel. Changes apply to the
-/// document immediately and can be undone. Invalid values are marked at their fields. UI thread
-/// only.
+/// document immediately and can be undone. One entry can be applied to many. Invalid values are
+/// marked at their fields. UI thread only.
 class DataTypesDialog : public QDialog
 {
     Q_OBJECT
@@ -35,9 +37,19 @@ private:
     {
         MetaDataId connector = sourceMetaDataId;
         Part part = Part::In;
+        bool isInbound() const { return part == Part::In || part == Part::ResponseIn; }
+        bool isResponse() const { return part == Part::ResponseIn || part == Part::ResponseOut; }
+        QByteArray propertiesPrefix() const
+        {
+            return isInbound() ? "inboundProperties/" : "outboundProperties/";
+        }
+        /// Returns the element that holds this slot, or null.
+        PropertyTree *transformerIn(PropertyTree &document) const;
         bool operator==(const DataTypeSlot &) const = default;
     };
 
+    QWidget *makeApplyButton();
+    void applyTo(const std::function<bool(const DataTypeSlot &)> &isTarget);
     void fill();
     void syncWithDocument();
     void showTypeSlot();

@@ -162,7 +162,7 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     const std::pair<Column, double> widths[] = {
         {Column::Chain, 92},  {Column::On, 40},          {Column::Id, 44},
         {Column::Name, 150},  {Column::Type, 152},       {Column::Queue, 92},
-        {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 136}};
+        {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 96}};
     for (const auto &[column, width] : widths)
         setColumnWidth(column, titledColumnWidth(width, horizontalHeader(), column));
     horizontalHeader()->setSectionResizeMode(Column::Endpoint, QHeaderView::Stretch);

@@ -93,11 +93,13 @@ int DestinationTableModel::columnCount(const QModelIndex &parent) const
 
 QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    if (orientation == Qt::Horizontal && role == Qt::ToolTipRole && section == Chain)
+        return tr("A checked destination waits for the previous one");
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QString titles[] = {tr("Chain · wait"), tr("On"),       tr("ID"),    tr("Name"),
-                              tr("Type"),         tr("Endpoint"), tr("Queue"), tr("Filter"),
-                              tr("Transformer"),  tr("Response")};
+    const QString titles[] = {tr("Chain"),       tr("On"),       tr("ID"),    tr("Name"),
+                              tr("Type"),        tr("Endpoint"), tr("Queue"), tr("Filter"),
+                              tr("Transformer"), tr("Response")};
     return section < columnCountValue ? titles[section] : QString();
 }
 

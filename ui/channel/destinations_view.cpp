@@ -8,6 +8,7 @@
 #include "ui/document/channel_edits.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
@@ -87,15 +88,29 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     connect(m_model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex &, int first) {
                 m_table->setCurrentIndex(m_model->index(first, DestinationTableModel::Name));
-                const int missing = tableHeight(m_model->rowCount(), this) - m_table->height();
-                if (missing > 0 && isVisible())
-                    m_rows->setSizes({m_table->height() + missing, m_pane->height() - missing});
+                fitTable();
             });
     connect(&document, &ChannelDocument::changed, this, &DestinationsView::update);
     if (m_model->rowCount() > 0)
         m_table->setCurrentIndex(m_model->index(0, DestinationTableModel::Name));
     update();
-    m_rows->setSizes({tableHeight(m_model->rowCount(), this), scaled(520, this)});
+    connect(m_rows, &QSplitter::splitterMoved, this, [this] { m_isSplitByUser = true; });
+}
+
+// Shows all rows, unless that would take more than a third of the height from the form.
+void DestinationsView::fitTable()
+{
+    if (m_isSplitByUser)
+        return;
+    const int fitting = height() / 3 / scaled(28, this) - 1;
+    const int table = tableHeight(std::min(m_model->rowCount(), fitting), this);
+    m_rows->setSizes({table, std::max(1, m_rows->height() - m_rows->handleWidth() - table)});
+}
+
+void DestinationsView::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    fitTable();
 }
 
 std::vector<DestinationCommand> destinationCommands()
@@ -104,14 +119,22 @@ std::vector<DestinationCommand> destinationCommands()
     const auto isNotFirst = [](int row, int) { return row > 0; };
     const auto isNotLast = [](int row, int rows) { return row >= 0 && row + 1 < rows; };
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    return {{u"duplicateDestination"_s, DestinationsView::tr("Duplicate"), u"copy"_s, key("Ctrl+D"),
+    return {{u"duplicateDestination"_s, DestinationsView::tr("Duplicate"),
+             DestinationsView::tr("Duplicate destination"), u"copy"_s, key("Ctrl+D"), isAny},
+            {u"renameDestination"_s,
+             DestinationsView::tr("Rename"),
+             DestinationsView::tr("Rename destination"),
+             {},
+             key("F2"),
              isAny},
-            {u"renameDestination"_s, DestinationsView::tr("Rename"), {}, key("F2"), isAny},
-            {u"deleteDestination"_s, DestinationsView::tr("Delete"), u"trash"_s, key("Del"), isAny},
-            {u"moveDestinationUp"_s, DestinationsView::tr("Move up"), u"chevron-up"_s,
-             key("Alt+Up"), isNotFirst},
-            {u"moveDestinationDown"_s, DestinationsView::tr("Move down"), u"chevron-down"_s,
-             key("Alt+Down"), isNotLast}};
+            {u"deleteDestination"_s, DestinationsView::tr("Delete"),
+             DestinationsView::tr("Delete destination"), u"trash"_s, key("Del"), isAny},
+            {u"moveDestinationUp"_s, DestinationsView::tr("Move up"),
+             DestinationsView::tr("Move destination up"), u"chevron-up"_s, key("Alt+Up"),
+             isNotFirst},
+            {u"moveDestinationDown"_s, DestinationsView::tr("Move down"),
+             DestinationsView::tr("Move destination down"), u"chevron-down"_s, key("Alt+Down"),
+             isNotLast}};
 }
 
 void DestinationsView::makeCommands()
@@ -137,7 +160,7 @@ void DestinationsView::makeCommands()
 
 QWidget *DestinationsView::makeToolRow()
 {
-    auto *row = new QWidget(this);
+    auto *row = new CompactRow(this);
     auto *layout = new QHBoxLayout(row);
     layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(12, this), scaled(4, this));
     layout->setSpacing(scaled(4, this));
@@ -169,6 +192,8 @@ QWidget *DestinationsView::makeToolRow()
             layout->addWidget(line);
         }
         layout->addWidget(button);
+        if (!isArrow)
+            row->addCompactable(button);
     }
     layout->addStretch();
     auto *hint = new ElidedLabel(row);
@@ -276,7 +301,11 @@ void DestinationsView::update()
     m_pane->setConnector(m_document.channel().connector(current()) ? current() : -1);
     const bool isEmpty = m_document.channel().destinations.empty();
     m_empty->setVisible(isEmpty);
-    m_rows->setVisible(!isEmpty);
+    if (m_rows->isHidden() != isEmpty) {
+        m_rows->setVisible(!isEmpty);
+        layout()->activate();
+        fitTable();
+    }
 }
 
 void DestinationsView::setProblems(const std::map<MetaDataId, int> &problems)

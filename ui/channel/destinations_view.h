@@ -23,6 +23,7 @@ struct DestinationCommand
 {
     QString name; ///< An identifier such as "duplicateDestination".
     QString text;
+    QString menuText; ///< For use away from the table.
     QString iconName;
     QKeySequence key;
     bool (*isPossible)(int row, int rows); ///< `row` is -1 if no destination is current.
@@ -58,6 +59,7 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void makeCommands();
@@ -74,6 +76,7 @@ private:
     void edit(const QString &text, const std::function<void(PropertyTree &)> &change);
     void update();
     void currentRowChanged();
+    void fitTable();
 
     ChannelDocument &m_document;
     std::vector<ConnectorTypeInfo> m_types;
@@ -84,6 +87,7 @@ private:
     QWidget *m_empty;
     QMenu *m_addMenu;
     QList<QAction *> m_commands;
+    bool m_isSplitByUser = false;
 };
 
 } // namespace millrace::ui

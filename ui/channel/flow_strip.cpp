@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
+#include "engine/model/script_text.h"
 #include "ui/channel/connector_text.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
@@ -19,12 +20,16 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double nodeHeight = 44;
 constexpr double iconSide = 16;
 constexpr double maxTitleWidth = 132;
 constexpr double frameTop = 4; // Space for the frame's label.
 constexpr double framePadding = 8;
 constexpr double dotSide = 12;
+
+double nodeHeight(FlowDensity density)
+{
+    return density == FlowDensity::Full ? 44 : 26;
+}
 
 // An arrow from one node to the next, or ‖ between chains.
 class FlowMark : public QWidget
@@ -65,13 +70,15 @@ private:
 class ChainFrame : public QWidget
 {
 public:
-    ChainFrame(int number, QWidget *parent)
-        : QWidget(parent), m_text(QCoreApplication::translate("FlowStrip", "chain %1").arg(number))
+    ChainFrame(int number, FlowDensity density, QWidget *parent)
+        : QWidget(parent), m_text(QCoreApplication::translate("FlowStrip", "chain %1").arg(number)),
+          m_density(density)
     {
         setAccessibleName(m_text);
         auto *layout = new QHBoxLayout(this);
         const int padding = scaled(framePadding, this);
-        const int label = scaled(8, this); // Overlaps the frame's top edge.
+        // The label overlaps the frame's top edge.
+        const int label = density == FlowDensity::Full ? scaled(8, this) : 0;
         layout->setContentsMargins(padding, label, padding, label);
         layout->setSpacing(0);
     }
@@ -82,14 +89,16 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         const Tokens &tokens = Tokens::of(palette());
-        const int node = scaled(nodeHeight, this);
-        const int padding = scaled(6, this);
+        const int node = scaled(nodeHeight(m_density), this);
+        const int padding = scaled(m_density == FlowDensity::Full ? 6 : 4, this);
         const QRectF frame = QRectF(0, (height() - node) / 2.0 - padding, width(),
                                     node + 2 * padding)
                                  .adjusted(0.5, 0.5, -0.5, -0.5);
         painter.setPen(tokens[Token::Line]);
         painter.setBrush(tokens[Token::Window]);
         painter.drawRoundedRect(frame, 4, 4);
+        if (m_density == FlowDensity::Compact)
+            return;
         painter.setFont(counterFont(font()));
         const QSize text(painter.fontMetrics().horizontalAdvance(m_text) + scaled(8, this),
                          painter.fontMetrics().height());
@@ -102,12 +111,13 @@ protected:
 
 private:
     QString m_text;
+    FlowDensity m_density;
 };
 
 } // namespace
 
-FlowNode::FlowNode(FlowTarget subpath, QWidget *parent)
-    : QAbstractButton(parent), m_flowTarget(subpath)
+FlowNode::FlowNode(FlowTarget subpath, FlowDensity density, QWidget *parent)
+    : QAbstractButton(parent), m_flowTarget(subpath), m_density(density)
 {
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
@@ -167,12 +177,11 @@ void FlowNode::describe()
 
 QSize FlowNode::sizeHint() const
 {
-    const QFontMetrics small(secondaryFont(font()));
-    const int text =
-        std::max(std::min(fontMetrics().horizontalAdvance(m_title), scaled(maxTitleWidth, this)),
-                 std::min(small.horizontalAdvance(m_detail), scaled(maxTitleWidth, this)))
-        + 2;
-    return {text + scaled(iconSide + 5 + 2 * 12, this), scaled(nodeHeight + dotSide, this)};
+    int text = fontMetrics().horizontalAdvance(m_title);
+    if (m_density == FlowDensity::Full)
+        text = std::max(text, QFontMetrics(secondaryFont(font())).horizontalAdvance(m_detail));
+    return {std::min(text, scaled(maxTitleWidth, this)) + 2 + scaled(iconSide + 5 + 2 * 12, this),
+            scaled(nodeHeight(m_density) + dotSide, this)};
 }
 
 void FlowNode::paintEvent(QPaintEvent *)
@@ -194,8 +203,10 @@ void FlowNode::paintEvent(QPaintEvent *)
     const int padding = scaled(10, this);
     const int side = scaled(iconSide, this);
     const Token ink = m_isActive ? Token::Text : Token::Text2;
-    const QRect upper(box.left() + padding, box.top() + scaled(4, this), box.width() - 2 * padding,
-                      box.height() / 2 - scaled(4, this));
+    const bool hasDetail = m_density == FlowDensity::Full;
+    QRect upper = box.adjusted(padding, 0, -padding, 0);
+    if (hasDetail)
+        upper.adjust(0, scaled(4, this), 0, box.height() / 2 - box.height());
     paintIcon(&painter, QRect(upper.left(), upper.center().y() - side / 2 + 1, side, side),
               m_iconName, tokens[ink]);
     const QRect title = upper.adjusted(side + scaled(5, this), 0, 0, 0);
@@ -203,12 +214,15 @@ void FlowNode::paintEvent(QPaintEvent *)
     painter.setPen(tokens[ink]);
     painter.drawText(title, Qt::AlignLeft | Qt::AlignVCenter,
                      fontMetrics().elidedText(m_title, Qt::ElideRight, title.width()));
-    const QRect lower(title.left(), box.center().y(), title.width(),
-                      box.height() / 2 - scaled(3, this));
-    painter.setFont(secondaryFont(font()));
-    painter.setPen(tokens[Token::Text2]);
-    painter.drawText(lower, Qt::AlignLeft | Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(m_detail, Qt::ElideMiddle, lower.width()));
+    if (hasDetail) {
+        const QRect lower(title.left(), box.center().y(), title.width(),
+                          box.height() / 2 - scaled(3, this));
+        painter.setFont(secondaryFont(font()));
+        painter.setPen(tokens[Token::Text2]);
+        painter.drawText(
+            lower, Qt::AlignLeft | Qt::AlignVCenter,
+            painter.fontMetrics().elidedText(m_detail, Qt::ElideMiddle, lower.width()));
+    }
 
     if (m_problems > 0) {
         const double dot = scaled(dotSide - 2, this);
@@ -233,13 +247,14 @@ FlowStrip::FlowStrip(const ChannelList &channels, QWidget *parent)
     viewport()->setAutoFillBackground(true);
 }
 
-void FlowStrip::setChannel(const ChannelConfig &channel)
+void FlowStrip::setChannel(const ChannelConfig &channel, FlowDensity density)
 {
     std::vector<std::pair<MetaDataId, int>> shape;
     const std::vector<int> chains = chainNumbers(channel);
     for (size_t at = 0; at < channel.destinations.size(); ++at)
         shape.emplace_back(channel.destinations[at].metaDataId, chains[at]);
-    if (!m_content || shape != m_shape) {
+    if (!m_content || shape != m_shape || density != m_density) {
+        m_density = density;
         m_shape = std::move(shape);
         rebuild(channel);
     }
@@ -249,7 +264,7 @@ void FlowStrip::setChannel(const ChannelConfig &channel)
 
 FlowNode *FlowStrip::addNode(QHBoxLayout *layout, const FlowTarget &subpath, QWidget *parent)
 {
-    auto *node = new FlowNode(subpath, parent);
+    auto *node = new FlowNode(subpath, m_density, parent);
     layout->addWidget(node);
     m_nodes.push_back(node);
     connect(node, &QAbstractButton::clicked, this,
@@ -268,8 +283,8 @@ void FlowStrip::rebuild(const ChannelConfig &)
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::AlternateBase);
     auto *layout = new QHBoxLayout(content);
-    layout->setContentsMargins(scaled(12, this), scaled(frameTop, this), scaled(12, this),
-                               scaled(frameTop, this));
+    const int top = m_density == FlowDensity::Full ? scaled(frameTop, this) : 0;
+    layout->setContentsMargins(scaled(12, this), top, scaled(12, this), top);
     layout->setSpacing(scaled(2, this));
     using enum FlowTarget::Part;
     addNode(layout, {Source}, content);
@@ -284,7 +299,7 @@ void FlowStrip::rebuild(const ChannelConfig &)
         if (number != chain) {
             if (frame)
                 layout->addWidget(new FlowMark(FlowMark::Kind::SideBySide, content));
-            frame = new ChainFrame(number, content);
+            frame = new ChainFrame(number, m_density, content);
             layout->addWidget(frame);
             chain = number;
         } else {
@@ -342,9 +357,9 @@ void FlowStrip::update(const ChannelConfig &channel)
             }
             break;
         case Post:
-            node->setTexts(u"lines"_s, tr("Post"),
-                           channel.scripts.postprocessing.trimmed().isEmpty() ? tr("no script")
-                                                                              : tr("script"));
+            node->setTexts(u"lines"_s, tr("Postprocessor"),
+                           isEmptyScript(channel.scripts.postprocessing) ? tr("no script")
+                                                                         : tr("script"));
             break;
         }
     }

@@ -24,13 +24,16 @@ struct FlowTarget
     bool operator==(const FlowTarget &) const = default;
 };
 
+/// A compact strip has one line per node and leaves the details to the tooltips.
+enum class FlowDensity { Full, Compact };
+
 /// One button of a FlowStrip, with an icon, a title, a detail text and a problem marker.
 class FlowNode : public QAbstractButton
 {
     Q_OBJECT
 
 public:
-    FlowNode(FlowTarget subpath, QWidget *parent);
+    FlowNode(FlowTarget subpath, FlowDensity density, QWidget *parent);
 
     const FlowTarget &subpath() const { return m_flowTarget; }
     void setTexts(const QString &iconName, const QString &title, const QString &detail);
@@ -49,6 +52,7 @@ private:
     void describe();
 
     FlowTarget m_flowTarget;
+    FlowDensity m_density;
     QString m_iconName;
     QString m_title;
     QString m_detail;
@@ -69,7 +73,8 @@ public:
     explicit FlowStrip(const ChannelList &channels, QWidget *parent = nullptr);
 
     /// Shows `channel`. May recreate the nodes, which invalidates pointers to them.
-    void setChannel(const ChannelConfig &channel);
+    void setChannel(const ChannelConfig &channel, FlowDensity density);
+    FlowDensity density() const { return m_density; }
     void setCurrent(const std::optional<FlowTarget> &subpath);
     /// Sets the number of problems of each connector.
     void setProblems(const std::map<MetaDataId, int> &problems);
@@ -93,6 +98,7 @@ private:
 
     const ChannelList &m_channels;
     QWidget *m_content = nullptr;
+    FlowDensity m_density = FlowDensity::Full;
     std::vector<std::pair<MetaDataId, int>> m_shape; ///< Each destination and its chain.
     std::vector<FlowNode *> m_nodes;
     std::optional<FlowTarget> m_current;

@@ -29,7 +29,7 @@ QString rowTitle(StorageRow row)
         return StorageTableModel::tr("Encoded, sent, response, reply");
     case StorageRow::ResponseContents:
         return StorageTableModel::tr("Transformed, processed response");
-    case StorageRow::SourceMap: return StorageTableModel::tr("Maps at receipt");
+    case StorageRow::SourceMap: return StorageTableModel::tr("Source map");
     case StorageRow::Maps: return StorageTableModel::tr("Channel, connector, response maps");
     case StorageRow::Metadata: return StorageTableModel::tr("Status, errors, metadata columns");
     case StorageRow::Statistics: return StorageTableModel::tr("Statistics");
@@ -63,7 +63,7 @@ Cell cellOf(StorageRow row, const StorageSettings &s)
     case StorageRow::Statistics: return {true}; // Kept in every mode.
     case StorageRow::Attachments:
         return {s.storeAttachments,
-                s.storeAttachments ? StorageTableModel::tr("by handler") : QString()};
+                s.storeAttachments ? StorageTableModel::tr("if enabled") : QString()};
     case StorageRow::Meaning: return {};
     case StorageRow::SurvivesCrash:
         return {s.rawDurable,

@@ -8,6 +8,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -27,7 +28,9 @@ namespace millrace::ui {
 namespace {
 
 constexpr double storageRowHeight = 22;
-constexpr double modeWidth = 88;
+constexpr double minModeWidth = 68;
+constexpr double minLabelWidth = 140;
+constexpr double rowLabelWidth = 208;
 constexpr double costWidth = 76;
 constexpr double afterWidth = 84;
 
@@ -147,6 +150,22 @@ private:
     const StorageTableModel &m_model;
 };
 
+int modeWidth(StorageMode mode, const QWidget *view)
+{
+    const QFontMetrics metrics(semibold(view->font()));
+    return std::max(scaled(minModeWidth, view),
+                    metrics.horizontalAdvance(StorageTableModel::modeTitle(mode))
+                        + scaled(12, view));
+}
+
+int modesWidth(const QWidget *view)
+{
+    int width = 0;
+    for (const StorageMode mode : allStorageModes)
+        width += modeWidth(mode, view);
+    return width;
+}
+
 QLabel *quietLabel(const QString &text, QWidget *parent)
 {
     auto *label = new QLabel(text, parent);
@@ -159,7 +178,7 @@ QLabel *quietLabel(const QString &text, QWidget *parent)
 StorageView::StorageView(ChannelDocument &document, MessageService &messageService, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StorageTableModel(this)),
       m_meter(new StorageMeter(messageService, document.id(), this)),
-      m_measured(quietLabel({}, this)), m_more(quietLabel(tr("keeps more"), this)),
+      m_measured(new ElidedLabel(this)), m_more(quietLabel(tr("keeps more"), this)),
       m_less(quietLabel(tr("writes less"), this)),
       m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
       m_bar(new MessageBar(this)), m_rate(quietLabel({}, this)), m_total(new QLabel(this))
@@ -170,6 +189,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     heading->setSpacing(scaled(16, this));
     heading->addWidget(title);
     heading->addWidget(m_measured, 1);
+    m_measured->setForegroundRole(QPalette::PlaceholderText);
     makeTable();
     m_slider->setObjectName(u"storageSlider"_s);
     m_slider->setAccessibleName(tr("Message storage"));
@@ -232,17 +252,17 @@ void StorageView::makeTable()
     m_table->setFixedHeight(scaled(storageRowHeight, this) * storageRowCount
                             + m_table->horizontalHeader()->sizeHint().height()
                             + 2 * m_table->frameWidth());
-    m_table->setMinimumWidth(scaled(200 + modeWidth * 5, this));
+    m_table->setMinimumWidth(scaled(minLabelWidth, this) + modesWidth(this));
 }
 
 QLayout *StorageView::makeCompletionRow()
 {
     auto *title = new QLabel(tr("Remove on completion"), this);
     title->setFont(semibold(font()));
-    auto *upper = new QHBoxLayout;
-    upper->addWidget(title);
-    upper->addStretch();
-    upper->addWidget(m_rate);
+    auto *cost = new QHBoxLayout;
+    cost->addWidget(m_rate);
+    cost->addStretch();
+    cost->addWidget(m_total);
     auto *lower = new QHBoxLayout;
     lower->setSpacing(scaled(16, this));
     const QString texts[] = {tr("Content"), tr("Attachments"), tr("Only filtered messages")};
@@ -261,10 +281,11 @@ QLayout *StorageView::makeCompletionRow()
         lower->addWidget(m_removals[at]);
     }
     lower->addStretch();
-    lower->addWidget(m_total);
     auto *rows = new QVBoxLayout;
     rows->setSpacing(scaled(4, this));
-    rows->addLayout(upper);
+    rows->addLayout(cost);
+    rows->addSpacing(scaled(8, this));
+    rows->addWidget(title);
     rows->addLayout(lower);
     return rows;
 }
@@ -275,7 +296,6 @@ QLayout *StorageView::makeEncryptionRow()
     title->setFont(semibold(font()));
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(16, this));
-    row->addWidget(title);
     const auto addOption = [this, row](const QByteArray &name, const QString &text) {
         const QByteArray path = "properties/" + name;
         auto *box = new QCheckBox(text, this);
@@ -299,7 +319,11 @@ QLayout *StorageView::makeEncryptionRow()
     addOption("encryptAttachments", tr("Attachments"));
     addOption("encryptCustomMetaData", tr("Custom metadata"));
     row->addStretch();
-    return row;
+    auto *rows = new QVBoxLayout;
+    rows->setSpacing(scaled(4, this));
+    rows->addWidget(title);
+    rows->addLayout(row);
+    return rows;
 }
 
 void StorageView::setMode(StorageMode mode)
@@ -422,6 +446,12 @@ void StorageView::showCost()
                                  : tr("%1 per 1000 messages written, %2 kept").arg(all, kept));
 }
 
+int StorageView::preferredWidth() const
+{
+    return std::max(minimumSizeHint().width(),
+                    scaled(rowLabelWidth + 2 * 16, this) + modesWidth(this));
+}
+
 void StorageView::focusSlider()
 {
     m_slider->setFocus(Qt::OtherFocusReason);
@@ -449,14 +479,15 @@ void StorageView::layOutColumns()
 {
     // When space is short, hide the cost columns but never the modes.
     const int width = this->width() - 2 * scaled(16, this) - 2 * m_table->frameWidth();
-    const int modes = scaled(modeWidth, this) * int(allStorageModes.size());
-    const int rest = width - modes - scaled(208, this);
+    const int modes = modesWidth(this);
+    const int rest = width - modes - scaled(rowLabelWidth, this);
     const bool hasCost = rest >= scaled(costWidth, this);
     const bool hasAfter = rest >= scaled(costWidth + afterWidth, this);
     m_table->setColumnHidden(StorageTableModel::costColumn, !hasCost);
     m_table->setColumnHidden(StorageTableModel::afterColumn, !hasAfter);
     for (int at = 0; at < int(allStorageModes.size()); ++at)
-        m_table->setColumnWidth(StorageTableModel::firstMode + at, scaled(modeWidth, this));
+        m_table->setColumnWidth(StorageTableModel::firstMode + at,
+                                modeWidth(allStorageModes[size_t(at)], this));
     m_table->setColumnWidth(StorageTableModel::costColumn, scaled(costWidth, this));
     m_table->setColumnWidth(StorageTableModel::afterColumn, scaled(afterWidth, this));
     m_table->setColumnWidth(0,

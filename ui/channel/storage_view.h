@@ -33,6 +33,8 @@ public:
     /// Describes the selected mode for the status bar.
     QString sentence() const;
     void focusSlider();
+    /// Returns the width from which the table's labels are readable.
+    int preferredWidth() const;
     /// Refreshes the cost asynchronously.
     void measure();
     StorageTableModel *model() const { return m_model; }

@@ -15,15 +15,20 @@
 #include "ui/forms/metadata_columns.h"
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/tag_chips.h"
 
+#include <QClipboard>
+#include <QDateTime>
+#include <QGuiApplication>
 #include <QLabel>
-#include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QToolButton>
 #include <QUuid>
 #include <QVBoxLayout>
 
@@ -33,7 +38,8 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double leftWidth = 372;
+constexpr double leftWidth = 452;
+constexpr double stackedWidth = 720;
 constexpr double labelWidth = 104;
 const QByteArray pruning = "exportData/metadata/pruningSettings/";
 
@@ -84,7 +90,7 @@ std::vector<FormGroup> channelGroups()
               {.key = "properties/clearGlobalChannelMap",
                .kind = PropertyKind::Flag,
                .defaultValue = "true",
-               .label = SummaryView::tr("Clear the global channel map on deploy"),
+               .label = SummaryView::tr("Clear global channel map on deploy"),
                .help = SummaryView::tr("If off, the map keeps its values across deployments.")},
               {.key = "properties/storeAttachments",
                .kind = PropertyKind::Flag,
@@ -96,26 +102,26 @@ std::vector<FormGroup> channelGroups()
 
 std::vector<FormGroup> pruningGroups()
 {
-    return {{SummaryView::tr("Pruning"),
+    return {{SummaryView::tr("Message pruning"),
              FormColumn::Left,
              {{.key = pruning + "pruneMetaDataDays",
                .kind = PropertyKind::Number,
                .defaultValue = {},
-               .label = SummaryView::tr("Messages, days"),
+               .label = SummaryView::tr("Metadata (days)"),
                .help = SummaryView::tr(
                    "Older messages are removed completely. Leave empty to keep them indefinitely."),
                .validate = daysProblem},
               {.key = pruning + "pruneContentDays",
                .kind = PropertyKind::Number,
                .defaultValue = {},
-               .label = SummaryView::tr("Content, days"),
+               .label = SummaryView::tr("Content (days)"),
                .help = SummaryView::tr("The content of older messages is removed; their metadata "
                                        "is kept. Leave empty to keep it indefinitely."),
                .validate = daysProblem},
               {.key = pruning + "pruneErroredMessages",
                .kind = PropertyKind::Flag,
                .defaultValue = "false",
-               .label = SummaryView::tr("Also prune errored messages"),
+               .label = SummaryView::tr("Prune errored messages"),
                .help = SummaryView::tr("If off, messages with errors are kept.")},
               {.key = pruning + "archiveEnabled",
                .kind = PropertyKind::Flag,
@@ -124,24 +130,6 @@ std::vector<FormGroup> pruningGroups()
                .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
                                        "enabled for the Data Pruner.")}}}};
 }
-
-// Scrolls only vertically, so its minimum width tracks that of its fields.
-class ColumnScrollArea : public QScrollArea
-{
-public:
-    using QScrollArea::QScrollArea;
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override
-    {
-        const bool done = QScrollArea::eventFilter(watched, event);
-        if (watched == widget() && event->type() == QEvent::LayoutRequest)
-            setFixedWidth(std::max(scaled(leftWidth, this),
-                                   widget()->minimumSizeHint().width()
-                                       + verticalScrollBar()->sizeHint().width()));
-        return done;
-    }
-};
 
 } // namespace
 
@@ -152,30 +140,39 @@ SummaryView::SummaryView(ChannelDocument &document, MessageService &messageServi
       m_channels(channels), m_types(authoring::dataTypes()),
       m_storage(new StorageView(document, messageService))
 {
-    auto scrolled = [](QScrollArea *scroll, QWidget *content) {
-        scroll->setFrameShape(QFrame::NoFrame);
-        scroll->setWidgetResizable(true);
-        scroll->setFocusPolicy(Qt::NoFocus);
-        scroll->setBackgroundRole(QPalette::Base);
-        scroll->viewport()->setAutoFillBackground(true);
-        scroll->setWidget(content);
-        return scroll;
-    };
-    QScrollArea *left = scrolled(new ColumnScrollArea(this), makeLeft());
-    left->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto *layout = new QHBoxLayout(this);
+    auto *content = new QWidget(this);
+    m_left = makeLeft();
+    m_halves = new QHBoxLayout(content);
+    m_halves->setContentsMargins(0, 0, 0, 0);
+    m_halves->setSpacing(0);
+    m_halves->addWidget(m_left);
+    m_halves->addWidget(m_storage, 1);
+
+    m_scroll = new QScrollArea(this);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setBackgroundRole(QPalette::Base);
+    m_scroll->viewport()->setAutoFillBackground(true);
+    // A scroll bar that came and went would move the storage slider's stops during a drag.
+    m_scroll->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+    m_scroll->setWidget(content);
+    auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(1);
-    layout->addWidget(left);
-    layout->addWidget(scrolled(new QScrollArea(this), m_storage), 1);
+    layout->addWidget(m_scroll);
     connect(&document, &ChannelDocument::changed, this, &SummaryView::syncWithDocument);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SummaryView::showTags);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SummaryView::showResources);
     connect(&channels, &ChannelList::listChanged, this, &SummaryView::showDependencies);
+    connect(&channels, &ChannelList::listChanged, this, &SummaryView::showVersion);
+    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
+            &SummaryView::showLibraries);
     syncWithDocument();
     showTags();
+    showLibraries();
+    showVersion();
 }
 
 SummaryView::~SummaryView()
@@ -217,6 +214,7 @@ QWidget *SummaryView::makeLeft()
         m_forms.push_back(form);
     };
     addForm(channelGroups());
+    addVersionRows(*layout);
 
     auto *types = new QWidget(left);
     auto *typesLayout = new QHBoxLayout(types);
@@ -235,10 +233,14 @@ QWidget *SummaryView::makeLeft()
     m_tags = new ChipRow(u"tags"_s, ChipRow::FreeText::Yes, left);
     m_tags->setToolTip(tr("Tags belong to the workspace and are saved immediately"));
     layout->addWidget(makeRow(tr("Tags"), m_tags));
-    m_tagProblem = new ColorLabel(Token::Error, left);
-    m_tagProblem->setWordWrap(true);
-    m_tagProblem->hide();
-    layout->addWidget(m_tagProblem);
+    m_libraries = new ChipRow(u"libraries"_s, ChipRow::FreeText::No, left);
+    m_libraries->setToolTip(
+        tr("Code template libraries that this channel uses. Changes are saved immediately."));
+    layout->addWidget(makeRow(tr("Libraries"), m_libraries));
+    m_saveProblem = new ColorLabel(Token::Error, left);
+    m_saveProblem->setWordWrap(true);
+    m_saveProblem->hide();
+    layout->addWidget(m_saveProblem);
     m_dependencies = new ChipRow(u"needs"_s, ChipRow::FreeText::No, left);
     m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
@@ -265,6 +267,10 @@ QWidget *SummaryView::makeLeft()
     connect(m_tags, &ChipRow::added, this, [this](const QString &id) { setTag(id, true); });
     connect(m_tags, &ChipRow::removed, this, [this](const QString &id) { setTag(id, false); });
     connect(m_tags, &ChipRow::written, this, &SummaryView::writeTag);
+    connect(m_libraries, &ChipRow::added, this,
+            [this](const QString &id) { setLibrary(id, true); });
+    connect(m_libraries, &ChipRow::removed, this,
+            [this](const QString &id) { setLibrary(id, false); });
     connect(m_dependencies, &ChipRow::added, this, [this](const QString &id) {
         std::vector<ChannelId> ids = m_document.channel().dependencyIds;
         ids.push_back(id);
@@ -276,6 +282,63 @@ QWidget *SummaryView::makeLeft()
         editDependencies(ids);
     });
     return left;
+}
+
+void SummaryView::addVersionRows(QBoxLayout &layout)
+{
+    auto *row = new QWidget(this);
+    auto *id = new ElidedLabel(row);
+    id->setObjectName(u"channelId"_s);
+    id->setText(m_document.id());
+    auto *copy = new QToolButton(row);
+    copy->setObjectName(u"copyChannelId"_s);
+    copy->setIcon(icon(u"copy"_s));
+    copy->setAccessibleName(tr("Copy ID"));
+    copy->setToolTip(copy->accessibleName());
+    connect(copy, &QToolButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(m_document.id()); });
+    auto *rowLayout = new QHBoxLayout(row);
+    rowLayout->setContentsMargins(0, 0, 0, 0);
+    rowLayout->setSpacing(0);
+    rowLayout->addWidget(id, 1);
+    rowLayout->addWidget(copy);
+    layout.addWidget(makeRow(tr("ID"), row));
+
+    m_version = new ElidedLabel(this);
+    m_version->setObjectName(u"channelRevision"_s);
+    layout.addWidget(makeRow(tr("Revision"), m_version));
+}
+
+void SummaryView::showVersion()
+{
+    const ChannelSnapshot *saved = m_channels.find(m_document.id());
+    if (!saved)
+        return;
+    const QString time = QLocale().toString(QDateTime::fromMSecsSinceEpoch(saved->lastModified),
+                                            QLocale::ShortFormat);
+    m_version->setText(saved->lastModified == 0
+                           ? QString::number(saved->revision)
+                           : tr("%1, last modified %2").arg(saved->revision).arg(time));
+}
+
+void SummaryView::showLibraries()
+{
+    std::vector<ChipRow::Chip> on;
+    std::vector<ChipRow::Chip> off;
+    for (const CodeTemplateLibrary &library : m_configurationService.codeTemplateLibraries())
+        (library.isEnabledFor(m_document.id()) ? on : off).push_back({library.id, library.name});
+    m_libraries->setChips(on, off);
+    m_libraries->parentWidget()->setVisible(!on.empty() || !off.empty());
+}
+
+void SummaryView::setLibrary(const QString &id, bool on)
+{
+    std::vector<CodeTemplateLibrary> libraries = m_configurationService.codeTemplateLibraries();
+    for (CodeTemplateLibrary &library : libraries) {
+        if (library.id == id)
+            library.setEnabledFor(m_document.id(), on);
+    }
+    reportSaved(m_configurationService.saveCodeTemplateLibraries(libraries));
 }
 
 void SummaryView::addJavaRows(QBoxLayout &layout)
@@ -353,7 +416,7 @@ void SummaryView::setTag(const QString &id, bool on)
         else
             tag.channels.erase(m_document.id());
     }
-    saveTags(std::move(tags));
+    reportSaved(m_configurationService.saveChannelTags(tags));
 }
 
 void SummaryView::writeTag(const QString &name)
@@ -369,16 +432,17 @@ void SummaryView::writeTag(const QString &name)
                         name,
                         nextTagColor(tags.size()),
                         {m_document.id()}});
-    saveTags(std::move(tags));
+    reportSaved(m_configurationService.saveChannelTags(tags));
 }
 
-void SummaryView::saveTags(std::vector<ChannelTag> tags)
+void SummaryView::reportSaved(const QFuture<Result<void>> &saved)
 {
-    whenReady(this, m_configurationService.saveChannelTags(tags), [this](const Result<void> &done) {
-        m_tagProblem->setVisible(!done.ok());
+    whenReady(this, saved, [this](const Result<void> &done) {
+        m_saveProblem->setVisible(!done.ok());
         if (!done)
-            m_tagProblem->setText(done.error().message);
+            m_saveProblem->setText(done.error().message);
         showTags();
+        showLibraries();
     });
 }
 
@@ -432,6 +496,7 @@ void SummaryView::goTo(const QString &item)
 {
     if (item == QLatin1String("storage")) {
         m_storage->focusSlider();
+        m_scroll->verticalScrollBar()->setValue(m_storage->y());
         return;
     }
     if (item == QLatin1String("dataTypes")) {
@@ -441,6 +506,7 @@ void SummaryView::goTo(const QString &item)
     const std::pair<QLatin1String, QWidget *> others[] = {
         {QLatin1String("attachments"), m_attachments},
         {QLatin1String("dependencies"), m_dependencies},
+        {QLatin1String("libraries"), m_libraries},
         {QLatin1String("java"), m_java},
         {QLatin1String("resources"), m_resources}};
     for (const auto &[name, widget] : others) {
@@ -448,6 +514,7 @@ void SummaryView::goTo(const QString &item)
             continue;
         if (QWidget *field = focusTarget(widget))
             field->setFocus(Qt::OtherFocusReason);
+        m_scroll->ensureWidgetVisible(widget);
         return;
     }
     for (PropertyForm *form : m_forms) {
@@ -456,11 +523,16 @@ void SummaryView::goTo(const QString &item)
     }
 }
 
-void SummaryView::paintEvent(QPaintEvent *)
+void SummaryView::resizeEvent(QResizeEvent *event)
 {
-    QPainter painter(this);
-    // The background shows through as the divider between the two halves.
-    painter.fillRect(rect(), Tokens::of(palette())[Token::Line]);
+    QWidget::resizeEvent(event);
+    // Put the storage table below the fields if both do not fit side by side.
+    const int left = std::max(scaled(leftWidth, this), m_left->minimumSizeHint().width());
+    const int available = width() - m_scroll->verticalScrollBar()->sizeHint().width();
+    const bool isSideBySide = available >= left + m_storage->preferredWidth();
+    m_halves->setDirection(isSideBySide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_left->setMinimumWidth(isSideBySide ? left : 0);
+    m_left->setMaximumWidth(isSideBySide ? left : std::max(left, scaled(stackedWidth, this)));
 }
 
 } // namespace millrace::ui

@@ -10,6 +10,7 @@
 
 class QBoxLayout;
 class QLabel;
+class QScrollArea;
 
 namespace millrace::ui {
 
@@ -20,10 +21,10 @@ class MetaDataColumnsTable;
 class PropertyForm;
 class StorageView;
 
-/// The Summary tab: name, initial state, data types, attachments, tags, dependencies, Java,
-/// resources, metadata columns, pruning and storage. Tags are saved to the workspace immediately;
-/// everything else is an undoable edit of the document. Errors appear next to the field concerned.
-/// UI thread only.
+/// The Summary tab: ID, name, initial state, data types, attachments, tags, dependencies, code
+/// template libraries, Java, resources, metadata columns, pruning and storage. Tags and libraries
+/// are saved to the workspace immediately; everything else is an undoable edit of the document.
+/// Errors appear next to the field concerned. UI thread only.
 class SummaryView : public QWidget
 {
     Q_OBJECT
@@ -41,25 +42,29 @@ public:
     static int problemCount(const ChannelDocument &document);
     /// Shows the warnings about pruning that are among `problems`.
     void setProblems(const std::vector<ChannelProblem> &problems);
-    /// Navigates to "storage", "dataTypes", "attachments", "dependencies", "java", "resources" or a
-    /// property key.
+    /// Navigates to "storage", "dataTypes", "attachments", "dependencies", "libraries", "java",
+    /// "resources" or a property key.
     void goTo(const QString &item);
 
 protected:
-    void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     QWidget *makeLeft();
     QWidget *makeRow(const QString &label, QWidget *field);
     void addJavaRows(QBoxLayout &layout);
+    void addVersionRows(QBoxLayout &layout);
     void openDataTypes();
     void syncWithDocument();
     void showTags();
     void showDependencies();
     void showResources();
+    void showVersion();
+    void showLibraries();
+    void setLibrary(const QString &id, bool on);
+    void reportSaved(const QFuture<Result<void>> &saved);
     void setTag(const QString &id, bool on);
     void writeTag(const QString &name);
-    void saveTags(std::vector<ChannelTag> tags);
     void editDependencies(const std::vector<ChannelId> &ids);
 
     ChannelDocument &m_document;
@@ -68,7 +73,8 @@ private:
     std::vector<DataTypeDescription> m_types;
     std::vector<PropertyForm *> m_forms;
     QLabel *m_dataTypes = nullptr;
-    QLabel *m_tagProblem = nullptr;
+    QLabel *m_version = nullptr;
+    QLabel *m_saveProblem = nullptr; ///< For tags and libraries.
     QLabel *m_pruningWarning = nullptr;
     MetaDataColumnsTable *m_columns = nullptr;
     ChipRow *m_tags = nullptr;
@@ -77,6 +83,10 @@ private:
     QWidget *m_attachments = nullptr;
     QWidget *m_java = nullptr;
     ChipRow *m_resources = nullptr;
+    ChipRow *m_libraries = nullptr;
+    QWidget *m_left = nullptr;
+    QBoxLayout *m_halves = nullptr;
+    QScrollArea *m_scroll = nullptr;
     StorageView *m_storage;
 };
 

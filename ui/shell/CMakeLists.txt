@@ -12,6 +12,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_document
         millrace_ui_commands
         millrace_ui_problems
+        millrace_ui_help
         millrace_ui_messages_viewer
         millrace_ui_messages_browser
         millrace_ui_scripts
@@ -26,6 +27,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         dock_table.cpp
         engine_panels.cpp
         engine_status.cpp
+        environment_label.cpp
         importer.cpp
         keys_page.cpp
         line_ends.cpp

@@ -17,14 +17,10 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QTimer>
 
 #include <algorithm>
-#include <chrono>
 
 namespace millrace::ui {
-
-using namespace std::chrono_literals;
 
 ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
                                ConfigurationService &configurationService, ChannelList &channels,
@@ -55,13 +51,9 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
             [this](const QString &lead, const QString &text) {
                 m_notice->show(MessageBar::Kind::Info, lead, text);
             });
-    connect(&commands, &ChannelCommands::deployed, this, [this](const QString &lead) {
-        m_notice->show(MessageBar::Kind::Good, lead);
-        QTimer::singleShot(6s, m_notice, [notice = m_notice, text = m_notice->text()] {
-            if (notice->text() == text)
-                notice->dismiss();
-        });
-    });
+    // The status bar reports the success, which supersedes an earlier failure or offer.
+    connect(&commands, &ChannelCommands::deployed, m_notice, &MessageBar::dismiss);
+    connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
     connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);
     connect(m_importQuestion, &MessageBar::dismissed, this, &ChannelDialogs::cancelImport);
@@ -300,6 +292,26 @@ void ChannelDialogs::exportTo(const QString &name, const QFuture<Result<QByteArr
     });
 }
 
+void ChannelDialogs::askDeployAll(ChannelCommands::Command command)
+{
+    const bool isRedeploy = command == ChannelCommands::Command::RedeployAll;
+    QString text = isRedeploy
+        ? tr("All channels are undeployed, and the enabled ones are deployed again.")
+        : tr("Running channels are restarted, and those that you undeployed run again.");
+    if (isRedeploy && m_configurationService.workspaceSettings().clearGlobalMapAtRedeploy)
+        text += u' ' + tr("The global map is cleared.");
+    const auto proceed = [this, command] {
+        m_question->dismiss();
+        m_commands.deployAll(command);
+    };
+    m_question->show(MessageBar::Kind::Warning,
+                     isRedeploy ? tr("Redeploy all channels?") : tr("Deploy all enabled channels?"),
+                     text,
+                     {{isRedeploy ? tr("Redeploy all") : tr("Deploy all"), proceed},
+                      {tr("Cancel"), [this] { m_question->dismiss(); }}});
+    m_question->setFocus(Qt::OtherFocusReason);
+}
+
 void ChannelDialogs::askRemove(const ChannelId &id)
 {
     const ChannelSnapshot *channel = m_channels.find(id);
@@ -310,9 +322,9 @@ void ChannelDialogs::askRemove(const ChannelId &id)
         ? tr("The channel will be deleted from this workspace.")
         : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.")
               .arg(grouped(messages));
-    m_question->show(MessageBar::Kind::Warning, tr("Remove %1?").arg(channel->name), lost,
+    m_question->show(MessageBar::Kind::Warning, tr("Delete %1?").arg(channel->name), lost,
                      {{tr("Export first"), [this, id] { chooseExport({id}); }},
-                      {tr("Remove channel and messages"),
+                      {tr("Delete channel and messages"),
                        [this, id] {
                            m_question->dismiss();
                            m_commands.remove(id);

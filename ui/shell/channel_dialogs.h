@@ -67,6 +67,7 @@ private:
     void exportEach(const std::vector<ChannelId> &ids, const QString &folder,
                     const QByteArrayList &written);
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
+    void askDeployAll(ChannelCommands::Command command);
     void askRemove(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
     void askClearStatistics(const std::vector<ChannelId> &ids);

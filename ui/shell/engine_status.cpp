@@ -36,6 +36,7 @@ void EngineStatus::refresh()
         return;
     m_text = text;
     setAccessibleName(tr("Engine running, %1").arg(text));
+    setToolTip(accessibleName());
     updateGeometry();
     update();
 }
@@ -48,8 +49,7 @@ QSize EngineStatus::sizeHint() const
 // The toolbar would otherwise move the whole status into its overflow menu.
 QSize EngineStatus::minimumSizeHint() const
 {
-    return {scaled(8 + 8 + 8 + 12, this) + fontMetrics().horizontalAdvance(tr("Engine running")),
-            scaled(28, this)};
+    return {scaled(8 + 8 + 4, this), scaled(28, this)};
 }
 
 void EngineStatus::paintEvent(QPaintEvent *)
@@ -61,11 +61,7 @@ void EngineStatus::paintEvent(QPaintEvent *)
     painter.setPen(Qt::NoPen);
     painter.setBrush(tokens[Token::Good]);
     painter.drawEllipse(QRectF(0, (height() - dot) / 2, dot, dot));
-    QRect rect(int(dot) + scaled(8, this), 0, width(), height());
-    const QString running = tr("Engine running");
-    painter.setPen(tokens[Token::Text]);
-    painter.drawText(rect, Qt::AlignVCenter, running);
-    rect.setLeft(rect.left() + fontMetrics().horizontalAdvance(running) + scaled(8, this));
+    const QRect rect(int(dot) + scaled(8, this), 0, width(), height());
     painter.setPen(tokens[Token::Text2]);
     painter.drawText(rect, Qt::AlignVCenter,
                      fontMetrics().elidedText(m_text, Qt::ElideRight, width() - rect.left()));

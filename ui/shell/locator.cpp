@@ -46,7 +46,8 @@ public:
         const QRect iconBox(rest.left(), rest.center().y() - scaled(8, option.font) + 1,
                             scaled(16, option.font), scaled(16, option.font));
         if (item->action && !item->action->icon().isNull())
-            item->action->icon().paint(painter, iconBox);
+            item->action->icon().paint(painter, iconBox, Qt::AlignCenter,
+                                       item->isEnabled() ? QIcon::Normal : QIcon::Disabled);
         else
             paintIcon(painter, iconBox,
                       item->iconName.isEmpty() ? u"chevron-right"_s : item->iconName,
@@ -104,7 +105,7 @@ private:
         QTextLine line = layout.createLine();
         line.setLineWidth(rect.width());
         layout.endLayout();
-        painter->setPen(tokens[Token::Text]);
+        painter->setPen(tokens[item.isEnabled() ? Token::Text : Token::Disabled]);
         layout.draw(painter,
                     QPointF(rect.left(), rect.top() + (rect.height() - line.height()) / 2));
         return qRound(line.naturalTextWidth());
@@ -199,6 +200,11 @@ void Locator::open(const QString &prefix)
     if (!m_isOverlay && !isVisible()) {
         openOverlay(prefix);
         return;
+    }
+    if (!isActiveWindow()) { // The command came from a detached window.
+        m_before = QApplication::focusWidget();
+        window()->raise();
+        window()->activateWindow();
     }
     setText(prefix);
     setFocus(Qt::ShortcutFocusReason);
@@ -303,7 +309,7 @@ void Locator::leave()
 void Locator::choose(const QModelIndex &index)
 {
     const LocatorItem *found = m_model->item(index);
-    if (!found)
+    if (!found || !found->isEnabled())
         return;
     const LocatorItem item = *found; // Copy it, because closing the popup clears the list.
     leave();
@@ -337,7 +343,11 @@ void Locator::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Up: step(-1); return;
     case Qt::Key_PageDown: step(rowsShown); return;
     case Qt::Key_PageUp: step(-rowsShown); return;
-    case Qt::Key_Escape: leave(); return;
+    case Qt::Key_Escape:
+        leave();
+        if (m_before && m_before->window() != window())
+            m_before->activateWindow();
+        return;
     case Qt::Key_Return:
     case Qt::Key_Enter: choose(m_list->currentIndex()); return;
     default: QLineEdit::keyPressEvent(event);

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
+#include "ui/settings/settings_page.h"
 #include "ui/shell/page_area.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int recentBonus = 20; // The score bonus for visited targets.
+constexpr int disabledPenalty = 50;
 
 QString stepKind(const QByteArray &className)
 {
@@ -57,7 +59,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     if (pattern.startsWith(QLatin1Char('>'))) {
         pattern.remove(0, 1);
     } else {
-        for (Items more : {channels(), recent()})
+        for (Items more : {channels(), settings(), recent()})
             std::move(more.begin(), more.end(), std::back_inserter(all));
     }
     std::vector<std::pair<int, LocatorItem>> found;
@@ -72,6 +74,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         item.positions = wider->positions;
         item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
         found.emplace_back(wider->score + (match ? 40 : 0)
+                               - (item.isEnabled() ? 0 : disabledPenalty)
                                + (item.detail == tr("Recent") ? recentBonus : 0),
                            std::move(item));
     }
@@ -79,11 +82,13 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
                      [](const auto &left, const auto &right) { return left.first > right.first; });
     Items best;
     for (auto &[score, item] : found) {
+        if (best.size() == limit)
+            break;
         const bool isTwice = !item.location.isNull()
             && std::any_of(best.begin(), best.end(), [&item = item](const LocatorItem &other) {
                    return other.location == item.location;
                });
-        if (best.size() < limit && !isTwice)
+        if (!isTwice)
             best.push_back(std::move(item));
     }
     return best;
@@ -110,14 +115,33 @@ LocatorIndex::Items LocatorIndex::commands() const
 {
     Items items;
     for (QAction *action : m_registry.all()) {
-        if (action->isEnabled() && action->isVisible())
+        if (action->isVisible())
             items.push_back({action->text().remove(QLatin1Char('&')),
-                             m_registry.descriptionOf(action),
+                             action->isEnabled()
+                                 ? m_registry.descriptionOf(action)
+                                 : tr("Not available for the current page or selection"),
                              {},
                              action,
                              {}});
     }
     return items;
+}
+
+LocatorIndex::Items LocatorIndex::settings()
+{
+    if (!m_settings.empty())
+        return m_settings;
+    const NavigationTarget target{u"settings"_s, {}, {}};
+    const std::unique_ptr<Page> made = m_pages.makeUnopened(target);
+    if (const auto *page = qobject_cast<const SettingsPage *>(made.get())) {
+        for (const SettingsPage::Field &field : page->fields())
+            m_settings.push_back({field.label,
+                                  tr("%1 · %2").arg(page->title(), field.section),
+                                  page->iconName(),
+                                  {},
+                                  {target.page, {}, {field.name}}});
+    }
+    return m_settings;
 }
 
 LocatorIndex::Items LocatorIndex::channels()

@@ -28,11 +28,14 @@ struct LocatorItem
     QPointer<QAction> action; ///< The command to trigger, if any.
     NavigationTarget location; ///< The target if there is no command.
     QList<int> positions = {}; ///< The indexes of the matched characters in `text`.
+
+    /// Returns false for a command that does not apply at the moment.
+    bool isEnabled() const { return !action || action->isEnabled(); }
 };
 
-/// Searches commands, pages, channels, connectors, steps, scripts and the navigation history for
-/// the Locator. The prefix ">" searches only commands, and "#12" finds message 12 of the selected
-/// channel.
+/// Searches commands, pages, settings, channels, connectors, steps, scripts and the navigation
+/// history for the Locator. The prefix ">" searches only commands, and "#12" finds message 12 of
+/// the selected channel.
 ///
 /// Any query is valid; one without matches gives an empty list. The constructor's arguments must
 /// outlive the index. UI thread only.
@@ -58,6 +61,7 @@ private:
     Items recent() const;
     Items commands() const;
     Items channels();
+    Items settings();
     Items partsOf(const ChannelSnapshot &channel) const;
     Items message(const QString &number) const;
 
@@ -73,6 +77,7 @@ private:
     const CommandRegistry &m_registry;
     PageArea &m_pages;
     std::map<ChannelId, Parts> m_parts; ///< Rebuilt when a channel's revision changes.
+    Items m_settings; ///< Collected on first use.
     std::map<QString, LocatorItem> m_titles; ///< Visited pages, by target without subpath.
 };
 

@@ -4,12 +4,14 @@
 #include "engine/base/literals.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
+#include "ui/help/context_help.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/problems/problems_panel.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
 #include "ui/shell/engine_panels.h"
 #include "ui/shell/engine_status.h"
+#include "ui/shell/environment_label.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
 #include "ui/shell/page_area.h"
@@ -35,9 +37,11 @@
 #include <QKeyEvent>
 #include <QLocale>
 #include <QMenu>
+#include <QMenuBar>
 #include <QMessageBox>
 #include <QMimeData>
 #include <QScopedValueRollback>
+#include <QScreen>
 #include <QSettings>
 #include <QSplitter>
 #include <QStatusBar>
@@ -78,7 +82,6 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     setFont(QApplication::font()); // The theme changed the font after this widget was created.
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
-    setWindowTitle(tr("%1 – Millrace").arg(QDir(services.dataDir).dirName()));
     setAcceptDrops(true);
     m_commands.setDocuments(&m_documents);
     makeCentralWidget();
@@ -86,6 +89,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     makePageCommands();
     makePanels();
     makeMenus();
+    addEnvironmentLabel();
     m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
     connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
         navigateTo(
@@ -125,6 +129,17 @@ void MainWindow::navigateTo(const NavigationTarget &location)
                                tr("The item is no longer in this workspace."));
 }
 
+void MainWindow::showWithinScreen()
+{
+    const QSize available = screen()->availableSize() - QSize(0, scaled(40, this)); // Title bar.
+    if (QSettings().contains(geometryKey) || size().boundedTo(available) == size()) {
+        show();
+        return;
+    }
+    resize(size().boundedTo(available));
+    showMaximized();
+}
+
 void MainWindow::openFiles(const QStringList &fileNames)
 {
     m_dialogs->openFiles(fileNames);
@@ -150,8 +165,6 @@ void MainWindow::makeCentralWidget()
     m_importQuestion->setObjectName(u"importQuestion"_s);
     m_question = new MessageBar(right);
     m_question->setObjectName(u"question"_s);
-    m_notice = new MessageBar(right);
-    m_notice->setObjectName(u"notice"_s);
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
     m_pages = new PageArea(pageTypes(),
@@ -168,8 +181,17 @@ void MainWindow::makeCentralWidget()
     layout->addWidget(m_recovery);
     layout->addWidget(m_importQuestion);
     layout->addWidget(m_question);
-    layout->addWidget(m_notice);
     layout->addWidget(m_rows, 1);
+    // Notices come and go unasked. Below the pages, they do not move what the user is looking at.
+    auto *center = new QWidget(right);
+    m_notice = new MessageBar(center);
+    m_notice->setObjectName(u"notice"_s);
+    auto *centerLayout = new QVBoxLayout(center);
+    centerLayout->setContentsMargins(0, 0, 0, 0);
+    centerLayout->setSpacing(0);
+    centerLayout->addWidget(m_pages, 1);
+    centerLayout->addWidget(m_notice);
+    m_rows->insertWidget(0, center);
     m_rows->setStretchFactor(0, 1);
     m_columns->setStretchFactor(1, 1);
     setCentralWidget(m_columns);
@@ -209,6 +231,13 @@ void MainWindow::makeCommands()
     m_registry->add(u"window.previousPane"_s,
                     {tr("Pre&vious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
+    m_registry->add(u"help.context"_s,
+                    {tr("&Help for this page"), u"info"_s, u"F1"_s,
+                     tr("Open the documentation of the current page")},
+                    [this] { navigateTo(contextHelp(m_pages->current())); });
+    m_registry->add(u"help.contents"_s,
+                    {tr("&Documentation"), {}, {}, tr("Browse and search the documentation")},
+                    [this] { navigateTo(contextHelp(nullptr)); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
     m_registry->add(u"help.about"_s, {tr("&About Millrace"), {}, {}, tr("Version and license")},
@@ -260,7 +289,7 @@ void MainWindow::makePageCommands()
                     });
     m_registry->add(
         u"window.split"_s,
-        {tr("S&plit or join"), u"columns"_s, u"Ctrl+\\"_s, tr("Turn split view on or off")},
+        {tr("S&plit view"), u"columns"_s, u"Ctrl+\\"_s, tr("Turn split view on or off")},
         [panes = m_pages->panes()] {
             if (panes->isSplit())
                 panes->join();
@@ -410,8 +439,39 @@ void MainWindow::makeMenus()
     menus->addToToolBar(edge);
 }
 
+void MainWindow::addEnvironmentLabel()
+{
+    auto *label = new EnvironmentLabel(menuBar());
+    menuBar()->setCornerWidget(label);
+    const auto refresh = [this, label] {
+        const WorkspaceSettings settings = m_services.configuration.workspaceSettings();
+        label->showSettings(settings);
+        QString name = QDir(m_services.dataDir).dirName();
+        if (!label->text().isEmpty())
+            name = u"%1 (%2)"_s.arg(label->text(), name);
+        setWindowTitle(tr("%1 – Millrace").arg(name));
+    };
+    connect(&m_services.configuration, &ConfigurationService::workspaceChanged, label, refresh);
+    refresh();
+}
+
+// Hides the sidebar for as long as two pages need its width.
+void MainWindow::makeRoomForSplit()
+{
+    QAction *workspace = m_registry->find(u"view.workspace"_s);
+    if (!m_pages->panes()->isSplit()) {
+        if (std::exchange(m_hidWorkspaceForSplit, false))
+            workspace->setChecked(true);
+    } else if (isVisible() && workspace->isChecked() && m_pages->width() < scaled(2 * 720, this)) {
+        workspace->setChecked(false);
+        m_hidWorkspaceForSplit = true;
+    }
+}
+
 void MainWindow::connectParts()
 {
+    m_commands.setDeployGuard(std::bind_front(&UnsavedEdits::whenUsedEditsAreSaved, m_unsaved));
+    connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::makeRoomForSplit);
     connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::currentChanged, this, &MainWindow::currentPageChanged);

@@ -35,7 +35,7 @@ class WorkspacePane;
 /// below. It creates these parts and routes NavigationTarget values between them, so they do not
 /// depend on each other.
 ///
-/// Failed commands are reported in a message bar above the pages. The services must outlive the
+/// Failed commands are reported in a message bar below the pages. The services must outlive the
 /// window. UI thread only.
 class MainWindow : public QMainWindow
 {
@@ -47,6 +47,8 @@ public:
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
     void navigateTo(const NavigationTarget &location);
+    /// Shows the window, maximized if it has no saved geometry and the screen is small.
+    void showWithinScreen();
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }
@@ -80,6 +82,8 @@ private:
                   CountBadge *badge = nullptr);
     void makeMenus();
     void connectParts();
+    void addEnvironmentLabel();
+    void makeRoomForSplit();
 
     void currentPageChanged();
     void pageEntered();
@@ -128,6 +132,7 @@ private:
     PageRecovery *m_pageRecovery = nullptr;
     BottomPanel *m_bottom = nullptr;
     UnsavedEdits *m_unsaved = nullptr;
+    bool m_hidWorkspaceForSplit = false;
     bool m_isCloseConfirmed = false;
     int m_bottomHeight = 0; ///< The height while expanded.
 };

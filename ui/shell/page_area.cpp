@@ -75,12 +75,16 @@ Page *PageArea::find(const NavigationTarget &location) const
     return found == open.end() ? nullptr : *found;
 }
 
+std::unique_ptr<Page> PageArea::makeUnopened(const NavigationTarget &location)
+{
+    const auto type = std::ranges::find(m_types, location.page, &PageType::name);
+    return std::unique_ptr<Page>(type == m_types.end() ? nullptr
+                                                       : type->make(location, m_context, this));
+}
+
 Page *PageArea::make(const NavigationTarget &location, PagePane *pane)
 {
-    const auto type = std::find_if(
-        m_types.begin(), m_types.end(),
-        [&location](const PageType &candidate) { return candidate.name == location.page; });
-    Page *page = type == m_types.end() ? nullptr : type->make(location, m_context, this);
+    Page *page = makeUnopened(location).release();
     if (page) {
         watch(page);
         m_panes->add(page, pane);

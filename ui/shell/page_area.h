@@ -7,6 +7,7 @@
 #include <QPointer>
 
 #include <functional>
+#include <memory>
 
 class QUndoGroup;
 
@@ -32,6 +33,8 @@ public:
     Page *open(const NavigationTarget &location);
     /// Returns the open page for the target, or null.
     Page *find(const NavigationTarget &location) const;
+    /// Creates a page without opening it, to query it. Returns null like open().
+    std::unique_ptr<Page> makeUnopened(const NavigationTarget &location);
     /// Returns the current page, or null if none is open.
     Page *current() const;
     /// Returns whether `page` names a registered page type.

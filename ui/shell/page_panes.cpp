@@ -95,8 +95,10 @@ PagePane *PagePanes::makeSide()
     PagePane *pane = makePane(m_splitter);
     m_splitter->addWidget(pane);
     m_sides << pane;
-    if (m_sides.size() == 2)
+    if (m_sides.size() == 2) {
         m_splitter->setSizes({width() / 2, width() / 2});
+        Q_EMIT splitChanged();
+    }
     return pane;
 }
 
@@ -143,6 +145,7 @@ void PagePanes::removeIfEmpty(PagePane *pane)
     } else {
         pane->hide();
         pane->deleteLater();
+        Q_EMIT splitChanged();
     }
     if (m_active == pane)
         activate(m_lastSide);

@@ -70,6 +70,8 @@ Q_SIGNALS:
     void entered();
     void closeRequested(millrace::ui::Page *page);
     void menuRequested(millrace::ui::Page *page, const QPoint &position);
+    /// Emitted when isSplit() changes.
+    void splitChanged();
     void windowCreated(QWidget *window);
 
 protected:

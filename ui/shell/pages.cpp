@@ -8,6 +8,7 @@
 #include "ui/core/command_registry.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
+#include "ui/help/help_page.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -76,11 +77,16 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
 Page *makeChannel(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(location.subject);
-    return document ? new ChannelPage(std::move(document), context.services.deployment,
-                                      context.services.messages, context.services.configuration,
-                                      context.channels, context.commands, context.problems,
-                                      location.subpath.value(0), parent)
-                    : nullptr;
+    return document
+        ? new ChannelPage(std::move(document), context.services.messages,
+                          context.services.configuration, context.channels, context.commands,
+                          context.problems, location.subpath.value(0), parent)
+        : nullptr;
+}
+
+Page *makeHelp(const NavigationTarget &, const PageContext &, QWidget *parent)
+{
+    return new HelpPage(parent);
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -135,6 +141,7 @@ const std::vector<PageType> &pageTypes()
 {
     static const std::vector<PageType> types{
         {u"start"_s, makeStart},
+        {u"help"_s, makeHelp},
         {u"dashboard"_s, makeDashboard},
         {u"messages"_s, makeMessages},
         {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},

@@ -7,6 +7,7 @@
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
+#include <QAccessible>
 #include <QLabel>
 #include <QMenu>
 #include <QStatusBar>
@@ -37,6 +38,11 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     m_errors->setToolTip(tr("Show the messages with errors"));
     m_errorChannels->setObjectName(u"statusErrorChannels"_s);
     connect(m_errors, &QToolButton::clicked, this, &StatusLine::openErrors);
+    m_successTimer.setSingleShot(true);
+    m_successTimer.setInterval(std::chrono::seconds(6));
+    connect(&m_successTimer, &QTimer::timeout, this, [this] { showSuccess({}); });
+    connect(&commands, &ChannelCommands::deployed, this, &StatusLine::showSuccess);
+    connect(&commands, &ChannelCommands::failed, this, [this] { showSuccess({}); });
     connect(&theme, &Theme::changed, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::listChanged, this, &StatusLine::refresh);
@@ -50,13 +56,23 @@ void StatusLine::setPageText(const QString &text)
     refresh();
 }
 
+// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
+void StatusLine::showSuccess(const QString &text)
+{
+    m_success = text;
+    refresh();
+    if (text.isEmpty())
+        return;
+    m_successTimer.start();
+    QAccessibleEvent event(m_text, QAccessible::Alert);
+    QAccessible::updateAccessibility(&event);
+}
+
 QString StatusLine::channelText() const
 {
     const auto &selection = m_commands.selection();
     const ChannelSnapshot *channel = selection.size() == 1 ? m_channels.find(selection.front())
                                                            : nullptr;
-    if (channel && !channel->problem.isEmpty())
-        return u"%1: %2"_s.arg(channel->name, channel->problem);
     if (channel && channel->isChangedSinceDeployed())
         return u"%1: %2"_s.arg(channel->name, changeText(*channel));
     return tr("Ready");
@@ -82,7 +98,10 @@ void StatusLine::refresh()
     show(m_count, count == 1 ? tr("1 channel") : tr("%1 channels").arg(count), false, Token::Text2);
     show(m_queued, tr("%1 queued").arg(grouped(queued)), queued > 0, Token::Warning);
     refreshErrors(errors);
-    show(m_text, m_pageText.isEmpty() ? channelText() : m_pageText, false, Token::Text2);
+    if (m_success.isEmpty())
+        show(m_text, m_pageText.isEmpty() ? channelText() : m_pageText, false, Token::Text2);
+    else
+        show(m_text, u"✓ "_s + m_success, true, Token::Good);
 }
 
 void StatusLine::refreshErrors(qint64 errors)

@@ -4,6 +4,8 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/theme/theme.h"
 
+#include <QTimer>
+
 class QLabel;
 class QMenu;
 class QStatusBar;
@@ -12,8 +14,8 @@ class QToolButton;
 namespace millrace::ui {
 
 /// Keeps the status bar up to date. The left side shows the current page's status text or the
-/// selected channel's problem; the right side shows workspace totals. No operation can fail. UI
-/// thread only.
+/// selected channel's undeployed changes, and briefly a successful deployment; the right side shows
+/// workspace totals. No operation can fail. UI thread only.
 class StatusLine : public QObject
 {
     Q_OBJECT
@@ -32,6 +34,7 @@ Q_SIGNALS:
     void errorsRequested(const QString &channelId);
 
 private:
+    void showSuccess(const QString &text);
     void refresh();
     void refreshErrors(qint64 errors);
     void openErrors();
@@ -42,6 +45,8 @@ private:
     const ChannelCommands &m_commands;
     const Theme &m_theme;
     QString m_pageText;
+    QString m_success;
+    QTimer m_successTimer;
     QLabel *m_text;
     QLabel *m_count;
     QLabel *m_queued;

@@ -4,11 +4,24 @@
 #include "ui/shell/page_area.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QApplication>
 #include <QUndoStack>
 
 #include <algorithm>
 
 namespace millrace::ui {
+
+namespace {
+
+QString titlesOf(const QList<Page *> &pages)
+{
+    QStringList titles;
+    for (const Page *page : pages)
+        titles << page->title();
+    return titles.join(UnsavedEdits::tr(", "));
+}
+
+} // namespace
 
 UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
     : QObject(parent), m_pages(pages), m_notice(notice)
@@ -37,19 +50,17 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
                                   const QString &consequence)
 {
     delete m_pendingAction;
-    QStringList titles;
-    for (const Page *page : m_pages->modifiedPages())
-        titles << page->title();
-    if (titles.isEmpty()) {
+    const QList<Page *> modified = m_pages->modifiedPages();
+    if (modified.isEmpty()) {
         then();
         return;
     }
-    m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titles.join(tr(", "))),
+    m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(modified)),
                    consequence,
                    {{tr("Save all and %1").arg(actionText),
                      [this, then] {
                          m_notice->dismiss();
-                         saveAllThen(then);
+                         saveThen([this] { return m_pages->modifiedPages(); }, then);
                      }},
                     {tr("Discard and %1").arg(actionText),
                      [this, then] {
@@ -65,20 +76,81 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
     m_questionText = m_notice->text();
 }
 
+void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
+                                         const std::function<void()> &deploy)
+{
+    const UnsavedPages used = [this, channelIds] {
+        QList<Page *> pages = m_pages->modifiedPages();
+        pages.removeIf([&channelIds](const Page *page) {
+            return std::ranges::none_of(
+                channelIds, [page](const QString &id) { return page->hasEditsUsedBy(id); });
+        });
+        return pages;
+    };
+    if (used().isEmpty()) {
+        deploy();
+        return;
+    }
+    delete m_pendingAction;
+    const auto close = [this, focused = QPointer(QApplication::focusWidget())] {
+        if (focused)
+            focused->setFocus(Qt::OtherFocusReason);
+        m_notice->dismiss();
+    };
+    m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(used())),
+                   tr("A deployment uses only what is saved."),
+                   {{tr("Save and deploy"),
+                     [this, close, used, deploy] {
+                         close();
+                         saveAndDeploy(used, deploy);
+                     }},
+                    {tr("Deploy without saving"),
+                     [close, deploy] {
+                         close();
+                         deploy();
+                     }},
+                    {tr("Cancel"), close}});
+    m_questionText = m_notice->text();
+    m_notice->setFocus(Qt::OtherFocusReason);
+}
+
+// A page reports a failed save itself, but may be hidden. This leaves a link to it.
+void UnsavedEdits::saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy)
+{
+    saveThen(unsaved, deploy);
+    const QList<Page *> pages = unsaved();
+    if (!m_pendingAction || pages.isEmpty())
+        return;
+    m_notice->show(
+        MessageBar::Kind::Warning,
+        tr("The deployment waits until this is saved: %1.").arg(titlesOf(pages)), {},
+        {{tr("Show"), [this, target = pages.front()->location()] { m_pages->open(target); }}});
+    connect(m_pendingAction, &QObject::destroyed, m_notice,
+            [bar = m_notice, text = m_notice->text()] {
+                if (bar->text() == text)
+                    bar->dismiss();
+            });
+    const auto cancel = [this] { delete m_pendingAction; };
+    connect(m_notice, &MessageBar::dismissed, m_pendingAction, cancel);
+    connect(m_pages, &PageArea::editsDiscarded, m_pendingAction, cancel);
+}
+
 // A failed save keeps the window open. The next edit cancels the pending action, because a user who
 // fixes the error and saves does not expect the window to close.
-void UnsavedEdits::saveAllThen(const std::function<void()> &then)
+void UnsavedEdits::saveThen(const UnsavedPages &unsaved, const std::function<void()> &then)
 {
-    saveAll();
+    delete m_pendingAction;
+    for (Page *page : unsaved())
+        page->save();
     m_pendingAction = new QObject(this);
-    const QList<Page *> saving = m_pages->modifiedPages();
+    const QList<Page *> saving = unsaved();
     for (const Page *page : saving) {
         if (page->undoStack())
             connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction,
                     [this] { delete m_pendingAction; });
     }
-    const auto checkSaved = [this, saving, then] {
-        const QList<Page *> left = m_pages->modifiedPages();
+    const auto checkSaved = [this, unsaved, saving, then] {
+        const QList<Page *> left = unsaved();
         if (std::any_of(left.begin(), left.end(),
                         [&saving](Page *page) { return !saving.contains(page); })) {
             delete m_pendingAction;

@@ -5,14 +5,16 @@
 #include <QPointer>
 
 #include <functional>
+#include <vector>
 
 namespace millrace::ui {
 
 class MessageBar;
+class Page;
 class PageArea;
 
 /// Saves modified pages, and asks whether to save or discard them before the window is closed or
-/// recreated.
+/// recreated, and whether to save shared code before a deployment.
 ///
 /// If a save fails, the page shows the error and the window stays open. UI thread only.
 class UnsavedEdits : public QObject
@@ -31,11 +33,18 @@ public:
     /// `consequence` is added to the question.
     void whenAllIsSaved(const QString &actionText, std::function<void()> then,
                         const QString &consequence = {});
+    /// Calls `deploy` immediately if the channels use nothing that has unsaved edits, such as a
+    /// code template, and otherwise once the user has saved those or chosen to go without them.
+    void whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
+                               const std::function<void()> &deploy);
     /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 
 private:
-    void saveAllThen(const std::function<void()> &then);
+    /// Returns the pages that remain to be saved.
+    using UnsavedPages = std::function<QList<Page *>()>;
+    void saveThen(const UnsavedPages &unsaved, const std::function<void()> &then);
+    void saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy);
 
     PageArea *m_pages;
     MessageBar *m_notice;

@@ -43,7 +43,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
             {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
              "window.nextPane", "window.previousPane"});
-    addMenu(tr("&Help"), {"help.start", "help.about"});
+    addMenu(tr("&Help"), {"help.context", "help.contents", "-", "help.start", "help.about"});
     makeToolBar();
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
     fillPageMenu();
@@ -75,7 +75,7 @@ void WindowMenus::fillPageMenu()
 {
     m_pageMenu->clear();
     m_pageMenu->addActions(m_registry.pageCommands());
-    m_pageMenu->menuAction()->setVisible(!m_pageMenu->isEmpty());
+    m_pageMenu->setEnabled(!m_pageMenu->isEmpty()); // Hiding it would move the other menus.
 }
 
 void WindowMenus::makeToolBar()

@@ -178,7 +178,14 @@ void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
                         [this, index = QPersistentModelIndex(index)] { openRow(index); });
         return;
     }
-    if (index.isValid() && !m_commands.selection().empty()) {
+    const bool isGroup = index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Group;
+    if (isGroup && m_proxy->hasChildren(index)) {
+        using enum ChannelCommands::Command;
+        for (const auto command : {Deploy, Undeploy, Start, Pause, Stop, Halt, Enable, Disable})
+            menu->addAction(m_commands.action(command));
+        addTagMenu(menu);
+        menu->addSeparator();
+    } else if (index.isValid() && !isGroup && !m_commands.selection().empty()) {
         m_commands.addTo(menu);
         menu->addSeparator();
         addGroupMenu(menu);
@@ -186,7 +193,7 @@ void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
         menu->addSeparator();
     }
     menu->addAction(m_newGroup);
-    if (!index.isValid() || workspaceRowKind(index) != WorkspaceModel::Kind::Group)
+    if (!isGroup)
         return;
     const QString id = idOf(index);
     QAction *rename = menu->addAction(

@@ -193,18 +193,7 @@ QStandardItem *WorkspaceModel::findGroup(const QString &id) const
 
 QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 {
-    const auto isIt = [&id](const QStandardItem *item) {
-        return workspaceRowKind(item) == Kind::Channel && item->data(IdRole).toString() == id;
-    };
-    for (int row = 0; row < rowCount(); ++row) {
-        if (isIt(item(row)))
-            return item(row);
-        for (int child = 0; child < item(row)->rowCount(); ++child) {
-            if (isIt(item(row)->child(child)))
-                return item(row)->child(child);
-        }
-    }
-    return nullptr;
+    return m_channelItems.value(id);
 }
 
 QStandardItem *WorkspaceModel::findPageItem(const QString &page) const
@@ -238,6 +227,7 @@ void WorkspaceModel::reconcile()
         if (!known) {
             known = newItem(Kind::Channel, channel.id, u"channel"_s);
             fill(known, channel);
+            m_channelItems.insert(channel.id, known);
             parent->appendRow(known);
         } else if (knownParent != parent) {
             parent->appendRow(knownParent->takeRow(known->row()));
@@ -253,6 +243,10 @@ void WorkspaceModel::reconcile()
 
 void WorkspaceModel::removeStaleRows()
 {
+    for (const ChannelId &id : m_channelItems.keys()) {
+        if (!m_channels.find(id))
+            m_channelItems.remove(id);
+    }
     for (int row = rowCount() - 1; row >= 0; --row) {
         QStandardItem *top = item(row);
         for (int child = top->rowCount() - 1; child >= 0; --child) {
@@ -270,10 +264,10 @@ void WorkspaceModel::removeStaleRows()
     }
 }
 
-void WorkspaceModel::refreshStates()
+void WorkspaceModel::refreshStates(const std::vector<ChannelSnapshot> &changed)
 {
     const QScopedValueRollback filling(m_filling, true);
-    for (const ChannelSnapshot &channel : m_channels.all()) {
+    for (const ChannelSnapshot &channel : changed) {
         if (QStandardItem *item = findChannel(channel.id))
             fill(item, channel);
     }

@@ -5,6 +5,7 @@
 #include "ui/core/navigation_target.h"
 
 #include <QCollator>
+#include <QHash>
 #include <QSortFilterProxyModel>
 #include <QStandardItemModel>
 #include <QTreeView>
@@ -48,13 +49,14 @@ Q_SIGNALS:
 
 private:
     void reconcile();
-    void refreshStates();
+    void refreshStates(const std::vector<ChannelSnapshot> &changed);
     void removeStaleRows();
     void fill(QStandardItem *item, const ChannelGroup &group);
     void fill(QStandardItem *item, const ChannelSnapshot &channel) const;
     void addPageItems();
 
     const ChannelList &m_channels;
+    QHash<ChannelId, QStandardItem *> m_channelItems;
     bool m_filling = false; ///< True during programmatic changes.
 };
 

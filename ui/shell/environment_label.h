@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/workspace.h"
+
+#include <QLabel>
+
+namespace millrace::ui {
+
+/// Shows the workspace's environment name on its color. It is hidden if neither is set. No
+/// operation can fail. UI thread only.
+class EnvironmentLabel : public QLabel
+{
+public:
+    explicit EnvironmentLabel(QWidget *parent);
+
+    void showSettings(const WorkspaceSettings &settings);
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    QColor m_color;
+};
+
+} // namespace millrace::ui
