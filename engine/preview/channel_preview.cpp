@@ -6,6 +6,7 @@
 #include "engine/channel/global_script.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/model/script_text.h"
+#include "engine/script/sharing/unshared_data.h"
 
 namespace millrace {
 
@@ -82,7 +83,7 @@ public:
                                                  RawMessage message) override
     {
         const LogRedirect toTheLog(nullptr); // The other channel is a real one.
-        message.sourceMap = detachedData(message.sourceMap);
+        message.sourceMap = unsharedData(message.sourceMap);
         message.origin.reset(); // No stored message led to this one.
         return m_real.routeMessage(target, std::move(message));
     }
@@ -99,7 +100,7 @@ private:
 
 ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
                                Observation observation, const std::stop_token &stop)
-    : m_replies{setup.replies},
+    : m_timeout(setup.timeout), m_stop(stop), m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
       m_store(setup.channel.id, setup.channel.name),
@@ -150,7 +151,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
             map->put(entry.key(), *entry);
     }
     // Deploy scripts often open connections, so their errors are only recorded.
-    runGlobalDeployScript(services, workspace.globalTemplates, stop);
+    runGlobalDeployScript(services, workspace.globalTemplates);
     (void)m_channel->runDeployScript();
     if (const Result<void> started = m_channel->start(); !started)
         m_problems.push_back({.location = {}, .where = {}, .text = started.error().message});
@@ -179,8 +180,7 @@ void ChannelPreview::open(const ChannelConfig &config, const ChannelServices &se
 }
 
 void ChannelPreview::runGlobalDeployScript(const ChannelServices &services,
-                                           const std::vector<CodeTemplate> &templates,
-                                           const std::stop_token &stop)
+                                           const std::vector<CodeTemplate> &templates)
 {
     const auto done = runGlobalScript(
         {globalDeployScript, CodeContext::GlobalDeploy, services.globalScripts.deploy},
@@ -193,7 +193,7 @@ void ChannelPreview::runGlobalDeployScript(const ChannelServices &services,
          services.scriptServices,
          m_host.get(),
          {}},
-        stop);
+        m_stop);
     if (!done && done.error().code != ErrorCode::Script) // The trace has the errors of a run.
         m_trace->addError({done.error().message, {.location = {CodeContext::GlobalDeploy}}});
 }
@@ -213,10 +213,13 @@ PreviewOutput ChannelPreview::process(RawMessage input)
     if (!m_problems.empty())
         return {.error = m_problems.front().sentence()};
     const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
-    input.reprocessing.reset(); // The message to replace is not in this store.
+    // A stored message has been split off its batch already, and is not in this store to replace.
+    const bool isStored = std::exchange(input.reprocessing, std::nullopt)
+        || input.sourceMap.contains(MapKey::batchId);
+    constexpr auto admission = Channel::Admission::Normal;
     PreviewOutput output;
-    if (const auto result = m_channel->dispatchPayload(std::move(input),
-                                                       Channel::Admission::Normal)) {
+    if (const auto result = isStored ? m_channel->dispatch(std::move(input), admission)
+                                     : m_channel->dispatchPayload(std::move(input), admission)) {
         output.response = result->response;
         if (result->delivered)
             result->delivered({});
@@ -248,15 +251,12 @@ PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)
     PreviewResult result = takeTrace();
     result.problems = m_problems;
     result.outputs = std::move(outputs);
-    // The data is that of the time of put(). Reading it anew could run the user's code unobserved.
-    result.globalChannelMap = detachedData(m_globalChannelMap.entries());
-    result.globalMap = detachedData(m_globalMap.entries());
+    // Reading an object can run the user's toString(). If that does not end, the maps stay empty.
+    (void)withinBudget({.processorTime = m_timeout}, 0, m_stop, [this, &result] {
+        result.globalChannelMap = unsharedData(m_globalChannelMap.snapshot());
+        result.globalMap = unsharedData(m_globalMap.snapshot());
+    });
     return result;
-}
-
-ValueMap detachedData(const ValueMap &map)
-{
-    return map.isEmpty() ? map : mapFromStored(mapToStored(map)).value();
 }
 
 } // namespace millrace

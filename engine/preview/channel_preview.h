@@ -46,7 +46,8 @@ public:
 
     /// Returns the errors that keep the channel from running.
     const std::vector<ChannelProblem> &problems() const { return m_problems; }
-    /// Processes one input and keeps nothing of it, except for what its scripts recorded.
+    /// Processes one input and keeps nothing of it, except for what its scripts recorded. One
+    /// that is being reprocessed, or has the source map of a message of a batch, is not split.
     PreviewOutput process(RawMessage input);
     /// Like process(), for the input of a stored message.
     PreviewOutput process(RawMessage input, Replay replay);
@@ -60,10 +61,11 @@ private:
 
     void open(const ChannelConfig &config, const ChannelServices &services);
     void runGlobalDeployScript(const ChannelServices &services,
-                               const std::vector<CodeTemplate> &templates,
-                               const std::stop_token &stop);
+                               const std::vector<CodeTemplate> &templates);
     void receiveLogEntry(const LogEntry &entry) const;
 
+    const std::chrono::milliseconds m_timeout;
+    const std::stop_token m_stop;
     SimulatedReplies m_replies;
     const ConnectorRegistry m_connectors;
     MemoryMessageStore m_store;
@@ -75,8 +77,5 @@ private:
     std::unique_ptr<Channel> m_channel; ///< Null if there are problems.
     std::optional<std::stop_callback<std::function<void()>>> m_whenStopped;
 };
-
-/// Returns the data of `map` as it would be stored, so that it shares no object with a script.
-ValueMap detachedData(const ValueMap &map);
 
 } // namespace millrace

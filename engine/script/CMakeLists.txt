@@ -102,6 +102,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         sharing/realm_gate.cpp
         sharing/realm_visit.cpp
         sharing/run_control.cpp
+        sharing/unshared_data.cpp
         step_generator.cpp
         text_reader.cpp
         trace/debugging.cpp

@@ -2,6 +2,7 @@
 #include "engine/services/preview_runner.h"
 
 #include "engine/model/live_object.h"
+#include "engine/script/sharing/unshared_data.h"
 #include "engine/services/channel_compiler.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/workspace_repository.h"
@@ -15,7 +16,7 @@ namespace {
 ValueMap copyOf(const SharedMap &map)
 {
     const ValueMap entries = map.entries();
-    ValueMap data = detachedData(map.snapshot());
+    ValueMap data = unsharedData(map.snapshot());
     for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
         if (LiveObject::in(*entry) && data.value(entry.key()).get<QString>())
             data.remove(entry.key());
