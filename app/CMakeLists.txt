@@ -28,9 +28,12 @@ millrace_add_module(millrace_app AUTOMOC
         commands/message_jobs.cpp
         commands/open_workspace.cpp
         commands/preview.cpp
+        commands/preview_options.cpp
         commands/pruner.cpp
         commands/serve.cpp
         commands/storage.cpp
+        commands/test_report.cpp
+        commands/testing.cpp
         commands/workspace.cpp
         control_protocol.cpp
         control_request.cpp

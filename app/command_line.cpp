@@ -56,6 +56,19 @@ struct OptionBuilder
     OptionBuilder channel() const { return option("--channel", "NAME", "The channel (required)"); }
     OptionBuilder alias() const { return option("--alias", "NAME", "The certificate (required)"); }
 
+    OptionBuilder allow() const
+    {
+        return option("--allow", "KIND",
+                      "Let scripts use files, network, processes or jvm (repeatable)");
+    }
+
+    OptionBuilder channelOrEdited() const
+    {
+        return option("--channel", "NAME", "A channel of the workspace")
+            .option("--channel-file", "FILE", "An edited version of a channel of the workspace")
+            .exclusive("--channel", "--channel-file");
+    }
+
     OptionBuilder destinations() const
     {
         return option("--destination", "N", "Only this destination (repeatable)");
@@ -261,9 +274,18 @@ void CommandParser::addMessageCommands()
         .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
         .option("--reply", "N=REPLY",
                 "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")
-        .option("--allow", "KIND", "Let scripts use files, network, processes or jvm (repeatable)")
+        .allow()
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
         .flag("--values", "Print the values of each line to standard error");
+    add("test", "Run the saved tests of all channels, or of one")
+        .channelOrEdited()
+        .option("--junit", "FILE", "Also write the results as JUnit XML")
+        .allow();
+    add("check-history", "Run a channel over its stored messages and print what changes")
+        .channelOrEdited()
+        .option("--last", "N", "The number of messages (default: 1000)")
+        .option("--ignore", "RULE", "Ignore these fields, such as MSH-7 (repeatable)")
+        .allow();
     add("messages", "Print stored messages, one JSON object per line")
         .channel()
         .option("--id", "N", "Only the message with this ID")

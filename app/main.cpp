@@ -24,6 +24,8 @@ Command findCommand(const QString &name)
         {u"send"_s, commands::send},
         {u"messages"_s, commands::messages},
         {u"preview"_s, commands::preview},
+        {u"test"_s, commands::runTests},
+        {u"check-history"_s, commands::checkHistory},
         {u"attachment"_s, commands::attachment},
         {u"status"_s, commands::status},
         {u"import"_s, commands::importFiles},

@@ -13,6 +13,8 @@ namespace millrace::commands {
 ExitCode serve(const CommandLine &line);
 ExitCode send(const CommandLine &line);
 ExitCode preview(const CommandLine &line);
+ExitCode runTests(const CommandLine &line);
+ExitCode checkHistory(const CommandLine &line);
 ExitCode messages(const CommandLine &line);
 ExitCode attachment(const CommandLine &line);
 ExitCode status(const CommandLine &line);

@@ -2,8 +2,8 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/commands/preview_options.h"
 #include "app/message_selection.h"
-#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
 
@@ -12,12 +12,6 @@
 namespace millrace::commands {
 
 namespace {
-
-Error badOption(const char *option, const QString &expected, const QString &value)
-{
-    return {ErrorCode::Invalid,
-            u"%1 takes %2, not \"%3\""_s.arg(QLatin1String(option), expected, value)};
-}
 
 Result<void> readReply(const QString &option, PreviewSetup &setup)
 {
@@ -45,17 +39,10 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     if (line.has(u"--channel-file"_s) == line.has(u"--channel"_s))
         return Error{ErrorCode::Invalid, u"preview needs --channel-file FILE or --channel NAME"_s};
     PreviewRequest request;
-    for (const QString &name : line.values(u"--allow"_s)) {
-        const std::optional<SideEffect> effect = sideEffectFromName(name);
-        if (!effect)
-            return badOption("--allow", u"files, network, processes or jvm"_s, name);
-        if (effect == SideEffect::Channels) {
-            return Error{ErrorCode::Invalid,
-                         u"--allow channels is not possible, because this command runs no other "
-                         "channel; use the preview in the UI"_s};
-        }
-        request.setup.allowed |= *effect;
-    }
+    const Result<SideEffects> allowed = allowOption(line);
+    if (!allowed)
+        return allowed.error();
+    request.setup.allowed = *allowed;
     for (const QString &option : line.values(u"--reply"_s)) {
         if (const Result<void> read = readReply(option, request.setup); !read)
             return read.error();
@@ -77,22 +64,6 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
         input.sourceMap.insert(entry.key(), entry->toString());
     request.inputs.assign(size_t(line.files.size()), input);
     return request;
-}
-
-Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine)
-{
-    if (line.has(u"--channel"_s)) {
-        const auto id = namedChannel(engine.channels(), line.value(u"--channel"_s));
-        return id ? engine.channels().channelConfig(*id) : id.error();
-    }
-    const QString path = line.value(u"--channel-file"_s);
-    const Result<QByteArray> xml = readInput(path);
-    if (!xml)
-        return xml.error();
-    Result<ChannelConfig> channel = authoring::readChannelFile(*xml);
-    if (!channel)
-        return Error{channel.error().code, u"%1: %2"_s.arg(path, channel.error().message)};
-    return channel;
 }
 
 Result<void> completeRequest(const CommandLine &line, Engine &engine, PreviewRequest &request)
