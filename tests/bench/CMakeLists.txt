@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_test_tool(bench_datatypes DEPENDS millrace_datatype SOURCES bench_datatypes.cpp)
+millrace_add_test_tool(bench_history_check
+    DEPENDS millrace_authoring millrace_services
+    SOURCES bench_history_check.cpp)
 millrace_add_test_tool(bench_large_store DEPENDS millrace_store SOURCES bench_large_store.cpp)
 millrace_add_test_tool(bench_store DEPENDS millrace_store SOURCES bench_store.cpp)
 millrace_add_test_tool(bench_transformers
