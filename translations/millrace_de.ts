@@ -175,6 +175,21 @@
     </message>
 </context>
 <context>
+    <name>ExampleTests</name>
+    <message>
+        <source>An admission reaches all destinations</source>
+        <translation>Eine Aufnahme erreicht alle Ziele</translation>
+    </message>
+    <message>
+        <source>The ward list gets no updates</source>
+        <translation>Die Stationsliste erhält keine Änderungen</translation>
+    </message>
+    <message>
+        <source>The archive fails</source>
+        <translation>Das Archiv schlägt fehl</translation>
+    </message>
+</context>
+<context>
     <name>ExportNotice</name>
     <message>
         <source>This will not work in OIE:</source>
@@ -4493,6 +4508,49 @@
     </message>
 </context>
 <context>
+    <name>TestDisplay</name>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Message %1 · %2</source>
+        <translation>Nachricht %1 · %2</translation>
+    </message>
+    <message>
+        <source>(none)</source>
+        <translation>(fehlt)</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>the network</source>
+        <translation>das Netzwerk</translation>
+    </message>
+    <message>
+        <source>other programs</source>
+        <translation>andere Programme</translation>
+    </message>
+    <message>
+        <source>unrestricted Java</source>
+        <translation>uneingeschränktes Java</translation>
+    </message>
+    <message>
+        <source>Run once with access to %1</source>
+        <translation>Einmal mit Zugriff auf %1 ausführen</translation>
+    </message>
+</context>
+<context>
     <name>Text</name>
     <message>
         <source>1 byte</source>
@@ -5417,6 +5475,14 @@
         <source>%1 changed since it was deployed</source>
         <comment>names of code templates</comment>
         <translation>%1 seit der Bereitstellung geändert</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
+    </message>
+    <message>
+        <source>Run saved tests, or check the channel against its stored messages</source>
+        <translation>Gespeicherte Tests ausführen oder den Kanal an seinen gespeicherten Nachrichten prüfen</translation>
     </message>
 </context>
 <context>
@@ -7228,6 +7294,164 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::HistoryCheckView</name>
+    <message>
+        <source>The raw content was not stored, or was removed or pruned</source>
+        <translation>Die Rohdaten wurden nicht gespeichert, entfernt oder bereinigt</translation>
+    </message>
+    <message>
+        <source>Attachments can&apos;t be put back into the input</source>
+        <translation>Anhänge lassen sich nicht wieder in die Eingabe einsetzen</translation>
+    </message>
+    <message>
+        <source>Processing has not finished</source>
+        <translation>Die Verarbeitung ist nicht beendet</translation>
+    </message>
+    <message>
+        <source>The stored message is damaged</source>
+        <translation>Die gespeicherte Nachricht ist beschädigt</translation>
+    </message>
+    <message>
+        <source>A script tried to reach outside the channel</source>
+        <translation>Ein Skript wollte auf etwas außerhalb des Kanals zugreifen</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>Differences by field</source>
+        <translation>Unterschiede nach Feld</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Ort</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>See what your changes do before you deploy them.</source>
+        <translation>Die Wirkung von Änderungen vor dem Bereitstellen sehen.</translation>
+    </message>
+    <message>
+        <source>The check runs the channel, with its unsaved changes, over stored messages and compares the results. Nothing is sent or stored.</source>
+        <translation>Die Prüfung führt den Kanal samt ungespeicherten Änderungen mit gespeicherten Nachrichten aus und vergleicht die Ergebnisse. Nichts wird gesendet oder gespeichert.</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Number of messages</source>
+        <translation>Anzahl der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Ignored fields</source>
+        <translation>Ignorierte Felder</translation>
+    </message>
+    <message>
+        <source>Ignore, such as MSH-7, OBX[*]-14</source>
+        <translation>Ignorieren, etwa MSH-7, OBX[*]-14</translation>
+    </message>
+    <message>
+        <source>Ignore field</source>
+        <translation>Feld ignorieren</translation>
+    </message>
+    <message>
+        <source>Open message</source>
+        <translation>Nachricht öffnen</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Canceled.</source>
+        <translation>Abgebrochen.</translation>
+    </message>
+    <message>
+        <source>The channel has changed since this check.</source>
+        <translation>Der Kanal wurde seit dieser Prüfung geändert.</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>The check could not run.</source>
+        <translation>Die Prüfung konnte nicht ausgeführt werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) could not be checked.</source>
+        <translation>
+            <numerusform>%n Nachricht konnte nicht geprüft werden.</numerusform>
+            <numerusform>%n Nachrichten konnten nicht geprüft werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n message(s), the storage mode kept only the statuses to compare.</source>
+        <translation>
+            <numerusform>Bei %n Nachricht ließ der Speichermodus nur den Vergleich der Status zu.</numerusform>
+            <numerusform>Bei %n Nachrichten ließ der Speichermodus nur den Vergleich der Status zu.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There are no stored messages to check.</source>
+        <translation>Es gibt keine gespeicherten Nachrichten zum Prüfen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Differences in %1 of %n message(s).</source>
+        <translation>
+            <numerusform>Unterschiede in %1 von %n Nachricht.</numerusform>
+            <numerusform>Unterschiede in %1 von %n Nachrichten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No differences in %n message(s).</source>
+        <translation>
+            <numerusform>Keine Unterschiede in %n Nachricht.</numerusform>
+            <numerusform>Keine Unterschiede in %n Nachrichten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ignored: %1</source>
+        <translation>Ignoriert: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) not checked: %1</source>
+        <translation>
+            <numerusform>%n Nachricht nicht geprüft: %1</numerusform>
+            <numerusform>%n Nachrichten nicht geprüft: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: before (-) and after (+)</source>
+        <translation>%1: vorher (-) und nachher (+)</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ImportReviewDialog</name>
     <message>
         <source>Code templates</source>
@@ -8554,6 +8778,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Completed changes are not undone.</source>
         <translation>Was bis dahin getan war, bleibt.</translation>
     </message>
+    <message>
+        <source>Save as &amp;test…</source>
+        <translation>Als &amp;Test speichern…</translation>
+    </message>
+    <message>
+        <source>Keep this message and its results as a test</source>
+        <translation>Diese Nachricht und ihre Ergebnisse als Test behalten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -9474,6 +9706,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::RepliesForm</name>
+    <message>
+        <source>Reply of %1</source>
+        <translation>Antwort von %1</translation>
+    </message>
+    <message>
+        <source>ACK</source>
+        <translation>ACK</translation>
+    </message>
+    <message>
+        <source>NACK</source>
+        <translation>NACK</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Timeout</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ResourceDialog</name>
     <message>
         <source>Add resource</source>
@@ -9805,6 +10060,132 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SavedTestsView</name>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Test</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Run all</source>
+        <translation>Alle ausführen</translation>
+    </message>
+    <message>
+        <source>Run this test</source>
+        <translation>Diesen Test ausführen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>New test…</source>
+        <translation>Neuer Test…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Rename test…</source>
+        <translation>Test umbenennen…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Accept the new result</source>
+        <translation>Neues Ergebnis übernehmen</translation>
+    </message>
+    <message>
+        <source>Ignore this field</source>
+        <translation>Dieses Feld ignorieren</translation>
+    </message>
+    <message>
+        <source>The tests of %1 can&apos;t be read.</source>
+        <translation>Die Tests von %1 können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Bestanden</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The test could not run.</source>
+        <translation>Der Test konnte nicht ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>Passed.</source>
+        <translation>Bestanden.</translation>
+    </message>
+    <message>
+        <source>Ignored: %1</source>
+        <translation>Ignoriert: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n difference(s).</source>
+        <translation>
+            <numerusform>%n Unterschied.</numerusform>
+            <numerusform>%n Unterschiede.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>No tests yet.</source>
+        <translation>Noch keine Tests.</translation>
+    </message>
+    <message>
+        <source>Select a message in the Message Browser and choose Save as test.</source>
+        <translation>Eine Nachricht auswählen und „Als Test speichern“ wählen.</translation>
+    </message>
+    <message>
+        <source>Running, %1 left…</source>
+        <translation>Läuft, noch %1…</translation>
+    </message>
+    <message>
+        <source>%1 passed, %2 failed</source>
+        <translation>%1 bestanden, %2 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The test was not saved.</source>
+        <translation>Der Test wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Rename test</source>
+        <translation>Test umbenennen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>The test was not deleted.</source>
+        <translation>Der Test wurde nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Delete the test %1?</source>
+        <translation>Den Test %1 löschen?</translation>
     </message>
 </context>
 <context>
@@ -11693,6 +12074,195 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::TestDialog</name>
+    <message>
+        <source>&amp;De-identify</source>
+        <translation>&amp;Anonymisieren</translation>
+    </message>
+    <message>
+        <source>Input</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>Source map</source>
+        <translation>Source Map</translation>
+    </message>
+    <message>
+        <source>Expected results</source>
+        <translation>Erwartete Ergebnisse</translation>
+    </message>
+    <message>
+        <source>Save as test</source>
+        <translation>Als Test speichern</translation>
+    </message>
+    <message>
+        <source>Edit test</source>
+        <translation>Test bearbeiten</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Replace names, identifiers, addresses and dates in HL7 v2</source>
+        <translation>Namen, Kennungen, Adressen und Datumsangaben in HL7 v2 ersetzen</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>Parts of the test</source>
+        <translation>Teile des Tests</translation>
+    </message>
+    <message>
+        <source>Replies</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>Paste a message here.</source>
+        <translation>Hier eine Nachricht einfügen.</translation>
+    </message>
+    <message>
+        <source>Compare the entries of this map</source>
+        <translation>Die Einträge dieser Map vergleichen</translation>
+    </message>
+    <message>
+        <source>Ignored fields</source>
+        <translation>Ignorierte Felder</translation>
+    </message>
+    <message>
+        <source>&amp;Ignored fields, one per line. Times and new IDs are filled in.</source>
+        <translation>&amp;Ignorierte Felder, eines pro Zeile. Zeiten und neue IDs werden eingetragen.</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>The message can&apos;t be used.</source>
+        <translation>Die Nachricht kann nicht verwendet werden.</translation>
+    </message>
+    <message>
+        <source>A test is not pruned, and can be kept in git.</source>
+        <translation>Ein Test wird nicht bereinigt und kann in git liegen.</translation>
+    </message>
+    <message>
+        <source>De-identify a message that is about a real patient.</source>
+        <translation>Nachrichten zu echten Patienten sollten anonymisiert werden.</translation>
+    </message>
+    <message>
+        <source>Other names and places are not found, so read the input, the replies and the source map, and correct them.</source>
+        <translation>Andere Namen und Orte werden nicht gefunden. Eingabe, Antworten und Source Map müssen gelesen und korrigiert werden.</translation>
+    </message>
+    <message>
+        <source>Free text: %1.</source>
+        <translation>Freitext: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing was replaced.</source>
+        <translation>Nichts wurde ersetzt.</translation>
+    </message>
+    <message>
+        <source>Replaced: %1.</source>
+        <translation>Ersetzt: %1.</translation>
+    </message>
+    <message>
+        <source>The message was not de-identified.</source>
+        <translation>Die Nachricht wurde nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>The channel can&apos;t be run.</source>
+        <translation>Der Kanal kann nicht ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>A deploy script was restricted.</source>
+        <translation>Ein Deploy-Skript wurde eingeschränkt.</translation>
+    </message>
+    <message>
+        <source>The test was not saved.</source>
+        <translation>Der Test wurde nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TestResultView</name>
+    <message>
+        <source>Differences by field</source>
+        <translation>Unterschiede nach Feld</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Ort</translation>
+    </message>
+    <message>
+        <source>Expected</source>
+        <translation>Erwartet</translation>
+    </message>
+    <message>
+        <source>Actual</source>
+        <translation>Tatsächlich</translation>
+    </message>
+    <message>
+        <source>Input</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>%1: expected (-) and actual (+)</source>
+        <translation>%1: erwartet (-) und tatsächlich (+)</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TestsPage</name>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
+    </message>
+    <message>
+        <source>Run tests</source>
+        <translation>Tests ausführen</translation>
+    </message>
+    <message>
+        <source>Run the saved tests of the channel, with its unsaved changes</source>
+        <translation>Die gespeicherten Tests des Kanals samt ungespeicherten Änderungen ausführen</translation>
+    </message>
+    <message>
+        <source>Check against history</source>
+        <translation>Am Verlauf prüfen</translation>
+    </message>
+    <message>
+        <source>Run the channel over its stored messages and show what changes</source>
+        <translation>Den Kanal mit seinen gespeicherten Nachrichten ausführen und die Änderungen zeigen</translation>
+    </message>
+    <message>
+        <source>The test was saved.</source>
+        <translation>Der Test wurde gespeichert.</translation>
+    </message>
+    <message>
+        <source>Show tests</source>
+        <translation>Tests anzeigen</translation>
+    </message>
+    <message>
+        <source>Kind of test</source>
+        <translation>Art des Tests</translation>
+    </message>
+    <message>
+        <source>Saved tests</source>
+        <translation>Gespeicherte Tests</translation>
+    </message>
+    <message>
+        <source>%1 · Tests</source>
+        <translation>%1 · Tests</translation>
+    </message>
+    <message>
+        <source>Tests use the unsaved changes</source>
+        <translation>Tests verwenden die ungespeicherten Änderungen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ThreadsPanel</name>
     <message>
         <source>Threads</source>
@@ -11876,6 +12446,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Resources</source>
         <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
     </message>
 </context>
 <context>

@@ -131,6 +131,44 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::HistoryCheckView</name>
+    <message numerus="yes">
+        <source>%n message(s) could not be checked.</source>
+        <translation>
+            <numerusform>%n message could not be checked.</numerusform>
+            <numerusform>%n messages could not be checked.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n message(s), the storage mode kept only the statuses to compare.</source>
+        <translation>
+            <numerusform>For %n message, the storage mode kept only the statuses to compare.</numerusform>
+            <numerusform>For %n messages, the storage mode kept only the statuses to compare.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Differences in %1 of %n message(s).</source>
+        <translation>
+            <numerusform>Differences in %1 of %n message.</numerusform>
+            <numerusform>Differences in %1 of %n messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No differences in %n message(s).</source>
+        <translation>
+            <numerusform>No differences in %n message.</numerusform>
+            <numerusform>No differences in %n messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) not checked: %1</source>
+        <translation>
+            <numerusform>%n message not checked: %1</numerusform>
+            <numerusform>%n messages not checked: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::JobPanel</name>
     <message numerus="yes">
         <source>%n destinations</source>
@@ -171,6 +209,16 @@
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SavedTestsView</name>
+    <message numerus="yes">
+        <source>%n difference(s).</source>
+        <translation>
+            <numerusform>%n difference.</numerusform>
+            <numerusform>%n differences.</numerusform>
         </translation>
     </message>
 </context>

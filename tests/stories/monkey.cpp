@@ -260,6 +260,8 @@ void Monkey::goSomewhere()
         {u"channel"_s, {}, {u"scripts"_s}},
         {u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}},
         {u"steps"_s, {}, {u"0"_s, u"filter"_s}},
+        {u"tests"_s, {}, {u"saved"_s}},
+        {u"tests"_s, {}, {u"history"_s, u"check"_s}},
         {u"steps"_s, {}, {u"1"_s, u"response"_s}}};
     const auto channels = m_workspace.engine().channels().snapshots();
     NavigationTarget place{anyOf(ofAll), {}, {}};

@@ -239,6 +239,8 @@ void tst_German::screens_data()
                                "channel/source",
                                "channel/destinations/1",
                                "channel/scripts",
+                               "tests/saved",
+                               "tests/history",
                                "steps/0/filter",
                                "steps/0/transformer",
                                "steps/1/response",
@@ -272,7 +274,7 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
-        const bool isOfChannel = page == QLatin1String("channel") || page == QLatin1String("steps");
+        const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s, u"tests"_s}.contains(page);
         m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
     }
     QCoreApplication::processEvents();

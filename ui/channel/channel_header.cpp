@@ -109,7 +109,12 @@ ChannelHeader::ChannelHeader(QWidget *parent)
         withKey(tr("Save the channel"),
                 QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_deploy->setObjectName(u"saveAndDeploy"_s);
-    for (QPushButton *button : {m_send, m_messages, m_save, m_deploy})
+    auto *tests = new QPushButton(icon(u"flask"_s), tr("Tests"), this);
+    tests->setObjectName(u"editorTests"_s);
+    tests->setToolTip(tr("Run saved tests, or check the channel against its stored messages"));
+    connect(tests, &QPushButton::clicked, this, &ChannelHeader::testsRequested);
+    setTabOrder(m_messages, tests);
+    for (QPushButton *button : {m_send, m_messages, tests, m_save, m_deploy})
         button->setAccessibleName(button->text());
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
@@ -122,10 +127,10 @@ ChannelHeader::ChannelHeader(QWidget *parent)
     layout->addWidget(m_tag);
     layout->addWidget(m_running);
     layout->addStretch(1);
-    for (QPushButton *button : {m_send, m_messages, m_save, m_deploy})
+    for (QPushButton *button : {m_send, m_messages, tests, m_save, m_deploy})
         layout->addWidget(button);
     layout->setStretchFactor(m_running, 100);
-    for (QPushButton *button : {m_send, m_messages, m_deploy})
+    for (QPushButton *button : {m_send, m_messages, tests, m_deploy})
         addCompactable(button);
     connect(m_send, &QPushButton::clicked, this, &ChannelHeader::sendRequested);
     connect(m_messages, &QPushButton::clicked, this, &ChannelHeader::messagesRequested);

@@ -30,6 +30,7 @@ public:
 Q_SIGNALS:
     void sendRequested();
     void messagesRequested();
+    void testsRequested();
     void saveRequested();
     void deployRequested(); ///< Asks to save and then deploy.
 

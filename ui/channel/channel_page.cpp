@@ -103,6 +103,8 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
             [&commands, id] { Q_EMIT commands.sendRequested(id); });
     connect(m_header, &ChannelHeader::messagesRequested, this,
             [this, id] { Q_EMIT navigationRequested({u"messages"_s, id, {}}); });
+    connect(m_header, &ChannelHeader::testsRequested, this,
+            [this, id] { Q_EMIT navigationRequested({u"tests"_s, id, {}}); });
     connect(m_strip, &FlowStrip::chosen, this, &ChannelPage::goToFlowTarget);
 
     syncWithDocument();

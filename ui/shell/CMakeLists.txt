@@ -21,6 +21,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_dashboard
         millrace_ui_settings
         millrace_ui_start
+        millrace_ui_testing
     SOURCES
         bottom_panel.cpp
         channel_dialogs.cpp
@@ -48,6 +49,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         status_line.cpp
         tags_dialog.cpp
         tail_panel.cpp
+        test_commands.cpp
         unsaved_edits.cpp
         window_menus.cpp
         workspace_pane.cpp

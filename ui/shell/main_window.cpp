@@ -20,6 +20,7 @@
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/tail_panel.h"
+#include "ui/shell/test_commands.h"
 #include "ui/shell/unsaved_edits.h"
 #include "ui/shell/window_menus.h"
 #include "ui/shell/workspace_pane.h"
@@ -86,6 +87,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     m_commands.setDocuments(&m_documents);
     makeCentralWidget();
     makeCommands();
+    addTestCommands(m_pages->context(), m_pages);
     makePageCommands();
     makePanels();
     makeMenus();

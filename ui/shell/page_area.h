@@ -40,6 +40,7 @@ public:
     /// Returns whether `page` names a registered page type.
     bool hasPageType(const QString &page) const;
     QList<Page *> pages() const;
+    const PageContext &context() const { return m_context; }
     /// Returns the pages with unsaved edits, only one for each shared document.
     QList<Page *> modifiedPages() const;
     PagePanes *panes() const { return m_panes; }

@@ -19,8 +19,10 @@
 #include "ui/settings/resources_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/keys_page.h"
+#include "ui/shell/test_commands.h"
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
+#include "ui/testing/tests_page.h"
 
 #include <algorithm>
 
@@ -71,6 +73,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.channels, location.subject, parent);
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
+    connectSaveAsTest(context, page);
     return page;
 }
 
@@ -87,6 +90,15 @@ Page *makeChannel(const NavigationTarget &location, const PageContext &context, 
 Page *makeHelp(const NavigationTarget &, const PageContext &, QWidget *parent)
 {
     return new HelpPage(parent);
+}
+
+Page *makeTests(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    if (!location.subject.isEmpty() && !context.channels.find(location.subject))
+        return nullptr;
+    return new TestsPage(context.services.tests, context.services.channels,
+                         context.services.configuration, context.channels, context.documents,
+                         location.subject, parent);
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -146,6 +158,7 @@ const std::vector<PageType> &pageTypes()
         {u"messages"_s, makeMessages},
         {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {u"channel"_s, makeChannel},
+        {u"tests"_s, makeTests, [] { return TestsPage::tr("Tests"); }},
         {u"globalScripts"_s, makeGlobalScripts,
          [] { return GlobalScriptsPage::tr("Global scripts"); }},
         {u"codeTemplates"_s, makeCodeTemplates,

@@ -35,7 +35,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     QMenu *channel = addMenu(tr("&Channel"), {});
     addAll(channel, u"channel."_s);
     for (const char *group : {"channel.start", "channel.sendMessage", "channel.edit",
-                              "channel.enable", "channel.export"})
+                              "channel.enable", "channel.export", "channel.tests"})
         channel->insertSeparator(m_registry.find(QLatin1String(group)));
     m_pageMenu = addMenu(tr("&Page"), {});
     addAll(addMenu(tr("&Tools"), {}), u"tools."_s);

@@ -165,6 +165,7 @@ void WorkspaceModel::addPageItems()
         {dashboardPage, tr("Dashboard"), u"columns"_s},
         {u"codeTemplates"_s, tr("Code templates"), u"code"_s},
         {u"globalScripts"_s, tr("Global scripts"), u"script"_s},
+        {u"tests"_s, tr("Tests"), u"flask"_s},
         {u"configurationMap"_s, tr("Configuration map"), u"braces"_s},
         {u"certificates"_s, tr("Certificates"), u"lock"_s},
         {u"resources"_s, tr("Resources"), u"folder"_s},

@@ -40,6 +40,9 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     addAction(Command::Resend, tr("Edit and re&send…"), u"send"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
               tr("Change the raw content and send it as a new message"));
+    addAction(Command::SaveAsTest, tr("Save as &test…"), u"flask"_s,
+              QKeySequence(Qt::CTRL | Qt::Key_T),
+              tr("Keep this message and its results as a test"));
     addAction(Command::Export, tr("&Export…"), u"export"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X),
               tr("Write messages or their contents to files"));
@@ -59,8 +62,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
                                const QKeySequence &key, const QString &what)
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
-    static constexpr const char *ids[] = {"messages.reprocess", "messages.resend",
-                                          "messages.export", "messages.import", "messages.delete"};
+    static constexpr const char *ids[] = {"messages.reprocess",  "messages.resend",
+                                          "messages.saveAsTest", "messages.export",
+                                          "messages.import",     "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -76,7 +80,8 @@ void MessageActions::update(Message message)
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
     for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
         action(command)->setEnabled(hasAny);
-    action(Command::Resend)->setEnabled(message == Message::Shown);
+    for (const Command command : {Command::Resend, Command::SaveAsTest})
+        action(command)->setEnabled(message == Message::Shown);
 }
 
 void MessageActions::trigger(Command command)
@@ -87,6 +92,7 @@ void MessageActions::trigger(Command command)
     case Command::Import: m_panel->open(JobPanel::Job::Import, m_scope(), m_channel); break;
     case Command::Delete: m_panel->open(JobPanel::Job::Delete, m_scope(), m_channel); break;
     case Command::Resend: Q_EMIT resendRequested(); break;
+    case Command::SaveAsTest: Q_EMIT testRequested(); break;
     }
 }
 

@@ -26,7 +26,7 @@ class MessageActions : public QObject
 
 public:
     /// Identifies one of the actions.
-    enum class Command { Reprocess, Resend, Export, Import, Delete };
+    enum class Command { Reprocess, Resend, SaveAsTest, Export, Import, Delete };
     static constexpr int commandCount = int(Command::Delete) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
@@ -50,6 +50,8 @@ Q_SIGNALS:
     void resendRequested();
     /// A job may have changed messages, so the browser should reload.
     void done();
+    /// The user wants to save the displayed message as a test.
+    void testRequested();
     /// The user wants to see the messages that a job created; `terms` select them.
     void filterRequested(const QString &terms);
 

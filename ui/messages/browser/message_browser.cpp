@@ -153,7 +153,8 @@ void MessageBrowser::connectActions()
     more->setObjectName(u"moreActions"_s);
     more->setAccessibleName(tr("More message actions"));
     auto *menu = new QMenu(more);
-    for (const Command command : {Command::Resend, Command::Export, Command::Import})
+    for (const Command command :
+         {Command::Resend, Command::SaveAsTest, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));

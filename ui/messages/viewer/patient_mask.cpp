@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/patient_mask.h"
 
+#include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/messages/viewer/sent_properties.h"
 
 #include <QDate>
-#include <QLocale>
 #include <QSet>
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 namespace millrace::ui {
@@ -22,25 +21,6 @@ constexpr qsizetype shortestValue = 3; // Shorter values would match almost anyw
 constexpr qsizetype maxScannedBytes = 1 << 20; // Per content.
 constexpr QChar maskCharacter(u'\u2022');
 
-struct Fields
-{
-    const char *segment;
-    std::vector<int> fields;
-};
-
-// Names, identifiers, dates of birth, addresses, phones, accounts.
-const std::array patientFields{
-    Fields{"PID", {2, 3, 4, 5, 6, 7, 9, 11, 12, 13, 14, 18, 19, 20, 21, 23, 29}},
-    Fields{"PD1", {4}},
-    Fields{"NK1", {2, 4, 5, 6, 12, 16, 26, 30, 31, 32, 33, 37}},
-    Fields{"MRG", {1, 2, 3, 4, 5, 6, 7}},
-    Fields{"PV1", {5, 19, 50}},
-    Fields{"GT1", {2, 3, 4, 5, 6, 7, 8, 12, 16, 17, 18, 19}},
-    Fields{"IN1", {2, 16, 18, 19, 36, 49}},
-    Fields{"IN2", {1, 2, 3, 6, 7, 8, 9, 22, 61, 63}},
-    Fields{"ACC", {5, 11}},
-};
-
 // Returns `value` and the forms that scripts commonly give it.
 QStringList spellingsOf(const QString &value)
 {
@@ -49,21 +29,7 @@ QStringList spellingsOf(const QString &value)
     if (value.size() < 8 || !value.front().isDigit())
         return forms;
     const QDate date(value.left(4).toInt(), value.mid(4, 2).toInt(), value.mid(6, 2).toInt());
-    if (!date.isValid())
-        return forms;
-    for (const QString &format :
-         {u"yyyyMMdd"_s, u"ddMMyyyy"_s, u"MMddyyyy"_s, u"ddMMMyyyy"_s, u"MMM d, yyyy"_s,
-          u"MMM dd, yyyy"_s, u"MMMM d, yyyy"_s, u"MMMM dd, yyyy"_s})
-        forms += QLocale::c().toString(date, format);
-    for (const QString &format : {u"yyyy MM dd"_s, u"yyyy M d"_s, u"dd MM yyyy"_s, u"MM dd yyyy"_s,
-                                  u"d M yyyy"_s, u"M d yyyy"_s, u"dd MM yy"_s, u"MM dd yy"_s,
-                                  u"d MMM yyyy"_s, u"d MMMM yyyy"_s, u"MMM dd yyyy"_s}) {
-        for (const char separator : {' ', '-', '.', '/'})
-            forms += QLocale::c()
-                         .toString(date, format)
-                         .replace(QLatin1Char(' '), QLatin1Char(separator));
-    }
-    return forms;
+    return date.isValid() ? forms + authoring::dateSpellings(date) : forms;
 }
 
 // Returns the positions of the line breaks that were inserted into long lines.
@@ -83,12 +49,7 @@ std::vector<qsizetype> wrapPositions(const DisplayText &text)
 
 bool isPatientField(const QString &segment, int field)
 {
-    const auto known = std::find_if(patientFields.begin(), patientFields.end(),
-                                    [&segment](const Fields &candidate) {
-                                        return segment == QLatin1String(candidate.segment);
-                                    });
-    return known != patientFields.end()
-        && std::find(known->fields.begin(), known->fields.end(), field) != known->fields.end();
+    return authoring::patientData(segment, field).has_value();
 }
 
 QString masked(const QString &text)

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Connects the tests of channels to the rest of the window. No function can fail. UI thread only.
+
+#include "ui/shell/pages.h"
+
+namespace millrace::ui {
+
+class MessagesPage;
+class PageArea;
+
+/// Registers the commands that open the tests of the selected channel, applies the Mask to the
+/// tests pages in `pages`, and gives the example its tests when it is created.
+void addTestCommands(const PageContext &context, PageArea *pages);
+
+/// Makes Save as test open its dialog for the message that `page` shows.
+void connectSaveAsTest(const PageContext &context, MessagesPage *page);
+
+} // namespace millrace::ui

@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/testing/history_check_view.h"
+
+#include "ui/review/diff_view.h"
+#include "ui/settings/tool_command.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/compact_row.h"
+#include "ui/widgets/text.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QSpinBox>
+#include <QSplitter>
+#include <QTreeWidget>
+
+namespace millrace::ui {
+
+namespace {
+
+enum HistoryColumn { FieldColumn, CountColumn, BeforeColumn, AfterColumn, WhereColumn };
+constexpr int historyMessageRole = Qt::UserRole;
+
+QString reasonText(UncheckedMessages::Reason reason)
+{
+    using enum UncheckedMessages::Reason;
+    switch (reason) {
+    case NoContent:
+        return HistoryCheckView::tr("The raw content was not stored, or was removed or pruned");
+    case Attachments: return HistoryCheckView::tr("Attachments can't be put back into the input");
+    case Unfinished: return HistoryCheckView::tr("Processing has not finished");
+    case Damaged: return HistoryCheckView::tr("The stored message is damaged");
+    case Blocked: return HistoryCheckView::tr("A script tried to reach outside the channel");
+    }
+    return {};
+}
+
+QTreeWidgetItem *addMessageItem(QTreeWidgetItem *parent, MessageId id)
+{
+    auto *item = new QTreeWidgetItem(
+        parent, QStringList(HistoryCheckView::tr("Message %1").arg(grouped(id))));
+    item->setData(FieldColumn, historyMessageRole, id);
+    item->setData(FieldColumn, TextColorTokenRole, int(Token::Accent));
+    return item;
+}
+
+} // namespace
+
+HistoryCheckView::HistoryCheckView(TestService &service, std::function<ChannelConfig()> channel)
+    : m_service(service), m_channel(std::move(channel)), m_bar(new MessageBar),
+      m_table(
+          makeResultTable(u"historyDifferences"_s, tr("Differences by field"),
+                          {tr("Field"), tr("Messages"), tr("Before"), tr("After"), tr("Where")})),
+      m_values(new DiffView), m_count(new QSpinBox), m_ignored(new QLineEdit),
+      m_progress(new QProgressBar)
+{
+    m_bar->setObjectName(u"historyBar"_s);
+    m_bar->setDismissable(false);
+    m_table->header()->setSectionResizeMode(QHeaderView::Stretch);
+    m_table->header()->setSectionResizeMode(CountColumn, QHeaderView::ResizeToContents);
+    m_table->setItemDelegateForColumn(CountColumn, new CountDelegate(m_table));
+    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_values->setFrameShape(QFrame::NoFrame);
+    m_values->setWordWrapMode(QTextOption::WrapAnywhere);
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(scaled(6, this));
+    m_progress->hide();
+    auto *rows = new QSplitter(Qt::Vertical);
+    rows->setChildrenCollapsible(false);
+    rows->addWidget(m_table);
+    rows->addWidget(m_values);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_bar);
+    layout->addWidget(m_progress);
+    layout->addWidget(rows, 1);
+    setFocusProxy(m_table);
+    addControls();
+
+    connect(m_table, &QTreeWidget::currentItemChanged, this, &HistoryCheckView::showCurrent);
+    connect(m_table, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
+        if (item->parent())
+            m_open->trigger();
+    });
+    connect(&m_job, &QFutureWatcherBase::progressRangeChanged, m_progress, &QProgressBar::setRange);
+    connect(&m_job, &QFutureWatcherBase::progressValueChanged, m_progress, &QProgressBar::setValue);
+    connect(&m_job, &QFutureWatcherBase::finished, this, &HistoryCheckView::finish);
+    m_bar->show(MessageBar::Kind::Info, tr("See what your changes do before you deploy them."),
+                tr("The check runs the channel, with its unsaved changes, over stored messages and "
+                   "compares the results. Nothing is sent or stored."));
+    showCurrent();
+}
+
+HistoryCheckView::~HistoryCheckView()
+{
+    m_job.cancel();
+    m_table->disconnect(this);
+}
+
+void HistoryCheckView::addControls()
+{
+    CompactRow *tools = makeToolRow(this);
+    m_tools = tools;
+    QAction *start = addToolCommand(tools, u"tests.checkHistory"_s, tr("Check"), u"start"_s);
+    m_count->setObjectName(u"historyCount"_s);
+    m_count->setAccessibleName(tr("Number of messages"));
+    m_count->setRange(1, 1'000'000);
+    m_count->setValue(m_request.count);
+    auto *label = new QLabel(tr("Messages"));
+    label->setBuddy(m_count);
+    m_ignored->setObjectName(u"historyIgnored"_s);
+    m_ignored->setAccessibleName(tr("Ignored fields"));
+    m_ignored->setPlaceholderText(tr("Ignore, such as MSH-7, OBX[*]-14"));
+    m_ignored->setClearButtonEnabled(true);
+    for (QWidget *control : std::initializer_list<QWidget *>{label, m_count, m_ignored})
+        tools->layout()->addWidget(control);
+    m_ignore = addToolCommand(tools, u"tests.ignoreInHistory"_s, tr("Ignore field"), u"minus"_s);
+    m_open = addToolCommand(tools, u"tests.openMessage"_s, tr("Open message"), u"external"_s);
+    m_table->addActions({m_open, m_ignore});
+    connect(start, &QAction::triggered, this, [this] { check(); });
+    connect(m_ignored, &QLineEdit::returnPressed, start, &QAction::trigger);
+    connect(m_ignore, &QAction::triggered, this, &HistoryCheckView::ignoreCurrent);
+    connect(m_open, &QAction::triggered, this,
+            [this] { Q_EMIT messageRequested(currentMessage()); });
+}
+
+void HistoryCheckView::check(SideEffects allowed)
+{
+    m_job.cancel();
+    m_report.reset();
+    showReport();
+    m_count->interpretText();
+    m_request = {{.channel = m_channel(), .allowed = allowed},
+                 m_count->value(),
+                 m_ignored->text().split(u',', Qt::SkipEmptyParts)};
+    m_progress->setRange(0, 0);
+    m_progress->show();
+    m_bar->show(MessageBar::Kind::Info, tr("Checking…"), {},
+                {{tr("Cancel"), [this] { m_job.cancel(); }}});
+    m_job.setFuture(m_service.checkHistory(m_request));
+}
+
+void HistoryCheckView::finish()
+{
+    m_progress->hide();
+    if (m_job.future().resultCount() == 0)
+        return m_bar->show(MessageBar::Kind::Info, tr("Canceled."));
+    const Result<HistoryCheckReport> report = m_job.result();
+    m_report = report ? *report : HistoryCheckReport{{report.error().message}};
+    showReport();
+    showSummary();
+}
+
+void HistoryCheckView::channelChanged()
+{
+    if (m_report)
+        showSummary();
+}
+
+void HistoryCheckView::setPatientText(PatientText shown)
+{
+    if (std::exchange(m_shown, shown) != shown)
+        showReport();
+}
+
+void HistoryCheckView::showSummary()
+{
+    const HistoryCheckReport &report = *m_report;
+    if (m_channel().document != m_request.setup.channel.document) {
+        return m_bar->show(MessageBar::Kind::Warning,
+                           tr("The channel has changed since this check."), {},
+                           {{tr("Check again"), [this] { check(); }}});
+    }
+    const SideEffects needed = m_request.setup.allowed | report.obstacle.blocked;
+    std::vector<MessageBar::Link> links = allowLinks(report.obstacle.blocked,
+                                                     [this, needed] { check(needed); });
+    if (!report.obstacle.text.isEmpty()) {
+        return m_bar->show(MessageBar::Kind::Error, tr("The check could not run."),
+                           report.obstacle.text, std::move(links));
+    }
+    qint64 unchecked = 0;
+    for (const UncheckedMessages &each : report.unchecked)
+        unchecked += each.count;
+    QStringList notes;
+    if (unchecked > 0)
+        notes += tr("%n message(s) could not be checked.", nullptr, int(unchecked));
+    if (report.statusesOnly > 0)
+        notes += tr("For %n message(s), the storage mode kept only the statuses to compare.",
+                    nullptr, int(report.statusesOnly));
+    if (report.checked == 0) {
+        m_bar->show(MessageBar::Kind::Warning, tr("There are no stored messages to check."),
+                    notes.join(u' '), std::move(links));
+    } else if (report.changed > 0) {
+        m_bar->show(MessageBar::Kind::Error,
+                    tr("Differences in %1 of %n message(s).", nullptr, int(report.checked))
+                        .arg(report.changed),
+                    notes.join(u' '), std::move(links));
+    } else {
+        m_bar->show(notes.isEmpty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
+                    tr("No differences in %n message(s).", nullptr, int(report.checked)),
+                    notes.join(u' '), std::move(links));
+    }
+}
+
+void HistoryCheckView::showReport()
+{
+    m_table->clear();
+    if (!m_report)
+        return;
+    for (const HistoryDifference &difference : m_report->differences)
+        addDifference(difference);
+    for (const UncheckedMessages &unchecked : m_report->unchecked)
+        addUnchecked(unchecked);
+    if (QTreeWidgetItem *first = m_table->topLevelItem(0); first && m_report->changed > 0) {
+        first->setExpanded(true);
+        m_table->setCurrentItem(first);
+    }
+}
+
+void HistoryCheckView::addDifference(const HistoryDifference &difference)
+{
+    constexpr int maxRowsWithExamples = 100; // More would stall the UI.
+    const ChannelConfig &channel = m_request.setup.channel;
+    QStringList places;
+    for (const QString &part : difference.parts.mid(0, 10))
+        places += partLabel(part, channel);
+    auto *group = new QTreeWidgetItem(m_table, {difference.field, grouped(difference.count)});
+    group->setData(FieldColumn, historyMessageRole, difference.examples.front().messageId);
+    group->setToolTip(FieldColumn, difference.field.toHtmlEscaped());
+    group->setText(WhereColumn, places.join(u", "_s));
+    group->setToolTip(WhereColumn, places.join(u'\n').toHtmlEscaped());
+    setValueColumns(group, BeforeColumn, difference.examples.front().difference, m_shown);
+    group->setData(FieldColumn, BoldRole, !difference.isIgnored);
+    if (difference.isIgnored) {
+        group->setText(WhereColumn, tr("Ignored: %1").arg(group->text(WhereColumn)));
+        for (const int column : {FieldColumn, CountColumn, WhereColumn})
+            group->setData(column, TextColorTokenRole, int(Token::Text2));
+    }
+    if (m_table->topLevelItemCount() > maxRowsWithExamples)
+        return;
+    for (const HistoryDifference::Example &example : difference.examples) {
+        QTreeWidgetItem *item = addMessageItem(group, example.messageId);
+        setValueColumns(item, BeforeColumn, example.difference, m_shown);
+        item->setText(WhereColumn, partLabel(example.difference.part, channel));
+        item->setToolTip(WhereColumn, example.difference.path().toHtmlEscaped());
+    }
+}
+
+void HistoryCheckView::addUnchecked(const UncheckedMessages &unchecked)
+{
+    auto *group = new QTreeWidgetItem(
+        m_table,
+        QStringList(tr("%n message(s) not checked: %1", nullptr, int(unchecked.count))
+                        .arg(reasonText(unchecked.reason))));
+    group->setFirstColumnSpanned(true);
+    group->setData(FieldColumn, IconRole, u"warning"_s);
+    group->setData(FieldColumn, IconColorTokenRole, int(Token::Warning));
+    for (const MessageId id : unchecked.examples)
+        addMessageItem(group, id);
+}
+
+const HistoryDifference *HistoryCheckView::currentDifference() const
+{
+    QTreeWidgetItem *item = m_table->currentItem();
+    const auto row = size_t(
+        m_table->indexOfTopLevelItem(item && item->parent() ? item->parent() : item));
+    return m_report && row < m_report->differences.size() ? &m_report->differences[row] : nullptr;
+}
+
+MessageId HistoryCheckView::currentMessage() const
+{
+    const QTreeWidgetItem *item = m_table->currentItem();
+    return item ? item->data(FieldColumn, historyMessageRole).toLongLong() : 0;
+}
+
+// Values that do not fit into their cells are compared below the table.
+void HistoryCheckView::showCurrent()
+{
+    constexpr qsizetype longestCellValue = 28;
+    const HistoryDifference *group = currentDifference();
+    m_ignore->setEnabled(group && !group->isIgnored);
+    m_open->setEnabled(currentMessage() > 0);
+    m_values->clear();
+    m_values->hide();
+    if (!group)
+        return;
+    const auto example = std::ranges::find(group->examples, currentMessage(),
+                                           &HistoryDifference::Example::messageId);
+    const TestDifference &difference = example->difference;
+    const auto text = [&](const std::optional<QString> &value) {
+        return partText(difference.part, value.value_or(QString()).toUtf8(), m_shown);
+    };
+    const QString before = text(difference.expected);
+    const QString after = text(difference.actual);
+    if (std::max(before.size(), after.size()) > longestCellValue) {
+        m_values->addDiff(tr("%1: before (-) and after (+)").arg(difference.path()), before, after);
+        m_values->show();
+    }
+}
+
+void HistoryCheckView::ignoreCurrent()
+{
+    const QString rules = m_ignored->text().trimmed();
+    m_ignored->setText((rules.isEmpty() ? rules : rules + u", "_s) + currentDifference()->field);
+    check();
+}
+
+} // namespace millrace::ui
+
+#include "moc_history_check_view.cpp"

@@ -1,0 +1,427 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/testing/saved_tests_view.h"
+
+#include "engine/base/when_ready.h"
+#include "ui/core/channel_list.h"
+#include "ui/settings/tool_command.h"
+#include "ui/testing/test_dialog.h"
+#include "ui/testing/test_result_view.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/compact_row.h"
+#include "ui/widgets/elided_label.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QInputDialog>
+#include <QSplitter>
+#include <QTreeWidget>
+
+namespace millrace::ui {
+
+namespace {
+
+enum TestItemRole { TestChannelRole = Qt::UserRole, TestFolderRole };
+
+int failureCount(const TestOutcome &outcome)
+{
+    return int(std::ranges::count(outcome.differences, false, &TestDifference::isIgnored));
+}
+
+} // namespace
+
+SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels,
+                               ChannelLookup lookup, const ChannelId &channel)
+    : m_service(service), m_channels(channels), m_lookup(std::move(lookup)), m_channel(channel),
+      m_list(makeResultTable(u"testList"_s, tr("Tests"), {tr("Test"), tr("Result")})),
+      m_result(new TestResultView), m_bar(new MessageBar), m_summary(new ElidedLabel)
+{
+    m_bar->setObjectName(u"testsBar"_s);
+    m_summary->setObjectName(u"testSummary"_s);
+    m_summary->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    m_list->setRootIsDecorated(channel.isEmpty());
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    auto *columns = new QSplitter;
+    columns->setChildrenCollapsible(false);
+    columns->addWidget(m_list);
+    columns->addWidget(m_result);
+    columns->setStretchFactor(1, 1);
+    columns->setSizes({scaled(340, this), scaled(660, this)});
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    layout->addWidget(m_bar);
+    layout->addWidget(columns, 1);
+    setFocusProxy(m_list);
+    addCommands();
+    connect(m_list, &QTreeWidget::currentItemChanged, this, &SavedTestsView::showCurrent);
+    connect(m_list, &QTreeWidget::itemActivated, m_edit, &QAction::trigger);
+    connect(m_result, &TestResultView::currentDifferenceChanged, this,
+            &SavedTestsView::updateCommands);
+    updateCommands();
+}
+
+SavedTestsView::~SavedTestsView()
+{
+    m_test.cancel();
+    m_list->disconnect(this);
+}
+
+void SavedTestsView::addCommands()
+{
+    CompactRow *tools = makeToolRow(this);
+    m_tools = tools;
+    const auto addWithoutButton = [this](const QString &id, const QString &text) {
+        auto *action = new QAction(text, this);
+        action->setObjectName(id);
+        addAction(action);
+        return action;
+    };
+    m_runAll = addToolCommand(tools, u"tests.runAll"_s, tr("Run all"), u"start"_s);
+    m_runAll->setShortcut(Qt::Key_F5);
+    m_run = addWithoutButton(u"tests.run"_s, tr("Run this test"));
+    m_run->setShortcut(Qt::CTRL | Qt::Key_Return);
+    m_stop = addToolCommand(tools, u"tests.stop"_s, tr("Stop"), u"stop"_s);
+    m_new = addToolCommand(tools, u"tests.new"_s, tr("New test…"), u"plus"_s);
+    m_edit = addToolCommand(tools, u"tests.edit"_s, tr("Edit…"), u"settings"_s);
+    m_rename = addWithoutButton(u"tests.rename"_s, tr("Rename test…"));
+    m_delete = addToolCommand(tools, u"tests.delete"_s, tr("Delete"), u"trash"_s);
+    m_accept = addWithoutButton(u"tests.accept"_s, tr("Accept the new result"));
+    m_ignore = addWithoutButton(u"tests.ignore"_s, tr("Ignore this field"));
+    tools->layout()->addWidget(m_summary);
+    m_list->addActions({m_run, m_edit, m_rename, m_accept, m_delete});
+
+    connect(m_runAll, &QAction::triggered, this, &SavedTestsView::runAll);
+    connect(m_run, &QAction::triggered, this, &SavedTestsView::runCurrent);
+    connect(m_stop, &QAction::triggered, this, &SavedTestsView::stop);
+    connect(m_new, &QAction::triggered, this, [this] { edit(currentKey().first, {}); });
+    connect(m_edit, &QAction::triggered, this,
+            [this] { edit(currentKey().first, currentEntry()->test); });
+    connect(m_rename, &QAction::triggered, this, &SavedTestsView::rename);
+    connect(m_delete, &QAction::triggered, this, &SavedTestsView::confirmRemoval);
+    connect(m_accept, &QAction::triggered, this, [this] {
+        change([this](ChannelTest &test) { test.expected = currentEntry()->outcome->actual; });
+    });
+    connect(m_ignore, &QAction::triggered, this, [this] {
+        change(
+            [this](ChannelTest &test) { test.ignored += m_result->currentDifference()->path(); });
+    });
+}
+
+void SavedTestsView::setPatientText(PatientText shown)
+{
+    if (std::exchange(m_shown, shown) != shown)
+        showCurrent();
+}
+
+void SavedTestsView::reload(const QString &folder)
+{
+    if (!folder.isEmpty())
+        m_wanted = {m_channel, folder};
+    std::vector<ChannelId> ids;
+    for (const ChannelSnapshot &channel : m_channels.all()) {
+        if (m_channel.isEmpty() || channel.id == m_channel)
+            ids.push_back(channel.id);
+    }
+    struct Loading
+    {
+        size_t missing = 0;
+        Entries entries = {};
+    };
+    const auto loading = std::make_shared<Loading>(Loading{ids.size()});
+    ++m_loading;
+    if (ids.empty())
+        showLoaded({});
+    for (const ChannelId &id : ids) {
+        whenReady(
+            this, m_service.tests(id),
+            [this, id, loading, number = m_loading](const Result<std::vector<ChannelTest>> &tests) {
+                if (number != m_loading)
+                    return;
+                if (!tests)
+                    m_bar->show(MessageBar::Kind::Error,
+                                tr("The tests of %1 can't be read.").arg(m_channels.name(id)),
+                                tests.error().message);
+                for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
+                    loading->entries[{id, test.folder}] = {test};
+                if (--loading->missing == 0)
+                    showLoaded(std::move(loading->entries));
+            });
+    }
+}
+
+void SavedTestsView::showLoaded(Entries loaded)
+{
+    const Key wanted = std::exchange(m_wanted, {});
+    const Key selected = wanted.second.isEmpty() ? currentKey() : wanted;
+    {
+        const QSignalBlocker blocker(m_list);
+        m_list->clear();
+        for (const ChannelSnapshot &channel : m_channels.all()) {
+            QTreeWidgetItem *parent = m_channel.isEmpty() ? nullptr : m_list->invisibleRootItem();
+            for (auto at = loaded.lower_bound({channel.id, {}});
+                 at != loaded.end() && at->first.first == channel.id; ++at) {
+                auto &[key, entry] = *at;
+                if (!parent) {
+                    parent = new QTreeWidgetItem(m_list, QStringList(channel.name));
+                    parent->setData(0, TestChannelRole, channel.id);
+                    parent->setData(0, BoldRole, true);
+                    parent->setExpanded(true);
+                }
+                entry.item = new QTreeWidgetItem(parent, QStringList(entry.test.name));
+                entry.item->setData(0, TestChannelRole, key.first);
+                entry.item->setData(0, TestFolderRole, key.second);
+                // An outcome must not be accepted for a test that has changed since.
+                const auto old = m_entries.find(key);
+                if (old != m_entries.end() && old->second.test.input == entry.test.input
+                    && old->second.test.expected == entry.test.expected)
+                    entry.outcome = std::move(old->second.outcome);
+                showEntry(entry);
+                if (!m_list->currentItem() || key == selected)
+                    m_list->setCurrentItem(entry.item);
+            }
+        }
+        std::erase_if(loaded, [](const auto &each) { return !each.second.item; });
+        m_entries = std::move(loaded);
+    }
+    showCurrent();
+    if (!m_channel.isEmpty())
+        runAll();
+    else if (!wanted.second.isEmpty())
+        runCurrent();
+}
+
+void SavedTestsView::showEntry(const Entry &entry)
+{
+    const std::optional<TestOutcome> &outcome = entry.outcome;
+    const bool passed = outcome && outcome->passed();
+    const Token ink = !outcome ? Token::Text2 : passed ? Token::Good : Token::Error;
+    entry.item->setData(0, IconRole, !outcome ? u"flask"_s : passed ? u"check"_s : u"error"_s);
+    entry.item->setData(0, IconColorTokenRole, int(ink));
+    entry.item->setData(1, TextColorTokenRole, int(ink));
+    entry.item->setText(1, !outcome ? tr("Not run") : passed ? tr("Passed") : tr("Failed"));
+}
+
+SavedTestsView::Key SavedTestsView::currentKey() const
+{
+    const QTreeWidgetItem *item = m_list->currentItem();
+    return item
+        ? Key(item->data(0, TestChannelRole).toString(), item->data(0, TestFolderRole).toString())
+        : Key(m_channel, {});
+}
+
+const SavedTestsView::Entry *SavedTestsView::currentEntry() const
+{
+    const auto found = m_entries.find(currentKey());
+    return found == m_entries.end() ? nullptr : &found->second;
+}
+
+void SavedTestsView::showCurrent()
+{
+    const Entry *entry = currentEntry();
+    m_result->bar()->dismiss();
+    if (entry) {
+        m_result->showTest(entry->test, entry->outcome, m_lookup(currentKey().first), m_shown);
+        showVerdict(*entry);
+    } else {
+        m_result->clear();
+        if (m_entries.empty())
+            showEmptyState();
+    }
+    updateCommands();
+}
+
+void SavedTestsView::showVerdict(const Entry &entry)
+{
+    if (!entry.outcome)
+        return;
+    const TestOutcome &outcome = *entry.outcome;
+    MessageBar *bar = m_result->bar();
+    const SideEffects needed = m_allowed | outcome.obstacle.blocked;
+    std::vector<MessageBar::Link> links = allowLinks(
+        outcome.obstacle.blocked, [this, needed] { run({currentKey()}, needed); });
+    if (!outcome.obstacle.text.isEmpty()) {
+        bar->show(MessageBar::Kind::Error, tr("The test could not run."), outcome.obstacle.text,
+                  std::move(links));
+    } else if (outcome.passed()) {
+        bar->show(MessageBar::Kind::Good, tr("Passed."),
+                  entry.test.ignored.isEmpty()
+                      ? QString()
+                      : tr("Ignored: %1").arg(entry.test.ignored.join(u", "_s)));
+    } else {
+        for (QAction *action : {m_ignore, m_accept})
+            links.push_back({action->text(), [action] { action->trigger(); }});
+        bar->show(MessageBar::Kind::Error, tr("%n difference(s).", nullptr, failureCount(outcome)),
+                  {}, std::move(links));
+    }
+}
+
+void SavedTestsView::showEmptyState()
+{
+    std::vector<MessageBar::Link> links;
+    if (!m_channel.isEmpty())
+        links.push_back({tr("Show messages"), [this] { Q_EMIT messagesRequested(m_channel); }});
+    m_result->bar()->show(MessageBar::Kind::Info, tr("No tests yet."),
+                          tr("Select a message in the Message Browser and choose Save as test."),
+                          std::move(links));
+}
+
+void SavedTestsView::updateCommands()
+{
+    const Entry *entry = currentEntry();
+    const bool isIntact = entry && entry->test.damage.isEmpty();
+    const bool differs = isIntact && entry->outcome && failureCount(*entry->outcome) > 0;
+    m_runAll->setEnabled(!m_entries.empty());
+    m_run->setEnabled(m_list->currentItem() != nullptr);
+    m_stop->setEnabled(!m_queue.empty());
+    m_new->setEnabled(!currentKey().first.isEmpty());
+    m_edit->setEnabled(isIntact);
+    m_rename->setEnabled(isIntact);
+    m_delete->setEnabled(entry != nullptr);
+    m_accept->setEnabled(differs);
+    m_ignore->setEnabled(differs && m_result->currentDifference());
+
+    int passed = 0;
+    int failed = 0;
+    for (const auto &[key, each] : m_entries) {
+        if (each.outcome)
+            ++(each.outcome->passed() ? passed : failed);
+    }
+    m_summary->setText(!m_queue.empty() ? tr("Running, %1 left…").arg(m_queue.size())
+                           : passed + failed > 0
+                           ? tr("%1 passed, %2 failed").arg(passed).arg(failed)
+                           : QString());
+}
+
+void SavedTestsView::runAll()
+{
+    std::deque<Key> keys;
+    for (const auto &[key, entry] : m_entries)
+        keys.push_back(key);
+    run(std::move(keys));
+}
+
+// The row of a channel stands for its tests.
+void SavedTestsView::runCurrent()
+{
+    const Key current = currentKey();
+    std::deque<Key> keys;
+    for (const auto &[key, entry] : m_entries) {
+        if (key == current || (current.second.isEmpty() && key.first == current.first))
+            keys.push_back(key);
+    }
+    run(std::move(keys));
+}
+
+void SavedTestsView::run(std::deque<Key> keys, SideEffects allowed)
+{
+    stop();
+    m_queue = std::move(keys);
+    m_allowed = allowed;
+    runNext();
+}
+
+void SavedTestsView::stop()
+{
+    ++m_running;
+    m_test.cancel();
+    m_queue.clear();
+    updateCommands();
+}
+
+void SavedTestsView::runNext()
+{
+    std::erase_if(m_queue, [this](const Key &key) { return !m_entries.contains(key); });
+    updateCommands();
+    if (m_queue.empty())
+        return;
+    const Key key = m_queue.front();
+    m_test = m_service.runTest({.channel = m_lookup(key.first), .allowed = m_allowed},
+                               m_entries[key].test);
+    whenReady(this, m_test, [this, key, number = m_running](const Result<TestOutcome> &outcome) {
+        if (number != m_running)
+            return;
+        m_queue.pop_front();
+        if (const auto found = m_entries.find(key); found != m_entries.end()) {
+            found->second.outcome = outcome ? *outcome : TestOutcome{{outcome.error().message}};
+            showEntry(found->second);
+            if (key == currentKey())
+                showCurrent();
+        }
+        runNext();
+    });
+}
+
+void SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)
+{
+    auto *dialog = new TestDialog(m_service, {m_lookup(channel)}, {test}, m_shown, this);
+    connect(dialog, &TestDialog::saved, this,
+            [this, channel](const QString &folder) { reloadAndRun({channel, folder}); });
+    dialog->open();
+}
+
+void SavedTestsView::change(const std::function<void(ChannelTest &)> &modify)
+{
+    const Entry *entry = currentEntry();
+    if (!entry)
+        return;
+    ChannelTest test = entry->test;
+    modify(test);
+    const ChannelId channel = currentKey().first;
+    whenReady(this, m_service.saveTest(channel, test),
+              [this, channel](const Result<QString> &folder) {
+                  if (folder)
+                      reloadAndRun({channel, *folder});
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The test was not saved."),
+                                  folder.error().message);
+              });
+}
+
+void SavedTestsView::reloadAndRun(const Key &key)
+{
+    m_bar->dismiss();
+    m_wanted = key;
+    reload();
+}
+
+void SavedTestsView::rename()
+{
+    auto *dialog = new QInputDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Rename test"));
+    dialog->setLabelText(tr("Name"));
+    dialog->setTextValue(currentEntry()->test.name);
+    connect(dialog, &QInputDialog::textValueSelected, this,
+            [this, key = currentKey()](const QString &name) {
+                if (key == currentKey())
+                    change([&name](ChannelTest &test) { test.name = name.trimmed(); });
+            });
+    dialog->open();
+}
+
+void SavedTestsView::confirmRemoval()
+{
+    const auto remove = [this, key = currentKey()] {
+        m_bar->dismiss();
+        whenReady(this, m_service.removeTest(key.first, key.second),
+                  [this](const Result<void> &removed) {
+                      if (removed)
+                          reload();
+                      else
+                          m_bar->show(MessageBar::Kind::Error, tr("The test was not deleted."),
+                                      removed.error().message);
+                  });
+    };
+    m_bar->show(MessageBar::Kind::Warning, tr("Delete the test %1?").arg(currentEntry()->test.name),
+                {}, {{tr("Delete"), remove}});
+}
+
+} // namespace millrace::ui
+
+#include "moc_saved_tests_view.cpp"

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/test_service.h"
+#include "ui/testing/test_display.h"
+
+#include <QWidget>
+
+#include <deque>
+
+class QLabel;
+
+namespace millrace::ui {
+
+class ChannelList;
+class TestResultView;
+
+/// Returns a channel with its unsaved edits, or an empty one if it does not exist.
+using ChannelLookup = std::function<ChannelConfig(const ChannelId &)>;
+
+/// Lists, runs and changes the saved tests of one channel or of all. The tests of one channel run
+/// whenever they are loaded. Errors appear in the view. UI thread only.
+class SavedTestsView : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// An empty `channel` means all. The view's commands are its actions().
+    /// `service` and `channels` must outlive the view.
+    SavedTestsView(TestService &service, const ChannelList &channels, ChannelLookup lookup,
+                   const ChannelId &channel);
+    ~SavedTestsView() override;
+
+    /// Loads the tests again, and then selects the one in `folder` if that is not empty.
+    void reload(const QString &folder = {});
+    void setPatientText(PatientText shown);
+    /// Returns the toolbar, which the owner must place.
+    QWidget *tools() const { return m_tools; }
+
+Q_SIGNALS:
+    /// The user wants to pick a stored message of the channel.
+    void messagesRequested(const QString &channelId);
+
+private:
+    using Key = std::pair<ChannelId, QString>; ///< The channel and the test's folder.
+    struct Entry
+    {
+        ChannelTest test;
+        std::optional<TestOutcome> outcome = {};
+        QTreeWidgetItem *item = nullptr;
+    };
+    using Entries = std::map<Key, Entry>;
+
+    void addCommands();
+    void showLoaded(Entries loaded);
+    void showEntry(const Entry &entry);
+    void showCurrent();
+    void showVerdict(const Entry &entry);
+    void showEmptyState();
+    void updateCommands();
+    Key currentKey() const;
+    const Entry *currentEntry() const;
+
+    void run(std::deque<Key> keys, SideEffects allowed = {});
+    void runAll();
+    void runCurrent();
+    void runNext();
+    void stop();
+
+    void edit(const ChannelId &channel, const ChannelTest &test);
+    void change(const std::function<void(ChannelTest &)> &modify);
+    void reloadAndRun(const Key &key);
+    void rename();
+    void confirmRemoval();
+
+    TestService &m_service;
+    const ChannelList &m_channels;
+    const ChannelLookup m_lookup;
+    const ChannelId m_channel;
+    PatientText m_shown = PatientText::Shown;
+    Entries m_entries;
+    Key m_wanted; ///< To be selected once it is loaded.
+    int m_loading = 0; ///< Tells the answers to earlier requests from current ones.
+    int m_running = 0; ///< Likewise.
+    std::deque<Key> m_queue; ///< The first one is running.
+    SideEffects m_allowed; ///< For the tests in m_queue.
+    QFuture<Result<TestOutcome>> m_test;
+    QTreeWidget *m_list;
+    TestResultView *m_result;
+    MessageBar *m_bar;
+    QLabel *m_summary;
+    QWidget *m_tools = nullptr;
+    QAction *m_runAll = nullptr;
+    QAction *m_run = nullptr;
+    QAction *m_stop = nullptr;
+    QAction *m_new = nullptr;
+    QAction *m_edit = nullptr;
+    QAction *m_rename = nullptr;
+    QAction *m_delete = nullptr;
+    QAction *m_accept = nullptr;
+    QAction *m_ignore = nullptr;
+};
+
+} // namespace millrace::ui

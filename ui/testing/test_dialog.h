@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/test_service.h"
+#include "ui/testing/test_display.h"
+
+#include <QDialog>
+
+class QCheckBox;
+class QLineEdit;
+class QPlainTextEdit;
+class QPushButton;
+class QTimer;
+
+namespace millrace::ui {
+
+class ContentEdit;
+class RepliesForm;
+
+/// Creates or edits a test, and shows everything that will be saved. Whenever the input, the
+/// replies or the compared maps change, it runs the channel for new expected results.
+///
+/// It shows its own errors and deletes itself when it closes. UI thread only.
+class TestDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// Starts with `draft`, of which only the input need be set. `service` must outlive the dialog.
+    TestDialog(TestService &service, PreviewSetup setup, const TestDraft &draft, PatientText shown,
+               QWidget *parent);
+    ~TestDialog() override;
+
+    /// Loads a stored message of the channel in place of the draft.
+    void loadMessage(MessageId messageId);
+    /// Saves the test, and closes the dialog if that succeeds.
+    void accept() override;
+
+Q_SIGNALS:
+    /// Emitted with the ChannelTest::folder of the saved test.
+    void saved(const QString &folder);
+
+private:
+    QWidget *makeInputs();
+    QWidget *makeResults();
+    void showDraft();
+    void showResults();
+    void showPrivacyNotice();
+    void takeEdits();
+    void setDeidentified(bool isOn);
+    void invalidate();
+    void record(SideEffects allowed);
+    void showRecording(const Result<TestRecording> &recording, SideEffects allowed);
+    PatientText shown() const;
+
+    TestService &m_service;
+    const PreviewSetup m_setup;
+    const PatientText m_shown;
+    TestDraft m_draft;
+    std::optional<TestDraft> m_identified; ///< What m_draft was before it was de-identified.
+    QStringList m_proposed; ///< Each rule is proposed only once.
+    QFuture<Result<TestRecording>> m_recording;
+    int m_revision = 0; ///< Tells answers about an earlier state from current ones.
+    QTimer *m_typingPause;
+    QLineEdit *m_name;
+    QCheckBox *m_deidentify;
+    MessageBar *m_notice;
+    MessageBar *m_problem;
+    ContentEdit *m_input;
+    RepliesForm *m_replies;
+    ContentEdit *m_sourceMap;
+    ContentEdit *m_results;
+    QList<QCheckBox *> m_maps; ///< In the order of comparableMaps.
+    QPlainTextEdit *m_ignored;
+    QPushButton *m_save = nullptr;
+};
+
+/// Opens a TestDialog for the input of a preview, with the replies of `setup`.
+TestDialog *saveAsTest(TestService &service, const PreviewSetup &setup, const RawMessage &input,
+                       PatientText shown, QWidget *parent);
+
+} // namespace millrace::ui

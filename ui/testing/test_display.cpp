@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/testing/test_display.h"
+
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/widgets/cell_delegates.h"
+
+#include <QCoreApplication>
+#include <QTreeWidget>
+
+namespace millrace::ui {
+
+namespace {
+
+struct TestDisplayTr
+{
+    Q_DECLARE_TR_FUNCTIONS(TestDisplay)
+};
+
+QString kindLabel(const QString &kind)
+{
+    const std::pair<QStringView, QString> labels[] = {
+        {u"status", TestDisplayTr::tr("Status")},
+        {u"error", TestDisplayTr::tr("Error")},
+        {u"encoded", contentLabel(ContentType::Encoded)},
+        {u"sent", contentLabel(ContentType::Sent)},
+        {u"response", contentLabel(ContentType::Response)},
+        {u"processedResponse", contentLabel(ContentType::ProcessedResponse)},
+    };
+    for (const auto &[name, label] : labels) {
+        if (kind == name)
+            return label;
+    }
+    return kind;
+}
+
+QString maskedUnlessStatus(const QString &part, const QString &text, PatientText shown)
+{
+    const bool isStatus = part.endsWith(u"/status") && statusFromName(text);
+    return shown == PatientText::Masked && !isStatus ? masked(text) : text;
+}
+
+} // namespace
+
+QString partLabel(const QString &part, const ChannelConfig &channel)
+{
+    const QString first = part.section(u'/', 0, 0);
+    const QString rest = part.section(u'/', 1);
+    if (rest.isEmpty())
+        return part;
+    if (first.startsWith(u"message"))
+        return TestDisplayTr::tr("Message %1 · %2").arg(first.mid(7), partLabel(rest, channel));
+    const MetaDataId id = first.mid(1).toInt();
+    const ConnectorConfig *connector = id == sourceMetaDataId ? nullptr : channel.connector(id);
+    return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
+                            kindLabel(rest));
+}
+
+QString partText(const QString &part, const QByteArray &value, PatientText shown)
+{
+    constexpr qsizetype longestText = maxInlineBytes / 4; // A view shows several at once.
+    QString text = QString::fromUtf8(startOfText(value, longestText));
+    text.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
+    if (text.endsWith(u'\n'))
+        text.chop(1);
+    return maskedUnlessStatus(part, text, shown)
+        + (value.size() > longestText ? u"…"_s : QString());
+}
+
+QString resultsText(const TestResults &results, const ChannelConfig &channel, PatientText shown)
+{
+    QStringList parts = results.keys();
+    // By connector, each starting with its status.
+    std::ranges::stable_sort(parts, {}, [](const QString &part) {
+        const QString first = part.section(u'/', 0, 0);
+        return std::tuple(first == u"source" ? QString() : first, !part.endsWith(u"/status"));
+    });
+    QString text;
+    for (const QString &part : std::as_const(parts)) {
+        if (text.size() > maxInlineBytes)
+            return text + u'…';
+        const QString value = partText(part, results[part], shown);
+        if (part.endsWith(u"/status") && !text.isEmpty())
+            text += u'\n';
+        text += partLabel(part, channel)
+            + (value.contains(u'\n') ? u":\n  "_s + QString(value).replace(u'\n', u"\n  "_s)
+                                     : u": "_s + value)
+            + u'\n';
+    }
+    return text;
+}
+
+QTreeWidget *makeResultTable(const QString &name, const QString &title, const QStringList &columns)
+{
+    auto *table = new QTreeWidget;
+    table->setObjectName(name);
+    table->setAccessibleName(title);
+    table->setHeaderLabels(columns);
+    table->setFrameShape(QFrame::NoFrame);
+    table->setUniformRowHeights(true);
+    table->setItemDelegate(new TextDelegate(table));
+    return table;
+}
+
+void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &difference,
+                     PatientText shown)
+{
+    constexpr qsizetype longestCell = 300;
+    for (const std::optional<QString> *value : {&difference.expected, &difference.actual}) {
+        const QString start = maskedUnlessStatus(
+            difference.part, value->value_or(QString()).left(longestCell), shown);
+        item->setText(column,
+                      !*value ? TestDisplayTr::tr("(none)")
+                          : start.isEmpty()
+                          ? TestDisplayTr::tr("(empty)")
+                          : QString(start).replace(u'\r', u'↵').replace(u'\n', u'↵'));
+        if (!start.isEmpty())
+            item->setToolTip(column, u"<pre>%1</pre>"_s.arg(start.toHtmlEscaped()));
+        if (start.isEmpty() || difference.isIgnored)
+            item->setData(column, TextColorTokenRole, int(Token::Text2));
+        ++column;
+    }
+}
+
+std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::function<void()> &run)
+{
+    if (!blocked)
+        return {};
+    const std::pair<SideEffect, QString> kinds[] = {
+        {SideEffect::Files, TestDisplayTr::tr("files")},
+        {SideEffect::Network, TestDisplayTr::tr("the network")},
+        {SideEffect::Processes, TestDisplayTr::tr("other programs")},
+        {SideEffect::Jvm, TestDisplayTr::tr("unrestricted Java")},
+    };
+    QStringList names;
+    for (const auto &[kind, name] : kinds) {
+        if (blocked.testFlag(kind))
+            names += name;
+    }
+    return {{TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)), run}};
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Presents test results, so that all views word them alike. No function can fail. UI thread only.
+
+#include "engine/model/channel_test.h"
+#include "ui/widgets/message_bar.h"
+
+class QTreeWidget;
+class QTreeWidgetItem;
+
+namespace millrace::ui {
+
+/// Whether patient data is shown or hidden by the Mask.
+enum class PatientText { Shown, Masked };
+
+/// Returns a label such as "D1 Lab · Encoded" for a key of TestResults.
+QString partLabel(const QString &part, const ChannelConfig &channel);
+/// Returns the start of a part's value, with LF line ends. Statuses are never masked.
+QString partText(const QString &part, const QByteArray &value, PatientText shown);
+/// Returns all parts under their labels, those of the source first.
+QString resultsText(const TestResults &results, const ChannelConfig &channel, PatientText shown);
+
+/// Creates a table with the look of the test views.
+QTreeWidget *makeResultTable(const QString &name, const QString &title, const QStringList &columns);
+/// Puts the two values of `difference` into `column` of `item` and the next one.
+void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &difference,
+                     PatientText shown);
+
+/// Returns a link that calls `run` if the user allows what was `blocked`, or no link if nothing
+/// was.
+std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::function<void()> &run);
+
+} // namespace millrace::ui

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
+#include "engine/api/test_service.h"
+#include "ui/core/page.h"
+#include "ui/testing/test_display.h"
+
+class QStackedWidget;
+class QTimer;
+
+namespace millrace::ui {
+
+class ChannelDocument;
+class ChannelDocuments;
+class ChannelList;
+class HistoryCheckView;
+class SavedTestsView;
+class SegmentedSwitch;
+
+/// Returns a channel with the edits of its open document, or an empty one if it does not exist.
+ChannelConfig editedChannel(const ChannelService &channelService, const ChannelDocuments &documents,
+                            const ChannelId &id);
+
+/// The saved tests of a channel and its check against history, both of which use the unsaved
+/// edits. Without a subject, it has the saved tests of all channels. It shows its own errors.
+///
+/// Navigation paths are {"saved", folder}, {"history"} and {"history", "check"}, which starts a
+/// check. The constructor's references must outlive the page. UI thread only.
+class TestsPage : public Page
+{
+    Q_OBJECT
+
+public:
+    TestsPage(TestService &testService, const ChannelService &channelService,
+              const ConfigurationService &configurationService, const ChannelList &channels,
+              const ChannelDocuments &documents, const ChannelId &channel,
+              QWidget *parent = nullptr);
+
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
+    QString title() const override;
+    QString iconName() const override { return u"flask"_s; }
+    QString statusText() const override;
+    QString helpKeyword() const override;
+
+    /// Sets whether the Mask is on.
+    void setPatientText(PatientText shown);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void addView(QWidget *view, QWidget *tools, const QString &title);
+    void watch(const ChannelDocument *document);
+    void refresh();
+
+    const ChannelList &m_channels;
+    const ChannelDocuments &m_documents;
+    const ChannelId m_channel;
+    SegmentedSwitch *m_switch;
+    QStackedWidget *m_tools;
+    QStackedWidget *m_views;
+    QTimer *m_pause;
+    SavedTestsView *m_saved = nullptr;
+    HistoryCheckView *m_history = nullptr; ///< Null without a channel.
+};
+
+} // namespace millrace::ui
