@@ -10,6 +10,8 @@
 #include "engine/services/test_repository.h"
 #include "engine/services/workspace_repository.h"
 
+#include <QDateTime>
+
 #include <algorithm>
 
 namespace millrace {
@@ -19,6 +21,8 @@ namespace {
 // One setting per channel that needs review. The value is the XML of its trusted version.
 const QString unreviewedCategory = u"unreviewedChannels"_s;
 const QString noTrustedVersion = u"none"_s;
+// The time of each channel's last change. In the document, it would make equal channels differ.
+const QString modifiedCategory = u"channelModified"_s;
 
 } // namespace
 
@@ -32,6 +36,9 @@ Result<void> ChannelRepository::load()
     const auto stored = m_store.channels();
     if (!stored)
         return stored.error();
+    auto modified = m_store.settings(modifiedCategory);
+    if (!modified)
+        return modified.error();
     for (const StoredChannel &row : *stored) {
         auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
@@ -43,6 +50,7 @@ Result<void> ChannelRepository::load()
             continue;
         }
         ChannelConfig &config = file->channels.front();
+        config.lastModified = (*modified)[row.id].toLongLong();
         Result<QStringList> warnings = migrate(config, row);
         if (!warnings)
             warnings = QStringList(u"Code templates and tags stay with the channel: "_s
@@ -284,6 +292,12 @@ Result<void> ChannelRepository::store(ChannelConfig config)
             {config.id, config.name, config.revision, writeChannel(config)});
         !saved)
         return saved;
+    config.lastModified = QDateTime::currentMSecsSinceEpoch();
+    if (const auto saved = m_store.saveSetting(modifiedCategory, config.id,
+                                               QString::number(config.lastModified));
+        !saved)
+        Log::warning("engine", u"The modification time was not saved"_s,
+                     {{"channel", config.name}});
     const auto channel = std::make_shared<const ChannelConfig>(std::move(config));
     const std::lock_guard lock(m_mutex);
     m_channels[channel->id] = channel;
@@ -303,6 +317,8 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
         const std::lock_guard lock(m_mutex);
         m_channels.erase(id);
     }
+    if (auto removed = m_store.removeSetting(modifiedCategory, id); !removed)
+        return removed;
     return clearReviewMark(id);
 }
 

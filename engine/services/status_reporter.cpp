@@ -58,6 +58,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.name = saved.name;
     result.description = saved.description;
     result.revision = saved.revision;
+    result.lastModified = saved.lastModified;
     result.enabled = saved.enabled;
     result.needsReview = m_repository.needsReview(saved.id);
     result.storageMode = saved.storageMode;
