@@ -222,7 +222,13 @@ void DashboardPage::connectView()
             [this](const QModelIndex &index) { rememberFolded(index, true); });
     connect(m_view, &QTreeView::expanded, this,
             [this](const QModelIndex &index) { rememberFolded(index, false); });
-    connect(m_proxy, &QAbstractItemModel::rowsInserted, this, &DashboardPage::expandGroups);
+    connect(m_proxy, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex &parent, int first) {
+                // Groups sort first.
+                const QModelIndex row = parent.isValid() ? parent : m_proxy->index(first, 0);
+                if (dashboardRowKind(row) == DashboardModel::Kind::Group)
+                    expandGroups();
+            });
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DashboardPage::selectionChanged);
 }

@@ -15,6 +15,7 @@ namespace {
 
 constexpr int recentBonus = 20; // The score bonus for visited targets.
 constexpr int disabledPenalty = 50;
+constexpr int textBonus = 40; // For a match without the detail.
 
 QString stepKind(const QByteArray &className)
 {
@@ -36,6 +37,21 @@ LocatorIndex::LocatorIndex(ChannelService &channelService, const ChannelList &ch
 {
     connect(&pages, &PageArea::currentChanged, this, &LocatorIndex::noteTitle);
     noteTitle();
+    connect(&m_indexTimer, &QTimer::timeout, this, &LocatorIndex::indexNextChannel);
+    connect(&channels, &ChannelList::listChanged, this, [this] {
+        std::erase_if(m_parts, [this](const auto &entry) { return !m_channels.find(entry.first); });
+        m_indexedCount = 0;
+        m_indexTimer.start();
+    });
+    m_indexTimer.start();
+}
+
+void LocatorIndex::indexNextChannel()
+{
+    if (m_indexedCount < m_channels.all().size())
+        itemsOf(m_channels.all()[m_indexedCount++]);
+    else
+        m_indexTimer.stop();
 }
 
 void LocatorIndex::noteTitle()
@@ -55,41 +71,45 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         return recent();
     if (pattern.startsWith(QLatin1Char('#')))
         return message(pattern.mid(1));
-    Items all = commands();
-    if (pattern.startsWith(QLatin1Char('>'))) {
+    const bool isCommandSearch = pattern.startsWith(QLatin1Char('>'));
+    if (isCommandSearch)
         pattern.remove(0, 1);
-    } else {
-        for (Items more : {channels(), settings(), recent()})
-            std::move(more.begin(), more.end(), std::back_inserter(all));
+    // The detail is searched too, so "lab transformer" finds the transformer of Lab.
+    const auto matchOf = [&pattern](const LocatorItem &item) {
+        std::optional<PhraseMatch> match = matchPhrase(pattern, item.text);
+        if (match)
+            match->score += textBonus;
+        return match
+            ? match
+            : matchPhrase(pattern, item.text + u' ' + item.detail, PhraseLetters::Together);
+    };
+    // A large workspace has thousands of items, so only the best are copied.
+    std::multimap<int, const LocatorItem *, std::greater<>> found;
+    const auto search = [&](const Items &items, int bonus) {
+        for (const LocatorItem &item : items) {
+            if (const auto match = matchOf(item))
+                found.emplace(match->score + bonus - (item.isEnabled() ? 0 : disabledPenalty),
+                              &item);
+        }
+    };
+    const Items commandItems = commands();
+    const Items recentItems = recent();
+    search(commandItems, 0);
+    if (!isCommandSearch) {
+        for (const ChannelSnapshot &channel : m_channels.all())
+            search(itemsOf(channel), 0);
+        search(settings(), 0);
+        search(recentItems, recentBonus);
     }
-    std::vector<std::pair<int, LocatorItem>> found;
-    for (LocatorItem &item : all) {
-        // The detail is searched too, so "lab transformer" finds the transformer of Lab.
-        const auto match = matchPhrase(pattern, item.text);
-        const auto wider = match ? match
-                                 : matchPhrase(pattern, item.text + QLatin1Char(' ') + item.detail,
-                                               PhraseLetters::Together);
-        if (!wider)
-            continue;
-        item.positions = wider->positions;
-        item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
-        found.emplace_back(wider->score + (match ? 40 : 0)
-                               - (item.isEnabled() ? 0 : disabledPenalty)
-                               + (item.detail == tr("Recent") ? recentBonus : 0),
-                           std::move(item));
-    }
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto &left, const auto &right) { return left.first > right.first; });
     Items best;
-    for (auto &[score, item] : found) {
-        if (best.size() == limit)
-            break;
-        const bool isTwice = !item.location.isNull()
-            && std::any_of(best.begin(), best.end(), [&item = item](const LocatorItem &other) {
-                   return other.location == item.location;
-               });
-        if (!isTwice)
-            best.push_back(std::move(item));
+    for (auto next = found.begin(); next != found.end() && best.size() < limit; ++next) {
+        LocatorItem item = *next->second;
+        if (!item.location.isNull()
+            && std::ranges::count(best, item.location, &LocatorItem::location) > 0)
+            continue;
+        item.positions = matchOf(item)->positions;
+        item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
+        best.push_back(std::move(item));
     }
     return best;
 }
@@ -127,7 +147,7 @@ LocatorIndex::Items LocatorIndex::commands() const
     return items;
 }
 
-LocatorIndex::Items LocatorIndex::settings()
+const LocatorIndex::Items &LocatorIndex::settings()
 {
     if (!m_settings.empty())
         return m_settings;
@@ -144,23 +164,21 @@ LocatorIndex::Items LocatorIndex::settings()
     return m_settings;
 }
 
-LocatorIndex::Items LocatorIndex::channels()
+const LocatorIndex::Items &LocatorIndex::itemsOf(const ChannelSnapshot &channel)
 {
-    Items items;
+    Parts &parts = m_parts[channel.id];
+    if (!parts.items.empty() && parts.revision == channel.revision)
+        return parts.items;
     const QString page = m_pages.hasPageType(u"channel"_s) ? u"channel"_s : u"messages"_s;
-    for (const ChannelSnapshot &channel : m_channels.all()) {
-        items.push_back({channel.name, tr("Channel"), u"channel"_s, {}, {page, channel.id, {}}});
-        items.push_back({tr("%1 · Messages").arg(channel.name),
-                         tr("Messages"),
-                         u"search"_s,
-                         {},
-                         {u"messages"_s, channel.id, {}}});
-        Parts &parts = m_parts[channel.id];
-        if (parts.revision != channel.revision)
-            parts = {channel.revision, partsOf(channel)};
-        items.insert(items.end(), parts.items.begin(), parts.items.end());
-    }
-    return items;
+    parts = {channel.revision, partsOf(channel)};
+    const Items own{{channel.name, tr("Channel"), u"channel"_s, {}, {page, channel.id, {}}},
+                    {tr("%1 · Messages").arg(channel.name),
+                     tr("Messages"),
+                     u"search"_s,
+                     {},
+                     {u"messages"_s, channel.id, {}}}};
+    parts.items.insert(parts.items.begin(), own.begin(), own.end());
+    return parts.items;
 }
 
 // Returns the channel's connectors, steps and scripts.

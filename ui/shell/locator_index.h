@@ -8,6 +8,7 @@
 #include <QAction>
 #include <QObject>
 #include <QPointer>
+#include <QTimer>
 
 #include <map>
 #include <vector>
@@ -60,8 +61,9 @@ private:
     void noteTitle();
     Items recent() const;
     Items commands() const;
-    Items channels();
-    Items settings();
+    const Items &itemsOf(const ChannelSnapshot &channel);
+    void indexNextChannel();
+    const Items &settings();
     Items partsOf(const ChannelSnapshot &channel) const;
     Items message(const QString &number) const;
 
@@ -78,6 +80,8 @@ private:
     PageArea &m_pages;
     std::map<ChannelId, Parts> m_parts; ///< Rebuilt when a channel's revision changes.
     Items m_settings; ///< Collected on first use.
+    QTimer m_indexTimer; ///< Fills m_parts in small steps, ahead of the first search.
+    size_t m_indexedCount = 0;
     std::map<QString, LocatorItem> m_titles; ///< Visited pages, by target without subpath.
 };
 
