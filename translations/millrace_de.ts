@@ -5407,6 +5407,10 @@
         <source>Delete channel and messages</source>
         <translation>Kanal und Nachrichten löschen</translation>
     </message>
+    <message>
+        <source>%1 can&apos;t be deployed, because %2 is not supported.</source>
+        <translation>%1 lässt sich nicht bereitstellen, weil %2 nicht unterstützt wird.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/export_notice.h"
@@ -21,6 +22,26 @@
 #include <algorithm>
 
 namespace millrace::ui {
+
+namespace {
+
+// Returns the types of the channel's enabled connectors that this version does not have.
+QStringList unsupportedTypesOf(const ChannelSnapshot &channel,
+                               const std::vector<ConnectorTypeInfo> &types)
+{
+    QStringList names;
+    for (const ConnectorSnapshot &connector : channel.connectors) {
+        const ConnectorMode mode = connector.metaDataId == sourceMetaDataId
+            ? ConnectorMode::Source
+            : ConnectorMode::Destination;
+        if (connector.enabled && !findConnectorType(types, connector.transportName, mode))
+            names << connector.transportName;
+    }
+    names.removeDuplicates();
+    return names;
+}
+
+} // namespace
 
 ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
                                ConfigurationService &configurationService, ChannelList &channels,
@@ -185,15 +206,29 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
         : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
                                    : tr("Imported %n channels.", nullptr, int(names.size()));
+    QStringList warnings = outcome.warnings;
+    std::vector<ChannelId> deployable;
+    const std::vector<ConnectorTypeInfo> types = authoring::connectorTypes();
+    for (const ChannelId &id : outcome.channels) {
+        const ChannelSnapshot *channel = m_channels.find(id);
+        const QStringList missing = channel ? unsupportedTypesOf(*channel, types) : QStringList();
+        if (missing.isEmpty())
+            deployable.push_back(id);
+        else
+            warnings << tr("%1 can't be deployed, because %2 is not supported.")
+                            .arg(channel->name, missing.join(tr(", ")));
+    }
     const NavigationTarget dashboard{u"dashboard"_s, {}, {}};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
         m_commands.setSelection({outcome.channels.front()});
         Q_EMIT navigationRequested(dashboard);
-        links.push_back({tr("Deploy now"), [this, channels = outcome.channels] {
-                             m_notice->dismiss();
-                             m_commands.runForAll(ChannelCommands::Command::Deploy, channels);
-                         }});
+        const auto deploy = [this, deployable] {
+            m_notice->dismiss();
+            m_commands.runForAll(ChannelCommands::Command::Deploy, deployable);
+        };
+        if (!deployable.empty())
+            links.push_back({tr("Deploy now"), deploy});
         links.push_back(
             {tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
@@ -202,10 +237,10 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
                              showMigrationReport(report, m_window);
                          }});
     }
-    const MessageBar::Kind kind = !outcome.problems.isEmpty()         ? MessageBar::Kind::Error
-        : !outcome.warnings.isEmpty() || !outcome.migration.isEmpty() ? MessageBar::Kind::Warning
-                                                                      : MessageBar::Kind::Good;
-    m_notice->show(kind, lead, (outcome.problems + outcome.warnings).join(QLatin1Char('\n')),
+    const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
+        : !warnings.isEmpty() || !outcome.migration.isEmpty() ? MessageBar::Kind::Warning
+                                                              : MessageBar::Kind::Good;
+    m_notice->show(kind, lead, (outcome.problems + warnings).join(QLatin1Char('\n')),
                    std::move(links));
 }
 
