@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/status_chip.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/header_state.h"
 #include "ui/widgets/tag_chips.h"
@@ -19,15 +20,24 @@ namespace millrace::ui {
 
 namespace {
 
-const QString headerKey = u"dashboard/header2"_s; // Increment when the columns change.
 constexpr double minNameWidth = 160; // The view scrolls rather than go below this.
 constexpr double maxNameClaim = 400; // Longer names take no more from other columns.
+
+// Increment the number when the columns change. The widths depend on the language.
+QString headerKey()
+{
+    return u"dashboard/header3-"_s + QLocale().bcp47Name();
+}
 
 int defaultColumnWidth(const QHeaderView *header, int column)
 {
     constexpr double widths[] = {240, 136, 216, 84,  76,  76,  84, 72,
                                  130, 84,  76,  128, 128, 300, 280};
-    return titledColumnWidth(widths[column], header, column);
+    const int width = titledColumnWidth(widths[column], header, column);
+    if (column != DashboardModel::State)
+        return width;
+    const QString longest = channelStateLabel(ChannelState::Undeployed);
+    return std::max(width, header->fontMetrics().horizontalAdvance(longest) + scaled(40, header));
 }
 
 // The end of an endpoint, such as a port or file name, is what tells it from the others.
@@ -181,7 +191,7 @@ void DashboardView::setUpColumns()
         header()->resizeSection(column, defaultColumnWidth(header(), column));
     for (int column = DashboardModel::Revision; column < DashboardModel::ColumnCount; ++column)
         setColumnHidden(column, true);
-    restoreHeader(header(), headerKey);
+    restoreHeader(header(), headerKey());
     header()->setSectionResizeMode(DashboardModel::Name, QHeaderView::Fixed);
     header()->setResizeContentsPrecision(200);
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
@@ -204,7 +214,7 @@ void DashboardView::setUpColumns()
 void DashboardView::saveColumns()
 {
     resizeColumns(m_preferredWidths);
-    saveHeader(header(), headerKey);
+    saveHeader(header(), headerKey());
 }
 
 void DashboardView::fitColumns()

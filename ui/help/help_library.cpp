@@ -105,8 +105,11 @@ std::vector<HelpSection> HelpLibrary::search(const QStringList &words) const
         if (containsAll(section.heading + u' ' + section.text, words))
             found.push_back({section.link, section.heading, withoutMarkup(section.text)});
     }
-    std::ranges::stable_partition(found, [&words](const HelpSection &section) {
-        return containsAll(section.heading, words);
+    std::ranges::stable_sort(found, std::greater(), [&words](const HelpSection &section) {
+        const auto isInHeading = [&section](const QString &word) {
+            return section.heading.contains(word, Qt::CaseInsensitive);
+        };
+        return std::ranges::count_if(words, isInHeading);
     });
     return found;
 }

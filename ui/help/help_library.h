@@ -49,7 +49,8 @@ public:
     const HelpTopic *topic(const QString &file) const;
     /// Returns the target of the link `reference` in `file`, if that is in the library.
     std::optional<HelpLink> resolve(const QString &file, const QString &reference) const;
-    /// Returns the sections that contain all `words`, those with the words in their heading first.
+    /// Returns the sections that contain all `words`, those with more of them in their heading
+    /// first.
     std::vector<HelpSection> search(const QStringList &words) const;
     /// Returns the section whose heading is `keyword` or else has all of its words.
     std::optional<HelpLink> findHeading(const QString &keyword) const;

@@ -114,10 +114,11 @@ QWidget *CodeTemplateForm::buildHeader()
     m_name->setObjectName(u"templateName"_s);
     m_name->setAccessibleName(tr("Name"));
     m_name->setPlaceholderText(tr("Name"));
-    m_name->setMinimumWidth(scaled(120, this)); // Below this width the page scrolls.
+    m_name->setMinimumWidth(scaled(90, this)); // Below this width the page scrolls.
     m_type = new QComboBox(header);
     m_type->setObjectName(u"templateType"_s);
     m_type->setAccessibleName(tr("Type"));
+    m_type->setMinimumWidth(scaled(90, this));
     m_type->addItem(tr("Function"), int(CodeTemplateType::Function));
     m_type->addItem(tr("Compiled code block"), int(CodeTemplateType::CompiledCode));
     m_type->addItem(tr("Drag-and-drop code"), int(CodeTemplateType::DragAndDropCode));
