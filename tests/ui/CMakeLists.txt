@@ -11,4 +11,5 @@ set_tests_properties(
     tst_frame_look
     tst_german
     tst_main_window
+    tst_workbench
     PROPERTIES TIMEOUT 300)

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/connector_types.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/help/help_library.h"
+#include "ui/help/help_view.h"
+
+#include <QLineEdit>
+#include <QListWidget>
+#include <QRegularExpression>
+#include <QTextBlock>
+#include <QTreeWidget>
+
+namespace tst_help {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+class tst_Help : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void hasEveryDocument()
+    {
+        const HelpLibrary compiled;
+        const HelpLibrary sources(QStringLiteral(MILLRACE_SOURCE_DIR "/docs"));
+        QVERIFY(sources.topics().size() > 30);
+        for (const HelpTopic &topic : sources.topics())
+            QVERIFY2(compiled.topic(topic.file), qPrintable(topic.file));
+    }
+
+    void listsUnlinkedFilesLast()
+    {
+        Workspace workspace;
+        workspace.file(u"a.md"_s, "# New\n```sh\n# a comment\n```\n## Step `two`, again\n");
+        workspace.file(u"z.md"_s, "# Listed\n");
+        const HelpLibrary library(
+            QFileInfo(workspace.file(u"README.md"_s, "# All\n[Z](z.md)")).path());
+        QStringList titles;
+        for (const HelpTopic &topic : library.topics())
+            titles << topic.title;
+        QCOMPARE(titles, (QStringList{u"All"_s, u"Listed"_s, u"New"_s}));
+        QVERIFY(!library.findHeading(u"a comment"_s));
+        QVERIFY(library.findHeading(u"two step"_s) == (HelpLink{u"a.md"_s, u"step-two-again"_s}));
+    }
+
+    void linksHaveTargets()
+    {
+        const HelpLibrary library;
+        const std::vector<HelpSection> sections = library.search({});
+        const QRegularExpression reference(uR"(\]\(((?:[\w./]+\.md)?(?:#[\w-]+)?)\))"_s);
+        QStringList broken;
+        for (const HelpTopic &topic : library.topics()) {
+            for (auto matches = reference.globalMatch(topic.markdown); matches.hasNext();) {
+                const QString text = matches.next().captured(1);
+                const auto link = library.resolve(topic.file, text);
+                const QDir folder =
+                    QFileInfo(QStringLiteral(MILLRACE_SOURCE_DIR "/docs/") + topic.file).dir();
+                if (link ? std::ranges::count(sections, *link, &HelpSection::link) == 0
+                         : !folder.exists(text.section(u'#', 0, 0)))
+                    broken << topic.file + u": "_s + text;
+            }
+        }
+        QVERIFY2(broken.isEmpty(), qPrintable(broken.join(u'\n')));
+    }
+
+    void everyConnectorHasASection()
+    {
+        const HelpLibrary library;
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+            const auto link = library.findHeading(type.transportName);
+            QVERIFY2(link && link->file.startsWith(u"connectors/"_s),
+                     qPrintable(type.transportName));
+        }
+    }
+
+    void f1OpensTheTopicOfThePage()
+    {
+        ExampleWindow window;
+        const std::tuple<QString, QStringList, QString> expectations[] = {
+            {u"dashboard"_s, {}, u"workspace.md#dashboard"_s},
+            {u"channel"_s, {u"summary"_s}, u"channel_editor.md#summary"_s},
+            {u"channel"_s, {u"source"_s}, u"connectors/tcp.md#tcp-listener"_s},
+            {u"channel"_s, {u"scripts"_s}, u"scripting.md#"_s},
+            {u"certificates"_s, {}, u"tls.md#the-certificate-store"_s},
+            {u"resources"_s, {}, u"java.md#resources"_s},
+            {u"settings"_s, {}, u"workspace.md#workspace-settings"_s}};
+        for (const auto &[page, subpath, expected] : expectations) {
+            QVERIFY(window.open(page, subpath) && window.press(Qt::Key_F1));
+            QCOMPARE(window.page()->location().subpath.join(u'#'), expected);
+        }
+        for (const PageType &type : pageTypes()) {
+            if (type.name == u"help"_s || !window.open(type.name))
+                continue;
+            QVERIFY(window.press(Qt::Key_F1));
+            QVERIFY2(window.page()->location().subpath.front() != u"README.md"_s,
+                     qPrintable(type.name + u" has no heading; see context_help.cpp"_s));
+        }
+    }
+
+    void followsLinksAndGoesBack()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window.open(u"help"_s, {u"connectors/database.md"_s, u"database-writer"_s}));
+        auto *view = window.find<HelpView>("helpText");
+        QCOMPARE(view->cursorForPosition({40, 16}).block().text(), u"Database Writer"_s);
+        QCOMPARE(window.find<QTreeWidget>("helpTopics")->currentItem()->parent()->text(0),
+                 u"Connectors"_s);
+
+        QVERIFY(window.run(u"help.contents"_s));
+        QVERIFY(!view->document()->find(u"architecture overview"_s).charFormat().isAnchor());
+        QTextCursor link = view->document()->find(u"Command line"_s);
+        link.setPosition(link.selectionStart() + 3);
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->cursorRect(link).center());
+        QCOMPARE(view->position().file, u"command_line.md"_s);
+        QVERIFY(window.run(u"go.back"_s));
+        QCOMPARE(view->position().file, u"README.md"_s);
+    }
+
+    void searchesAllTopics()
+    {
+        ExampleWindow window;
+        QVERIFY(window.run(u"help.contents"_s) && window.press(Qt::Key_F, Qt::ControlModifier));
+        auto *search = window.find<QLineEdit>("helpSearch");
+        QVERIFY(search->hasFocus());
+        QTest::keyClicks(search, u"store CERTIFICATE"_s);
+        QVERIFY(window.press(Qt::Key_Return));
+        QVERIFY(window.find<QListWidget>("helpResults")->count() > 1);
+        auto *view = window.find<HelpView>("helpText");
+        QVERIFY(view->position() == (HelpLink{u"tls.md"_s, u"the-certificate-store"_s}));
+        QVERIFY(!view->extraSelections().isEmpty());
+        keepScreen(*window, u"help"_s);
+
+        QTest::keyClicks(search, u" xyzzy"_s);
+        QVERIFY(window.find("helpNoResults"));
+        QVERIFY(window.press(Qt::Key_Escape));
+        QVERIFY(window.find("helpTopics") && view->extraSelections().isEmpty());
+    }
+};
+
+MILLRACE_GUI_TEST(tst_Help)
+
+} // namespace tst_help
+
+#include "tst_help.moc"

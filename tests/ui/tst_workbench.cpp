@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests features that span the main window and its pages, and their layout in small windows.
+#include "engine/authoring/connector_types.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/cut_texts.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/channel/channel_page.h"
+#include "ui/channel/connector_pane.h"
+#include "ui/dashboard/dashboard_model.h"
+#include "ui/document/channel_edits.h"
+#include "ui/shell/locator.h"
+#include "ui/shell/workspace_pane.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QListView>
+#include <QListWidget>
+#include <QMenu>
+#include <QPushButton>
+#include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSlider>
+#include <QTableView>
+#include <QTreeView>
+
+namespace tst_workbench {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+namespace {
+
+bool editExample(ExampleWindow &window, const ChannelDocument::Change &change)
+{
+    return window->documents().open(window.id())->edit(u"Edit"_s, change).ok() && waitForIdle();
+}
+
+const ChannelConfig &editedExample(ExampleWindow &window)
+{
+    return window->documents().open(window.id())->channel(); // The page keeps it alive.
+}
+
+// Returns the names of the widgets that are wider than their scroll area.
+QStringList tooWide(const Page &page)
+{
+    QList<QScrollArea *> areas = page.findChildren<QScrollArea *>();
+    areas << qobject_cast<QScrollArea *>(page.parentWidget()->parentWidget());
+    QStringList names;
+    for (const QScrollArea *area : std::as_const(areas)) {
+        const int excess = area->widget()->width() - area->viewport()->width();
+        if (area->isVisible() && area->objectName() != u"flowStrip"_s && excess > 0)
+            names << u"%1 is %2 px too wide"_s.arg(
+                QLatin1String(area->widget()->metaObject()->className()), QString::number(excess));
+    }
+    return names;
+}
+
+} // namespace
+
+class tst_Workbench : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void pagesFit_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("isSplit");
+        for (const QString &language : {u"en"_s, u"de"_s}) {
+            QTest::addRow("%s-small", qPrintable(language))
+                << language << QSize(1280, 720) << false;
+            QTest::addRow("%s-split", qPrintable(language)) << language << QSize(1440, 900) << true;
+        }
+    }
+    void pagesFit()
+    {
+        QFETCH(QString, language);
+        QFETCH(QSize, size);
+        QFETCH(bool, isSplit);
+        ExampleWindow window(size, language);
+        const CodeTemplate code{u"toIso"_s, "function toIso() {}", allCodeContexts(), u"code"_s};
+        QVERIFY(await(window.engine().configuration().saveCodeTemplateLibraries(
+                          {{u"library"_s, u"Dates"_s, {}, 1, true, {}, {}, {code}}}))
+                    .ok());
+        QVERIFY(window.open(u"channel"_s) && window.press(Qt::Key_F9));
+        if (isSplit)
+            QVERIFY(window.run(u"window.split"_s));
+        QStringList places{u"dashboard"_s,
+                           u"start"_s,
+                           u"help"_s,
+                           u"keys"_s,
+                           u"settings"_s,
+                           u"resources"_s,
+                           u"certificates"_s,
+                           u"configurationMap"_s,
+                           u"globalScripts"_s,
+                           u"codeTemplates/library"_s,
+                           u"codeTemplates/code"_s,
+                           u"channel/summary"_s,
+                           u"channel/source"_s,
+                           u"channel/scripts"_s};
+        QVERIFY(editExample(window, [&places](PropertyTree &document) {
+            for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+                if (type.mode != ConnectorMode::Destination)
+                    continue;
+                const MetaDataId id = addDestination(document, type.transportName, type);
+                connectorElement(document, id)
+                    ->set("properties/destinationConnectorProperties/queueEnabled", "true");
+                places << u"channel/destinations/%1/destinationConnectorProperties/rotate"_s.arg(
+                    id);
+            }
+        }));
+        QStringList flaws;
+        for (const QString &place : std::as_const(places)) {
+            QStringList subpath = place.section(u'/', 1, 2).split(u'/', Qt::SkipEmptyParts);
+            if (place.count(u'/') > 2)
+                subpath << place.section(u'/', 3);
+            QVERIFY(window.open(place.section(u'/', 0, 0), subpath));
+            for (const QString &flaw : tooWide(*window.page()) + cutTexts(*window.page()))
+                flaws << place + u": "_s + flaw;
+            keepScreen(*window,
+                       QLatin1String(QTest::currentDataTag()) + u'-'
+                           + place.section(u'/', 0, 2).replace(u'/', u'-'));
+        }
+        QVERIFY2(flaws.isEmpty(), qPrintable(u'\n' + flaws.join(u'\n')));
+        QCOMPARE(window->size(), size);
+        QVERIFY(window.find("locator")); // Not in the toolbar's overflow menu.
+        // Thirteen destinations leave most of the height to the form.
+        QVERIFY(window.page()->findChild<QTableView *>(u"destinationTable"_s)->height() * 3 / 2
+                < window.page()->findChildren<ConnectorPane *>().front()->height());
+    }
+
+    void splitViewBorrowsTheSidebar()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s) && window.run(u"window.split"_s));
+        QVERIFY(!window.find("workspaceTree"));
+        QVERIFY(window.run(u"window.split"_s) && window.find("workspaceTree"));
+        window->resize(1920, 1080);
+        QVERIFY(waitForIdle() && window.run(u"window.split"_s) && window.find("workspaceTree"));
+    }
+
+    void firstWindowFitsTheScreen()
+    {
+        Workspace workspace;
+        MainWindow window(workspace.engine().services());
+        const QSize available = window.screen()->availableSize();
+        window.resize(available);
+        window.showWithinScreen();
+        QVERIFY(window.isMaximized());
+    }
+
+    void storageSliderKeepsItsPlace()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
+        QVERIFY(editExample(window, [](PropertyTree &document) {
+            connectorElement(document, 1)
+                ->set("properties/destinationConnectorProperties/queueEnabled", "true");
+        }));
+        auto *slider = window.find<QSlider>("storageSlider");
+        const auto place = [&] { return QRect(slider->mapTo(&*window, QPoint()), slider->size()); };
+        for (int height = 840; height <= 1000; height += 20) {
+            window->resize(1440, height);
+            slider->setValue(0);
+            QVERIFY(waitForIdle());
+            const QRect before = place();
+            slider->setValue(2);
+            QVERIFY(waitForIdle() && window.find("storageBar"));
+            QCOMPARE(place(), before);
+        }
+    }
+
+    void showsAndCopiesTheChannelId()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
+        QCOMPARE(window.find<QLabel>("channelId")->text(), window.id());
+        QVERIFY(window.click(window.find("copyChannelId")));
+        QCOMPARE(QApplication::clipboard()->text(), window.id());
+        QApplication::clipboard()->clear();
+        QVERIFY(window.run(u"channel.copyId"_s));
+        QCOMPARE(QApplication::clipboard()->text(), window.id());
+
+        QVERIFY(window.open(u"dashboard"_s));
+        const QAbstractItemModel *model = window.find<QTreeView>("dashboardTree")->model();
+        window.find<QLineEdit>("dashboardFilter")->setText(window.id());
+        QCOMPARE(model->index(0, DashboardModel::Id).data().toString(), window.id());
+        QCOMPARE(model->index(0, DashboardModel::Description).data().toString(),
+                 window.snapshot().description.simplified());
+        QCOMPARE(model->index(2, DashboardModel::Endpoint, model->index(0, 0)).data().toString(),
+                 u"Channel Writer"_s); // Its target is "none".
+    }
+
+    void remembersWhenAChannelWasModified()
+    {
+        Workspace workspace;
+        const Timestamp start = QDateTime::currentMSecsSinceEpoch();
+        QVERIFY(await(workspace.engine().channels().importXml(exampleChannel(freePort()))).ok());
+        const Timestamp modified = workspace.engine().channels().snapshots().front().lastModified;
+        QVERIFY(modified >= start);
+
+        workspace.reopen();
+        ChannelService &channels = workspace.engine().channels();
+        const ChannelId id = channels.snapshots().front().id;
+        QVERIFY(await(channels.saveChannel(*channels.channelConfig(id))).ok()); // No change.
+        MainWindow window(workspace.engine().services());
+        const QModelIndex cell = window.findChild<DashboardModel *>()->index(
+            0, DashboardModel::Modified);
+        QCOMPARE(cell.data(DashboardModel::SortRole).toLongLong(), modified);
+        QVERIFY(!cell.data().toString().isEmpty());
+    }
+
+    void choosesLibrariesFromTheChannel()
+    {
+        ExampleWindow window;
+        ConfigurationService &configuration = window.engine().configuration();
+        QVERIFY(await(configuration.saveCodeTemplateLibraries(
+                          {{u"dates"_s, u"Dates"_s, {}, 1, true, {}, {}, {}}}))
+                    .ok());
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s, u"libraries"_s}));
+        QVERIFY(window.click(window.find("libraries.dates")));
+        QVERIFY(!configuration.codeTemplateLibraries().front().isEnabledFor(window.id()));
+        QVERIFY(configuration.codeTemplateLibraries().front().isEnabledFor(u"another"_s));
+        QVERIFY(window.click(window.find("libraries.add")));
+        window.find<QMenu>("libraries.menu")->actions().front()->trigger();
+        QVERIFY(waitForIdle());
+        QVERIFY(configuration.codeTemplateLibraries().front().isEnabledFor(window.id()));
+    }
+
+    void appliesADataTypeToManyEntries()
+    {
+        ExampleWindow window;
+        const QByteArray strip = "serializationProperties/stripNamespaces";
+        const QByteArray ack = "responseGenerationProperties/successfulACKCode";
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s, u"dataTypes"_s}));
+        QVERIFY(editExample(window, [&](PropertyTree &document) {
+            PropertyTree &source = *document.find("sourceConnector/transformer");
+            source.set(QByteArray("inboundProperties/" + ack), "CA");
+            source.set(QByteArray("outboundProperties/" + strip), "true");
+            connectorElement(document, 2)->set("transformer/outboundDataType", "RAW");
+        }));
+        const PropertyTree before = editedExample(window).document;
+        const QList<QAction *> targets =
+            window.find<QPushButton>("applyDataType")->menu()->actions();
+        window.find<QListWidget>("dataTypeList")->setCurrentRow(1); // The source's outbound type.
+        targets[2]->trigger(); // All destinations.
+        const auto strips = [&](const DataTypeConfig &type) {
+            return type.properties.flag(strip, false);
+        };
+        for (const ConnectorConfig &destination : editedExample(window).destinations) {
+            QCOMPARE(destination.transformer.outbound.name, u"HL7V2"_s);
+            QVERIFY(strips(destination.transformer.inbound)
+                    && strips(destination.transformer.outbound));
+            QVERIFY(!strips(destination.responseTransformer->inbound));
+        }
+        QVERIFY(!strips(editedExample(window).source.transformer.inbound));
+        window.page()->undoStack()->undo();
+        QVERIFY(editedExample(window).document == before);
+
+        targets[0]->trigger(); // All entries.
+        const DataTypeConfig &inbound = editedExample(window).source.transformer.inbound;
+        QVERIFY(strips(inbound));
+        QCOMPARE(inbound.properties.value(ack), "CA");
+    }
+
+    void exportedConnectorsCanBeImported()
+    {
+        ExampleWindow window;
+        const QString file = window.workspace().file(u"connector.xml"_s, {});
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s})
+                && !window.run(u"page.exportConnector"_s));
+        auto *page = qobject_cast<ChannelPage *>(window.page());
+        QVERIFY(window.open(u"channel"_s, {u"source"_s}));
+        page->exportConnector(file);
+        page->importConnector(file);
+        QVERIFY(!page->isModified());
+
+        QVERIFY(window.open(u"channel"_s, {u"destinations"_s, u"3"_s}));
+        page->exportConnector(file);
+        page->importConnector(file);
+        const std::vector<ConnectorConfig> &all = editedExample(window).destinations;
+        QCOMPARE(all.back().name, u"Ward list 2"_s);
+        QVERIFY(all.back().properties == all[2].properties);
+        QCOMPARE(all.back().filter.rules.size(), size_t(1));
+    }
+
+    void locatorFindsSettingsAndDisabledCommands()
+    {
+        ExampleWindow window;
+        auto *locator = window.find<Locator>("locator");
+        const auto choose = [&](const QString &typed, const QString &label) {
+            locator->open(typed);
+            const QAbstractItemModel *model = locator->list()->model();
+            const QModelIndexList rows = model->match(model->index(0, 0), Qt::DisplayRole, label);
+            locator->list()->setCurrentIndex(rows.value(0));
+            return !rows.isEmpty() && window.press(Qt::Key_Return);
+        };
+        QVERIFY(choose(u"prun"_s, u"Block size"_s));
+        QVERIFY(window.find("prunerBlockSize")->hasFocus());
+        QVERIFY(choose(u"backup"_s, u"Back up…"_s));
+        QVERIFY(!window.find("backUp")->visibleRegion().isEmpty());
+
+        QVERIFY(choose(u"export"_s, u"Export…"_s)); // No channel is selected.
+        QVERIFY(locator->hasFocus());
+    }
+
+    void locatorTakesTheKeysFromADetachedWindow()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"settings"_s) && window.run(u"window.moveOut"_s));
+        QWidget *detached = window.page()->window();
+        QVERIFY(QTest::qWaitForWindowActive(detached));
+        QVERIFY(window.press(Qt::Key_K, Qt::ControlModifier));
+        QVERIFY(window.find("locator")->hasFocus());
+        QVERIFY(window.press(Qt::Key_Escape));
+        QVERIFY(detached->isActiveWindow());
+    }
+
+    void showsTheEnvironment()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"settings"_s) && !window.find("environment"));
+        QVERIFY(!window.find("pageSave")->isEnabled());
+        QTest::keyClicks(window.find("environmentName"), u"Production"_s);
+        auto *color = window.find<QComboBox>("environmentColor");
+        color->setCurrentText(u"Red"_s);
+        QVERIFY(window.click(window.find("pageSave")));
+        auto *label = window.find<QLabel>("environment");
+        QVERIFY(label && label->width() >= label->sizeHint().width());
+        QCOMPARE(label->text(), u"Production"_s);
+        QCOMPARE(label->grab().toImage().pixelColor(2, 2).name(), color->currentData().toString());
+        QCOMPARE(window->windowTitle(), u"Production (data) – Millrace"_s);
+        keepScreen(*window, u"environment"_s);
+    }
+
+    void groupMenuHasNoCommandsForOneChannel()
+    {
+        ExampleWindow window;
+        QVERIFY(await(window.engine().configuration().saveChannelGroups(
+                          {{u"g"_s, u"Wards"_s, {}, 1, {window.id()}}}))
+                    .ok());
+        QVERIFY(waitForIdle());
+        auto *pane = window->findChild<WorkspacePane *>();
+        QMenu menu;
+        pane->fillMenu(&menu, pane->view()->model()->index(1, 0));
+        const auto has = [&](const QString &id) {
+            return menu.actions().contains(window->registry()->find(id));
+        };
+        QVERIFY(has(u"channel.deploy"_s) && !has(u"channel.rename"_s) && !has(u"channel.export"_s));
+    }
+};
+
+MILLRACE_GUI_TEST(tst_Workbench)
+
+} // namespace tst_workbench
+
+#include "tst_workbench.moc"
