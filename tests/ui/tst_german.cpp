@@ -310,7 +310,8 @@ void tst_German::readWidget(const QWidget *widget, QStringList &texts)
         for (int column = 0; column < view->model()->columnCount(); ++column)
             texts << view->model()->headerData(column, Qt::Horizontal).toString()
                   << view->model()->headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString();
-        readItems(*view->model(), {}, texts);
+        if (view->objectName() != u"helpTopics"_s) // The documentation is in English.
+            readItems(*view->model(), {}, texts);
     }
     for (const QAction *action : widget->actions())
         texts << action->text() << action->toolTip();

@@ -314,8 +314,12 @@ void tst_WorkspacePane::menuMovesAndTags()
                       m_pane->view()->visualRect(row(u"One"_s)).center());
     QMenu menu;
     m_pane->fillMenu(&menu, row(u"One"_s));
-    for (int command = 0; command < ChannelCommands::commandCount; ++command)
-        QVERIFY(menu.actions().contains(m_commands->action(ChannelCommands::Command(command))));
+    for (int at = 0; at < ChannelCommands::commandCount; ++at) {
+        const auto command = ChannelCommands::Command(at);
+        const bool usesSelection = command != ChannelCommands::Command::DeployAll
+            && command != ChannelCommands::Command::RedeployAll;
+        QCOMPARE(menu.actions().contains(m_commands->action(command)), usesSelection);
+    }
     menuAction(&menu, u"Group"_s)->trigger();
     QCOMPARE(parentOf(u"One"_s), u"Group"_s);
     menuAction(&menu, u"New tag…"_s)->trigger();
