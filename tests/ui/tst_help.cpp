@@ -37,9 +37,9 @@ private Q_SLOTS:
     {
         Workspace workspace;
         workspace.file(u"a.md"_s, "# New\n```sh\n# a comment\n```\n## Step `two`, again\n");
-        workspace.file(u"z.md"_s, "# Listed\n");
+        workspace.file(u"ui.md"_s, "# Listed\n");
         const HelpLibrary library(
-            QFileInfo(workspace.file(u"README.md"_s, "# All\n[Z](z.md)")).path());
+            QFileInfo(workspace.file(u"README.md"_s, "# All\n[Z](ui.md)")).path());
         QStringList titles;
         for (const HelpTopic &topic : library.topics())
             titles << topic.title;
