@@ -181,6 +181,26 @@ struct PartName
     QString kind;
 };
 
+// Most destinations pass a message on as it is, so the same contents come up several times.
+class ContentComparer
+{
+public:
+    const std::vector<authoring::ContentDifference> &compare(const QByteArray &before,
+                                                             const QByteArray &after,
+                                                             const TextFormat &format)
+    {
+        const auto [entry, isNew] = m_results.try_emplace({before, after, format.dataType.name});
+        // The delimiters of records are a setting of each connector.
+        if (isNew || format.kind == TextKind::Records)
+            entry->second = authoring::compareContents(before, after, format);
+        return entry->second;
+    }
+
+private:
+    std::map<std::tuple<QByteArray, QByteArray, QString>, std::vector<authoring::ContentDifference>>
+        m_results;
+};
+
 std::optional<QString> unlessEmpty(const QString &text)
 {
     return text.isEmpty() ? std::nullopt : std::optional(text);
@@ -223,13 +243,14 @@ std::vector<TestDifference> compareResults(const TestResults &expected, const Te
                                            const ChannelConfig &channel, const IgnoreRules &rules)
 {
     std::vector<TestDifference> differences;
+    ContentComparer contents;
     for (auto was = expected.begin(); was != expected.end(); ++was) {
         const auto is = actual.find(was.key());
         if (is == actual.end()) {
             differences.push_back({was.key(), {}, QString::fromUtf8(*was), {}});
         } else if (*is != *was) {
             for (const authoring::ContentDifference &found :
-                 authoring::compareContents(*was, *is, partFormat(was.key(), *was, channel))) {
+                 contents.compare(*was, *is, partFormat(was.key(), *was, channel))) {
                 differences.push_back(
                     {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)});
             }
