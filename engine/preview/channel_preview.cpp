@@ -236,6 +236,7 @@ PreviewOutput ChannelPreview::process(RawMessage input)
 
 PreviewOutput ChannelPreview::process(RawMessage input, Replay replay)
 {
+    input.reprocessing = Reprocessing{replay.messageId};
     m_store.setNextMessageId(replay.messageId);
     m_replies.recorded = std::move(replay.replies);
     PreviewOutput output = process(std::move(input));

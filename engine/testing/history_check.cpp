@@ -53,7 +53,6 @@ public:
     {
         m_setup.replies.clear();
         m_setup.timeout = testScriptTimeout;
-        disableBatch(m_setup.channel);
     }
 
     // The tasks refer to this object.

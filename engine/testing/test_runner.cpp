@@ -68,11 +68,6 @@ TestObstacle takeDeployObstacle(ChannelPreview &preview)
     return obstacle;
 }
 
-void disableBatch(ChannelConfig &channel)
-{
-    channel.source.properties.set("sourceConnectorProperties/processBatch", "false");
-}
-
 Result<TestRecording> TestRunner::process(PreviewSetup setup, const ChannelTest &test,
                                           const std::stop_token &stop) const
 {
@@ -86,8 +81,6 @@ Result<TestRecording> TestRunner::process(PreviewSetup setup, const ChannelTest 
     setup.replies = test.replies;
     setup.maps = PreviewMaps::Empty;
     setup.timeout = testScriptTimeout;
-    if (test.sourceMap.contains(MapKey::batchSequenceId))
-        disableBatch(setup.channel);
     const std::unique_ptr<ChannelPreview> preview = m_open(setup, stop);
     TestRecording recording{takeDeployObstacle(*preview)};
     if (recording.obstacle.text.isEmpty()) {

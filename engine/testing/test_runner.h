@@ -28,9 +28,6 @@ TestObstacle takeObstacle(ChannelPreview &preview);
 /// that the messages do not need, so a call that they were refused gives no text.
 TestObstacle takeDeployObstacle(ChannelPreview &preview);
 
-/// Keeps `channel` from splitting its input, which is already one message of a batch.
-void disableBatch(ChannelConfig &channel);
-
 /// Runs tests, each in a preview of its own. Methods block and are thread-safe. They fail only with
 /// Stopped; what goes wrong in the channel is part of the result.
 class TestRunner
