@@ -107,10 +107,7 @@ void SavedTestsView::addCommands()
     connect(m_accept, &QAction::triggered, this, [this] {
         change([this](ChannelTest &test) { test.expected = currentEntry()->outcome->actual; });
     });
-    connect(m_ignore, &QAction::triggered, this, [this] {
-        change(
-            [this](ChannelTest &test) { test.ignored += m_result->currentDifference()->path(); });
-    });
+    connect(m_ignore, &QAction::triggered, this, &SavedTestsView::ignoreCurrentField);
 }
 
 void SavedTestsView::setPatientText(PatientText shown)
@@ -381,6 +378,20 @@ void SavedTestsView::change(const std::function<void(ChannelTest &)> &modify)
                       m_bar->show(MessageBar::Kind::Error, tr("The test was not saved."),
                                   folder.error().message);
               });
+}
+
+// A changed field usually shows up again in each destination.
+void SavedTestsView::ignoreCurrentField()
+{
+    const TestDifference &current = *m_result->currentDifference();
+    change([this, &current](ChannelTest &test) {
+        for (const TestDifference &other : currentEntry()->outcome->differences) {
+            const bool isSame = other.field == current.field
+                && (!current.field.isEmpty() || other.part == current.part);
+            if (isSame && !other.isIgnored)
+                test.ignored += other.path();
+        }
+    });
 }
 
 void SavedTestsView::reloadAndRun(const Key &key)

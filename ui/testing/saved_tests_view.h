@@ -69,6 +69,7 @@ private:
 
     void edit(const ChannelId &channel, const ChannelTest &test);
     void change(const std::function<void(ChannelTest &)> &modify);
+    void ignoreCurrentField();
     void reloadAndRun(const Key &key);
     void rename();
     void confirmRemoval();
