@@ -15,6 +15,7 @@ set_tests_properties(
     tst_find_a_failure
     tst_first_channel
     tst_forty_edits
+    tst_test_a_channel
     PROPERTIES TIMEOUT 300)
 set_tests_properties(
     tst_monkey
