@@ -68,5 +68,6 @@ millrace_add_module(millrace_channel
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp
+        validation/variable_uses.cpp
         wait_graph.cpp
 )

@@ -443,6 +443,18 @@ void TestChannelCheck::finds_data()
         sourceStep(javaScript(
             "toIso(1);\nparseInt('1');\nown();\nfunction own() { validate('', '', []); }")),
         {"Warning Function 0 Transformer 1:1"}, "there is no function toIso()");
+    row("an undeclared variable",
+        sourceStep(javaScript("var iso = 1;\n$c('a', iso ? isoo : isoo);")),
+        {"Warning Word 0 Transformer 1:2"}, "isoo is not declared");
+    row("variables that are declared",
+        sourceStep(javaScript(
+            "var a, b = 1, {c, d: [e]} = {c: 1, d: []}; f = 2;\n"
+            "function g(h, i) { return h + i + arguments.length; }\n"
+            "try { [1].map(j => j).map((k, l) => k + l).map(g); } catch (m) { logger.info(m); }\n"
+            "outer: for each (n in msg..OBX.(child == 1)) { continue outer; }\n"
+            "if (typeof o != 'undefined') logger.info(o + a + b + c + e + f + n.@id + n.*::name);\n"
+            "default xml namespace = '';")),
+        {}, "");
     row("a value without quotes", rule({"'A08'", "ADT^A01"}), {"Warning Word 0 Filter 0:2"},
         "Source, rule 1 'type', value 2: A01 is not defined. Literal text needs quotes.");
     row("a default without quotes", sourceStep(mapper("msg['PID']['PID.3']", "unknown")),
@@ -725,6 +737,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         for (const ChannelProblem &problem : problems) {
             const bool isAlarm = problem.kind == ProblemKind::Variable
                 || problem.kind == ProblemKind::Function
+                || problem.text.contains(u"is not declared")
                 || (problem.kind == ProblemKind::Setting
                     && problem.location.field != "useCustomFactory")
                 || problem.isError();

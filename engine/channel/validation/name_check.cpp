@@ -7,6 +7,7 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
+#include "engine/channel/validation/variable_uses.h"
 #include "engine/model/property_values.h"
 #include "engine/script/name_uses.h"
 #include "engine/script/step_generator.h"
@@ -24,6 +25,7 @@ struct Piece
     QString where;
     std::vector<NameUse> uses;
     bool hasLines = true; // False for generated code.
+    std::vector<VariableUses::Read> reads = {};
 };
 
 // Map keys that the engine sets.
@@ -139,6 +141,7 @@ public:
             }
         }
         words();
+        undeclaredVariables();
         responseVariable();
         destinationSteps();
         return m_report.take();
@@ -150,6 +153,7 @@ private:
     {
         const NameUses names = namesIn(text);
         m_words.insert(names.mentioned.begin(), names.mentioned.end());
+        m_declared.merge(variablesIn(text).declared);
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
             m_hasImports |= text.contains(importer); // Imports define unknown names.
     }
@@ -182,8 +186,11 @@ private:
             collectWords(*script.text);
         NameUses names = namesIn(*script.text);
         m_names.add(names);
+        VariableUses variables = variablesIn(*script.text);
+        m_declared.merge(variables.declared);
         m_pieces.push_back({script.location, script.where, std::move(names.uses),
-                            !script.element || hasOwnScript(*script.element)});
+                            !script.element || hasOwnScript(*script.element),
+                            std::move(variables.reads)});
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.
@@ -319,6 +326,29 @@ private:
         }
     }
 
+    // Capitalized names are left alone, because they may be classes.
+    void undeclaredVariables()
+    {
+        if (m_names.mayDefineAnything || m_hasImports)
+            return;
+        // The scripts of a Database Reader and of the attachment handler get these.
+        m_declared.insert({u"results"_s, u"resultMap"_s, u"mirth_attachments"_s});
+        for (const Piece &piece : m_pieces) {
+            std::set<QString> reported;
+            for (const auto &[name, line] : piece.reads) {
+                if (!piece.hasLines || !name.front().isLower() || m_declared.contains(name)
+                    || isKnownWord(name) || !reported.insert(name).second)
+                    continue;
+                ProblemLocation location = piece.location;
+                location.line = line;
+                m_report.warning(ProblemKind::Word, std::move(location),
+                                 u"%1, line %2"_s.arg(piece.where).arg(line),
+                                 u"%1 is not declared in this channel or its code "
+                                 "templates."_s.arg(name));
+            }
+        }
+    }
+
     void responseVariable()
     {
         const SourceSettings settings = SourceSettings::from(m_config.source.properties);
@@ -371,6 +401,7 @@ private:
     std::vector<Piece> m_pieces;
     std::vector<FormValue> m_values;
     std::set<QString> m_words; // Identifiers that occur in scripts.
+    std::set<QString> m_declared;
     bool m_hasImports = false;
     ProblemReport m_report;
 };
