@@ -12,8 +12,12 @@ millrace_add_module(millrace_ui_code AUTOMOC
         channel_names.cpp
         code_area.cpp
         completion_popup.cpp
+        editor_settings.cpp
         find_bar.cpp
+        line_overlay.cpp
+        line_shift.cpp
         problem_strip.cpp
+        reference_list.cpp
         script_completion.cpp
         script_editor.cpp
         script_scanner.cpp

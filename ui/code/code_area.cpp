@@ -2,6 +2,7 @@
 #include "ui/code/code_area.h"
 
 #include "engine/base/literals.h"
+#include "ui/code/editor_settings.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -11,7 +12,6 @@
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
-#include <QSettings>
 
 #include <algorithm>
 #include <climits>
@@ -20,16 +20,6 @@
 namespace millrace::ui {
 
 namespace {
-
-constexpr int indentColumns = 4;
-constexpr int symbolMargin = 0;
-constexpr int numberMargin = 1;
-constexpr int foldMargin = 2;
-
-QString zoomKey()
-{
-    return u"code/zoom"_s;
-}
 
 // Returns whether `key` is a standard text editing key, whose Scintilla binding is kept.
 bool isTextFieldKey(int key)
@@ -45,7 +35,7 @@ CodeArea::CodeArea(QWidget *parent) : QsciScintilla(parent), m_styler(*this)
     setUp();
     setUpMarks();
     removeKeyBindings();
-    send(SCI_SETZOOM, QSettings().value(zoomKey(), 0).toInt());
+    applySettings(EditorSettings::load());
     applyTheme();
     connect(this, &QsciScintillaBase::SCN_STYLENEEDED, this,
             [this](int position) { m_styler.styleTo(position); });
@@ -60,10 +50,9 @@ void CodeArea::setUp()
     setUtf8(true);
     setEolMode(EolUnix);
     send(SCI_SETLEXER, SCLEX_CONTAINER);
-    setTabWidth(indentColumns);
-    setIndentationWidth(indentColumns);
     setIndentationsUseTabs(false);
     setTabIndents(true);
+    setWrapIndentMode(WrapIndentIndented);
     setBackspaceUnindents(true);
     setBraceMatching(SloppyBraceMatch);
     setCaretLineVisible(true);
@@ -76,11 +65,11 @@ void CodeArea::setUp()
     send(SCI_SETADDITIONALSELECTIONTYPING, 1);
     send(SCI_SETVIRTUALSPACEOPTIONS, SCVS_RECTANGULARSELECTION);
     send(SCI_SETCARETSTICKY, SC_CARETSTICKY_OFF);
-    setMarginType(symbolMargin, SymbolMargin);
-    setMarginMarkerMask(symbolMargin, (1 << ErrorSymbol) | (1 << WarningSymbol));
-    setMarginType(numberMargin, NumberMargin);
-    setMarginMarkerMask(numberMargin, 0);
-    setFolding(PlainFoldStyle, foldMargin);
+    setMarginType(SymbolColumn, SymbolMargin);
+    setMarginMarkerMask(SymbolColumn, (1 << ErrorSymbol) | (1 << WarningSymbol));
+    setMarginType(NumberColumn, NumberMargin);
+    setMarginMarkerMask(NumberColumn, 0);
+    setFolding(PlainFoldStyle, FoldColumn);
 }
 
 void CodeArea::setUpMarks()
@@ -123,6 +112,7 @@ void CodeArea::applyTheme()
     m_styler.applyTheme(editorFont());
     setCaretForegroundColor(tokens[Token::Text]);
     setCaretLineBackgroundColor(tokens[Token::CurrentLine]);
+    setWhitespaceForegroundColor(tokens[Token::Disabled]);
     setSelectionBackgroundColor(tokens[Token::Selection]);
     send(SCI_SETSELFORE, 0, 0); // Selected text keeps its colors.
     setFoldMarginColors(tokens[Token::Alternate], tokens[Token::Alternate]);
@@ -149,17 +139,32 @@ void CodeArea::applyMetrics()
     send(SCI_SETEXTRAASCENT, (gap + 1) / 2);
     send(SCI_SETEXTRADESCENT, gap / 2);
     const int digits = std::max(3, int(QString::number(lines()).size()));
-    setMarginWidth(symbolMargin, scaled(16, this));
-    setMarginWidth(numberMargin, QString(digits, QLatin1Char('9')) + QLatin1Char(' '));
-    setMarginWidth(foldMargin, scaled(16, this));
+    setMarginWidth(SymbolColumn, scaled(16, this));
+    setMarginWidth(NumberColumn, QString(digits, QLatin1Char('9')) + QLatin1Char(' '));
+    setMarginWidth(FoldColumn, scaled(16, this));
     send(SCI_SETMARGINLEFT, 0, scaled(4, this));
 }
 
 void CodeArea::changeZoom(int step)
 {
-    const int zoom = step == 0 ? 0 : std::clamp(send(SCI_GETZOOM) + step, -6, 24);
-    send(SCI_SETZOOM, zoom);
-    QSettings().setValue(zoomKey(), zoom);
+    EditorSettings settings = EditorSettings::load();
+    settings.zoom = step == 0 ? 0 : settings.zoom + step;
+    settings.save();
+}
+
+void CodeArea::applySettings(const EditorSettings &settings)
+{
+    send(SCI_SETZOOM, settings.zoom);
+    setTabWidth(settings.tabWidth);
+    setIndentationWidth(settings.tabWidth);
+    setWrapMode(settings.wrapsLines ? WrapWord : WrapNone);
+    setWhitespaceVisibility(settings.showsWhitespace ? WsVisible : WsInvisible);
+    setWhitespaceSize(scaled(2, this));
+}
+
+int CodeArea::marginsWidth() const
+{
+    return marginWidth(SymbolColumn) + marginWidth(NumberColumn) + marginWidth(FoldColumn);
 }
 
 void CodeArea::replaceText(const QString &text)
@@ -396,7 +401,7 @@ void CodeArea::indentNewLine()
         send(SCI_SETLINEINDENTATION, line + 1, outer);
     }
     if (opens)
-        indent += indentColumns;
+        indent += tabWidth();
     send(SCI_SETLINEINDENTATION, line, indent);
     send(SCI_GOTOPOS, send(SCI_GETLINEINDENTPOSITION, line));
 }
@@ -526,6 +531,18 @@ QMenu *CodeArea::makeContextMenu()
     });
     add("code.unfoldAll", tr("U&nfold all"), {}, true,
         [this] { send(SCI_FOLDALL, SC_FOLDACTION_EXPAND); });
+    menu->addSeparator();
+    const auto addSetting = [&](const char *name, const QString &text, bool EditorSettings::*flag) {
+        add(name, text, {}, true, [flag] {
+            EditorSettings settings = EditorSettings::load();
+            settings.*flag = !(settings.*flag);
+            settings.save();
+        });
+        menu->actions().constLast()->setCheckable(true);
+        menu->actions().constLast()->setChecked(EditorSettings::load().*flag);
+    };
+    addSetting("code.wrap", tr("Wrap &long lines"), &EditorSettings::wrapsLines);
+    addSetting("code.whitespace", tr("Show &whitespace"), &EditorSettings::showsWhitespace);
     return menu;
 }
 
@@ -562,6 +579,7 @@ void CodeArea::paintEvent(QPaintEvent *event)
     QPainter painter(viewport());
     painter.setClipRegion(event->region());
     paintSymbols(painter);
+    Q_EMIT painted(&painter);
 }
 
 void CodeArea::paintSymbols(QPainter &painter)
@@ -588,11 +606,11 @@ void CodeArea::paintSymbols(QPainter &painter)
         const int y = send(SCI_POINTYFROMPOSITION, 0, send(SCI_POSITIONFROMLINE, line));
         const auto symbols = unsigned(send(SCI_MARKERGET, line));
         if (symbols & (1 << ErrorSymbol))
-            paint(symbolMargin, y, u"error"_s, Token::Error);
+            paint(SymbolColumn, y, u"error"_s, Token::Error);
         else if (symbols & (1 << WarningSymbol))
-            paint(symbolMargin, y, u"warning"_s, Token::Warning);
+            paint(SymbolColumn, y, u"warning"_s, Token::Warning);
         if (send(SCI_GETFOLDLEVEL, line) & SC_FOLDLEVELHEADERFLAG)
-            paint(foldMargin, y,
+            paint(FoldColumn, y,
                   send(SCI_GETFOLDEXPANDED, line) ? u"chevron-down"_s : u"chevron-right"_s,
                   Token::Text2);
     }

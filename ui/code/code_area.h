@@ -10,6 +10,8 @@ class QMenu;
 
 namespace millrace::ui {
 
+struct EditorSettings;
+
 /// The text pane of ScriptEditor: QScintilla with the application's theme, key bindings and editing
 /// commands. Completion, problems and search are handled by ScriptEditor.
 ///
@@ -30,8 +32,14 @@ public:
     };
     /// Scintilla marker numbers for the left margin.
     enum Symbol { ErrorSymbol = 1, WarningSymbol };
+    /// Scintilla margin numbers.
+    enum MarginColumn { SymbolColumn, NumberColumn, FoldColumn };
 
     explicit CodeArea(QWidget *parent = nullptr);
+
+    void applySettings(const EditorSettings &settings);
+    /// Returns the width in pixels of all margins to the left of the text.
+    int marginsWidth() const;
 
     /// Sets the whole text, replacing only the part that differs so that the caret is preserved.
     void replaceText(const QString &text);
@@ -83,6 +91,8 @@ public:
 
 Q_SIGNALS:
     void focusChanged();
+    /// Emitted at the end of a paint event, with a painter for the viewport.
+    void painted(QPainter *painter);
 
 protected:
     bool event(QEvent *event) override;

@@ -8,6 +8,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <climits>
 #include <iterator>
 
 namespace millrace::ui {
@@ -105,6 +106,10 @@ CompletionQuery completionQuery(const QString &line)
         "(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*['\"]([^'\"]*)$"_s);
     if (const auto match = key.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Key, {}, match.captured(1)};
+    static const QRegularExpression field(
+        uR"(([A-Za-z_$][\w$]*(?:\[[^\[\]]*\]|\.\.?[A-Za-z_$][\w$]*)*)\[\s*['"]([^'"]*)$)"_s);
+    if (const auto match = field.match(line); match.hasMatch())
+        return {CompletionQuery::Kind::Field, match.captured(1), match.captured(2)};
     // The receiver is a chain of names, calls and indexes without nested brackets.
     static const QRegularExpression member(
         u"((?:[A-Za-z_$][\\w$]*|'[^']*'|\"[^\"]*\")(?:\\.[A-Za-z_$@][\\w$]*|\\[[^\\["
@@ -191,6 +196,27 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
     return found;
 }
 
+std::vector<MessageField> ScriptCompletion::fields(const CompletionQuery &query) const
+{
+    // Indexes such as [0] and [i] match without a name.
+    static const QRegularExpression part(uR"(\[\s*['"]([^'"]*)['"]\s*\]|\[[^\]]*\]|([\w$]+))"_s);
+    QStringList path;
+    for (auto matches = part.globalMatch(query.receiver); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        if (match.lastCapturedIndex() > 0)
+            path << match.captured(match.lastCapturedIndex());
+    }
+    if (m_fields.contains(path))
+        return m_fields.value(path);
+    // For another variable, an HL7 name tells what it holds: segment['OBX.5']['OBX.5.1'].
+    const QString parent = path.size() > 1 ? path.last() : query.prefix.section(u'.', 0, -2);
+    for (auto node = m_fields.begin(); node != m_fields.end(); ++node) {
+        if (node.key().size() > 1 && node.key().last() == parent && node.key().first() == u"msg")
+            return node.value();
+    }
+    return {};
+}
+
 std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) const
 {
     static const QStringList keywords{
@@ -237,6 +263,10 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         for (const QString &variable : m_variables)
             all.push_back({Kind::Key, variable, {}, {}, {}, {}});
         break;
+    case CompletionQuery::Kind::Field:
+        for (const MessageField &field : fields(query))
+            all.push_back({Kind::Value, field.name, u"  "_s + field.label, field.value, {}, {}});
+        break;
     case CompletionQuery::Kind::Member: all = members(query.receiver); break;
     case CompletionQuery::Kind::Word:
         all = words(ownWords);
@@ -251,11 +281,18 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
     std::vector<std::pair<int, CompletionItem>> scored;
     for (CompletionItem &item : all) {
         std::optional<FuzzyMatch> match = fuzzyMatch(query.prefix, item.text);
+        if (!match && query.kind == CompletionQuery::Kind::Field
+            && item.signature.contains(query.prefix, Qt::CaseInsensitive))
+            match = FuzzyMatch{-1000, {}};
         if (!match)
             continue;
         item.matched = std::move(match->positions);
         const int rank = item.kind == Kind::Class ? -300 : item.kind == Kind::Word ? -20 : 0;
-        scored.emplace_back(match->score + rank, std::move(item));
+        // Fields that start with the prefix keep the order of the message.
+        const bool isInOrder = query.kind == CompletionQuery::Kind::Field
+            && item.text.startsWith(query.prefix, Qt::CaseInsensitive);
+        const int score = isInOrder ? INT_MAX : match->score + rank;
+        scored.emplace_back(score, std::move(item));
     }
     std::stable_sort(scored.begin(), scored.end(),
                      [](const auto &a, const auto &b) { return a.first > b.first; });

@@ -3,6 +3,7 @@
 
 #include "engine/model/script_reference.h"
 
+#include <QHash>
 #include <QStringList>
 
 #include <optional>
@@ -18,13 +19,24 @@ struct ScriptFunction
     QString text; ///< A one-line description.
 };
 
+/// A field of a message, as scripts name it.
+struct MessageField
+{
+    QString name; ///< For example "PID.5".
+    QString label; ///< For example "Patient Name". May be empty.
+    QString value;
+};
+/// The fields directly below each node of `msg` and `tmp`. The key is the variable followed by the
+/// names that lead to the node, such as {"msg", "PID"}.
+using MessageFields = QHash<QStringList, std::vector<MessageField>>;
+
 /// One entry of the completion list.
 struct CompletionItem
 {
     enum class Kind { Name, Function, Value, Key, Class, Keyword, Word };
     Kind kind = Kind::Word;
     QString text; ///< Displayed, and matched against the typed prefix.
-    QString signature; ///< For functions only.
+    QString signature; ///< Of a function, or the label of a field.
     QString detail; ///< A one-line description.
     QString inserted; ///< The text to insert, if it differs from `text`.
     std::vector<int> matched; ///< The indexes in `text` of the typed characters.
@@ -35,9 +47,9 @@ struct CompletionItem
 /// Describes what the user is typing at the caret.
 struct CompletionQuery
 {
-    enum class Kind { None, Word, Member, Key };
+    enum class Kind { None, Word, Member, Key, Field };
     Kind kind = Kind::None;
-    QString receiver; ///< For a member, the expression before the dot.
+    QString receiver; ///< The expression before the dot of a member or the bracket of a field.
     QString prefix; ///< The characters typed so far.
 };
 
@@ -53,14 +65,16 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name);
 /// Analyzes `line`, the text up to the caret. The kind is None if nothing can be completed.
 CompletionQuery completionQuery(const QString &line);
 
-/// Computes completions from the script API, map keys, code templates, Java classes and the
-/// script's own words. It cannot fail; a query without matches gives an empty list. UI thread only.
+/// Computes completions from the script API, map keys, message fields, code templates, Java classes
+/// and the script's own words. It cannot fail; a query without matches gives an empty list. UI
+/// thread only.
 class ScriptCompletion
 {
 public:
     void setContext(CodeContext context) { m_context = context; }
     void setVariables(QStringList variables) { m_variables = std::move(variables); }
     void setFunctions(std::vector<ScriptFunction> functions) { m_functions = std::move(functions); }
+    void setFields(MessageFields fields) { m_fields = std::move(fields); }
 
     /// Returns up to 200 completions, best first. `words` are the identifiers in the script.
     std::vector<CompletionItem> items(const CompletionQuery &query, const QStringList &words) const;
@@ -72,11 +86,13 @@ private:
     std::vector<CompletionItem> words(const QStringList &own) const;
     std::vector<CompletionItem> members(const QString &receiver) const;
     std::vector<CompletionItem> javaMembers(const QString &package) const;
+    std::vector<MessageField> fields(const CompletionQuery &query) const;
     QStringList typesOf(const QString &receiver) const;
 
     CodeContext m_context = CodeContext::None; ///< None offers the names of all contexts.
     QStringList m_variables;
     std::vector<ScriptFunction> m_functions;
+    MessageFields m_fields;
 };
 
 } // namespace millrace::ui

@@ -7,6 +7,8 @@
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"
 #include "ui/code/find_bar.h"
+#include "ui/code/line_overlay.h"
+#include "ui/code/line_shift.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
@@ -49,9 +51,9 @@ bool isWordByte(char c)
 } // namespace
 
 ScriptEditor::ScriptEditor(QWidget *parent)
-    : QWidget(parent), m_area(new CodeArea(this)), m_strip(new ProblemStrip(this)),
-      m_findBar(new FindBar(*m_area, this)), m_popup(new CompletionPopup(this)),
-      m_callTip(new CallTip(this))
+    : QWidget(parent), m_area(new CodeArea(this)), m_overlay(new LineOverlay(*m_area)),
+      m_strip(new ProblemStrip(this)), m_findBar(new FindBar(*m_area, this)),
+      m_popup(new CompletionPopup(this)), m_callTip(new CallTip(this))
 {
     m_area->setObjectName(u"scriptArea"_s);
     setLabel(tr("Script"));
@@ -181,7 +183,18 @@ void ScriptEditor::checked()
 void ScriptEditor::setProblems(std::vector<CodeProblem> problems)
 {
     m_externalProblems = std::move(problems);
+    m_problemText = text();
     showProblems();
+}
+
+void ScriptEditor::shiftProblems()
+{
+    if (m_externalProblems.empty() || m_problemText == text())
+        return;
+    const LineShift shift(std::exchange(m_problemText, text()), text());
+    for (CodeProblem &problem : m_externalProblems)
+        problem.line = shift(problem.line);
+    std::erase_if(m_externalProblems, [](const CodeProblem &problem) { return problem.line == 0; });
 }
 
 std::vector<CodeProblem> ScriptEditor::problems() const
@@ -195,6 +208,7 @@ std::vector<CodeProblem> ScriptEditor::problems() const
 
 void ScriptEditor::showProblems()
 {
+    shiftProblems();
     m_area->clearMarks(CodeArea::ErrorMark);
     m_area->clearMarks(CodeArea::WarningMark);
     m_area->markerDeleteAll(CodeArea::ErrorSymbol);
@@ -333,8 +347,9 @@ void ScriptEditor::complete(Trigger trigger)
 {
     const int caret = m_area->caret();
     m_query = completionQuery(m_area->lineBefore(caret));
-    if (m_query.kind != CompletionQuery::Kind::Key && caret > 0
-        && m_area->isInStringOrComment(caret - 1))
+    const bool isQuoted = m_query.kind == CompletionQuery::Kind::Key
+        || m_query.kind == CompletionQuery::Kind::Field;
+    if (!isQuoted && caret > 0 && m_area->isInStringOrComment(caret - 1))
         m_query.kind = CompletionQuery::Kind::None;
     if (trigger == Trigger::ByTyping && m_query.kind == CompletionQuery::Kind::Word
         && m_query.prefix.size() < 2)
@@ -376,7 +391,12 @@ void ScriptEditor::acceptCompletion()
     const int caret = m_area->caret();
     const bool takesArguments = item.kind == CompletionItem::Kind::Function
         && m_area->byteAt(caret) != '(';
-    const QString brackets = takesArguments ? u"()"_s : QString();
+    QString brackets = takesArguments ? u"()"_s : QString();
+    if (m_query.kind == CompletionQuery::Kind::Field) {
+        const char quote = m_area->byteAt(m_completionStart - 1);
+        if (m_area->byteAt(caret) != quote)
+            brackets = QLatin1Char(quote) + u"]"_s;
+    }
     m_area->replaceRange(m_completionStart, caret, item.insertion() + brackets);
     if (takesArguments && item.signature != QLatin1String("()")) {
         m_area->mark(CodeArea::AutoBracketMark, m_area->caret() - 1, m_area->caret());

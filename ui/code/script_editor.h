@@ -14,6 +14,7 @@ class CallTip;
 class CodeArea;
 class CompletionPopup;
 class FindBar;
+class LineOverlay;
 
 /// An editor for JavaScript with E4X, with highlighting, completion, call tips, folding, and find
 /// and replace.
@@ -45,6 +46,11 @@ public:
         m_completion.setFunctions(std::move(functions));
     }
 
+    /// Sets the fields offered after `msg['` and `tmp['`.
+    void setFields(MessageFields fields) { m_completion.setFields(std::move(fields)); }
+    /// Returns the notes and breakpoints that are painted beside the lines.
+    LineOverlay *overlay() const { return m_overlay; }
+
     /// Selects who handles undo. With Own, Ctrl+Z reaches the parent only when the editor's history
     /// is empty. With External it always does, and typingPaused() marks the end of an undo step.
     enum class Undo { Own, External };
@@ -53,7 +59,8 @@ public:
     /// Use Off for fragments that are not complete scripts.
     enum class SyntaxCheck { On, Off };
     void setSyntaxCheck(SyntaxCheck check);
-    /// Sets problems to show in addition to the syntax error, if any.
+    /// Sets problems to show in addition to the syntax error, if any. They follow their lines
+    /// through edits.
     void setProblems(std::vector<CodeProblem> problems);
     /// Returns all problems, the syntax error first.
     std::vector<CodeProblem> problems() const;
@@ -84,6 +91,7 @@ private:
     void caretMoved();
     void check();
     void checked();
+    void shiftProblems();
     void showProblems();
     void markProblem(const CodeProblem &problem);
     void goToFirstProblem();
@@ -100,6 +108,7 @@ private:
     QStringList ownWords(const QString &without) const;
 
     CodeArea *m_area;
+    LineOverlay *m_overlay;
     ProblemStrip *m_strip;
     FindBar *m_findBar;
     CompletionPopup *m_popup;
@@ -117,6 +126,7 @@ private:
     SyntaxCheck m_syntaxCheck = SyntaxCheck::On;
     std::optional<CodeProblem> m_syntaxProblem;
     std::vector<CodeProblem> m_externalProblems;
+    QString m_problemText; ///< The text to which m_externalProblems refer.
 };
 
 } // namespace millrace::ui

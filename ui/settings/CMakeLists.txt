@@ -7,12 +7,14 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
+        millrace_ui_code
         millrace_ui_forms
     SOURCES
         certificate_dialog.cpp
         certificates_page.cpp
         configuration_model.cpp
         configuration_page.cpp
+        editor_settings_form.cpp
         resource_dialog.cpp
         resources_page.cpp
         settings_page.cpp

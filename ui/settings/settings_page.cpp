@@ -7,6 +7,7 @@
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
+#include "ui/settings/editor_settings_form.h"
 #include "ui/settings/storage_panel.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
@@ -97,6 +98,8 @@ SettingsPage::SettingsPage(MessageService &messageService,
     makeWorkspaceSection(sections);
     makeNewChannelSection(sections);
     makeScriptSection(sections);
+    addSection(sections, tr("Script editor"), tr("Changes apply at once, to all workspaces."));
+    sections->addWidget(new EditorSettingsForm(this));
     makePrunerSection(sections);
     makeEmailSection(sections);
     makeBackupSection(sections, storageService);
