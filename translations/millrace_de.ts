@@ -5749,6 +5749,14 @@
         <source>U&amp;nfold all</source>
         <translation>Alles a&amp;ufklappen</translation>
     </message>
+    <message>
+        <source>Wrap &amp;long lines</source>
+        <translation>Lange Zeilen um&amp;brechen</translation>
+    </message>
+    <message>
+        <source>Show &amp;whitespace</source>
+        <translation>&amp;Leerraum anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::CodeLibraries</name>
@@ -6346,6 +6354,41 @@
         <source>More commands</source>
         <translation>Weitere Befehle</translation>
     </message>
+    <message>
+        <source>Open in the editor</source>
+        <translation>Im Editor öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ConnectorTextPage</name>
+    <message>
+        <source>Not saved.</source>
+        <translation>Nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>The channel was changed elsewhere.</source>
+        <translation>Der Kanal wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Saving overwrites those changes.</source>
+        <translation>Speichern überschreibt diese Änderungen.</translation>
+    </message>
+    <message>
+        <source>Save and deploy</source>
+        <translation>Speichern und bereitstellen</translation>
+    </message>
+    <message>
+        <source>The connector no longer has this setting.</source>
+        <translation>Der Konnektor hat diese Einstellung nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>%1 ändern</translation>
+    </message>
+    <message>
+        <source>Not changed.</source>
+        <translation>Nicht geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentHeader</name>
@@ -6696,6 +6739,41 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DebuggerView</name>
+    <message>
+        <source>Click to the left of a line number to set a breakpoint, then start debugging. Without a breakpoint, the debugger pauses at the start of this script.</source>
+        <translation>Ein Klick links neben eine Zeilennummer setzt einen Haltepunkt; danach das Debuggen starten. Ohne Haltepunkt hält der Debugger am Anfang dieses Skripts.</translation>
+    </message>
+    <message>
+        <source>Call stack</source>
+        <translation>Aufrufliste</translation>
+    </message>
+    <message>
+        <source>Watch an expression</source>
+        <translation>Ausdruck beobachten</translation>
+    </message>
+    <message>
+        <source>Watches and variables</source>
+        <translation>Beobachtete Ausdrücke und Variablen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Remove watch</source>
+        <translation>Ausdruck entfernen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DeployReviewDialog</name>
     <message>
         <source>Deploy imported channels</source>
@@ -6966,6 +7044,29 @@
     <message>
         <source>Differences</source>
         <translation>Unterschiede</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EditorSettingsForm</name>
+    <message>
+        <source>Wrap long lines</source>
+        <translation>Lange Zeilen umbrechen</translation>
+    </message>
+    <message>
+        <source>Show whitespace</source>
+        <translation>Leerraum anzeigen</translation>
+    </message>
+    <message>
+        <source>Font size</source>
+        <translation>Schriftgröße</translation>
+    </message>
+    <message>
+        <source> pt</source>
+        <translation> pt</translation>
+    </message>
+    <message>
+        <source>Tab width</source>
+        <translation>Tabulatorbreite</translation>
     </message>
 </context>
 <context>
@@ -7916,6 +8017,13 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::LineOverlay</name>
+    <message>
+        <source>Breakpoint</source>
+        <translation>Haltepunkt</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::Locator</name>
     <message>
         <source>No matches found.</source>
@@ -8493,6 +8601,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>S&amp;plit view</source>
         <translation>Ansicht &amp;teilen</translation>
     </message>
+    <message>
+        <source>Script &amp;reference</source>
+        <translation>Skript&amp;referenz</translation>
+    </message>
+    <message>
+        <source>List the variables and functions that scripts can use</source>
+        <translation>Variablen und Funktionen auflisten, die Skripte verwenden können</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MapsPage</name>
@@ -8555,6 +8671,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show credentials</source>
         <translation>Zugangsdaten anzeigen</translation>
+    </message>
+    <message>
+        <source>Global channel map</source>
+        <translation>Global Channel Map</translation>
+    </message>
+    <message>
+        <source>Global map</source>
+        <translation>Global Map</translation>
     </message>
 </context>
 <context>
@@ -8789,6 +8913,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Keep this message and its results as a test</source>
         <translation>Diese Nachricht und ihre Ergebnisse als Test behalten</translation>
+    </message>
+    <message>
+        <source>&amp;Open in preview</source>
+        <translation>In der V&amp;orschau öffnen</translation>
+    </message>
+    <message>
+        <source>Edit the channel with this message as the sample</source>
+        <translation>Den Kanal mit dieser Nachricht als Beispiel bearbeiten</translation>
     </message>
 </context>
 <context>
@@ -9026,6 +9158,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>… %1 characters in total.</source>
         <translation>… insgesamt %1 Zeichen.</translation>
+    </message>
+    <message>
+        <source>Open the script, %1</source>
+        <translation>Skript öffnen, %1</translation>
     </message>
 </context>
 <context>
@@ -9474,6 +9610,285 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::PreviewBar</name>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Network and databases</source>
+        <translation>Netzwerk und Datenbanken</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>Programme</translation>
+    </message>
+    <message>
+        <source>Other channels</source>
+        <translation>Andere Kanäle</translation>
+    </message>
+    <message>
+        <source>Java, without restrictions</source>
+        <translation>Java, ohne Einschränkungen</translation>
+    </message>
+    <message>
+        <source>This channel was imported.</source>
+        <translation>Dieser Kanal wurde importiert.</translation>
+    </message>
+    <message>
+        <source>The preview runs its scripts, with files, network and programs blocked.</source>
+        <translation>Die Vorschau führt seine Skripte aus; Dateien, Netzwerk und Programme sind dabei gesperrt.</translation>
+    </message>
+    <message>
+        <source>Run its scripts</source>
+        <translation>Skripte ausführen</translation>
+    </message>
+    <message>
+        <source>Allow and run</source>
+        <translation>Erlauben und ausführen</translation>
+    </message>
+    <message>
+        <source>Block all</source>
+        <translation>Alles sperren</translation>
+    </message>
+    <message>
+        <source>Java code can&apos;t be kept from using files, the network and programs.</source>
+        <translation>Java-Code lässt sich nicht von Dateien, Netzwerk und Programmen fernhalten.</translation>
+    </message>
+    <message>
+        <source>Allowed: %1.</source>
+        <translation>Erlaubt: %1.</translation>
+    </message>
+    <message>
+        <source>These calls have real effects, so the preview runs only on request.</source>
+        <translation>Diese Aufrufe wirken sich wirklich aus, daher läuft die Vorschau nur auf Anforderung.</translation>
+    </message>
+    <message>
+        <source>The script permissions in Settings still block a call.</source>
+        <translation>Die Skriptberechtigungen in den Einstellungen sperren weiterhin einen Aufruf.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PreviewFooter</name>
+    <message>
+        <source>Channel to run</source>
+        <translation>Auszuführender Kanal</translation>
+    </message>
+    <message>
+        <source>Sample</source>
+        <translation>Beispiel</translation>
+    </message>
+    <message>
+        <source>Simulated reply</source>
+        <translation>Simulierte Antwort</translation>
+    </message>
+    <message>
+        <source>Message of the batch</source>
+        <translation>Nachricht im Batch</translation>
+    </message>
+    <message>
+        <source>The inbound template of the source</source>
+        <translation>Die eingehende Vorlage der Quelle</translation>
+    </message>
+    <message>
+        <source>The inbound template of the destination, skipping the source</source>
+        <translation>Die eingehende Vorlage des Ziels, ohne die Quelle</translation>
+    </message>
+    <message>
+        <source>Typed text…</source>
+        <translation>Eingegebener Text…</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be read: %2</source>
+        <translation>%1 lässt sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>Choose a sample</source>
+        <translation>Beispiel wählen</translation>
+    </message>
+    <message>
+        <source>Reply: ACK</source>
+        <translation>Antwort: ACK</translation>
+    </message>
+    <message>
+        <source>Reply: NACK</source>
+        <translation>Antwort: NACK</translation>
+    </message>
+    <message>
+        <source>Reply: timeout</source>
+        <translation>Antwort: Zeitüberschreitung</translation>
+    </message>
+    <message>
+        <source>Reply: inbound template</source>
+        <translation>Antwort: eingehende Vorlage</translation>
+    </message>
+    <message>
+        <source>Reply: as stored</source>
+        <translation>Antwort: wie gespeichert</translation>
+    </message>
+    <message>
+        <source>Reply: typed text</source>
+        <translation>Antwort: eingegebener Text</translation>
+    </message>
+    <message>
+        <source>Typed text</source>
+        <translation>Eingegebener Text</translation>
+    </message>
+    <message>
+        <source>Content (%1). It is not saved.</source>
+        <translation>Inhalt (%1). Er wird nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PreviewList</name>
+    <message>
+        <source>More rows are not shown.</source>
+        <translation>Weitere Zeilen werden nicht angezeigt.</translation>
+    </message>
+    <message>
+        <source>Rule, step or field</source>
+        <translation>Regel, Schritt oder Feld</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Previous value</source>
+        <translation>Vorheriger Wert</translation>
+    </message>
+    <message>
+        <source>No change</source>
+        <translation>Keine Änderung</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>No rule or step has run.</source>
+        <translation>Es wurde keine Regel und kein Schritt ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>Stelle</translation>
+    </message>
+    <message>
+        <source>No errors or log entries.</source>
+        <translation>Keine Fehler oder Logeinträge.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PreviewPane</name>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+    <message>
+        <source>Input</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>Maps</source>
+        <translation>Maps</translation>
+    </message>
+    <message>
+        <source>Debugger</source>
+        <translation>Debugger</translation>
+    </message>
+    <message>
+        <source>Preview options</source>
+        <translation>Optionen der Vorschau</translation>
+    </message>
+    <message>
+        <source>Show or hide the preview</source>
+        <translation>Vorschau ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Allow side effects</source>
+        <translation>Nebenwirkungen erlauben</translation>
+    </message>
+    <message>
+        <source>Paused in %1</source>
+        <translation>Angehalten in %1</translation>
+    </message>
+    <message>
+        <source>Run the preview to see the current result.</source>
+        <translation>Für das aktuelle Ergebnis die Vorschau ausführen.</translation>
+    </message>
+    <message>
+        <source>Running…</source>
+        <translation>Läuft…</translation>
+    </message>
+    <message>
+        <source>Not run: %1</source>
+        <translation>Nicht ausgeführt: %1</translation>
+    </message>
+    <message>
+        <source>Not run.</source>
+        <translation>Nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>No channel uses this code, so there is nothing to run.</source>
+        <translation>Kein Kanal verwendet diesen Code, daher lässt sich nichts ausführen.</translation>
+    </message>
+    <message>
+        <source>The result appears when the debugger has finished.</source>
+        <translation>Das Ergebnis erscheint, wenn der Debugger fertig ist.</translation>
+    </message>
+    <message>
+        <source>There is no sample. Choose one below, or give the source an inbound template.</source>
+        <translation>Es gibt kein Beispiel. Unten eines wählen oder der Quelle eine eingehende Vorlage geben.</translation>
+    </message>
+    <message>
+        <source>The channel can&apos;t run: %1</source>
+        <translation>Der Kanal lässt sich nicht ausführen: %1</translation>
+    </message>
+    <message>
+        <source>The preview has not run yet.</source>
+        <translation>Die Vorschau wurde noch nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>The sample gave no message.</source>
+        <translation>Das Beispiel ergab keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>Log %1</source>
+        <translation>Log %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PreviewSession</name>
+    <message>
+        <source>Its Raw content is not stored.</source>
+        <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Message %1 can&apos;t be used as the sample. %2</source>
+        <translation>Nachricht %1 lässt sich nicht als Beispiel verwenden. %2</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ProblemList</name>
     <message>
         <source>1 error</source>
@@ -9710,6 +10125,56 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::ReferenceList</name>
+    <message>
+        <source>Search the reference</source>
+        <translation>Referenz durchsuchen</translation>
+    </message>
+    <message>
+        <source>Script reference</source>
+        <translation>Skriptreferenz</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Code templates: %1</source>
+        <translation>Codevorlagen: %1</translation>
+    </message>
+    <message>
+        <source>Members of %1</source>
+        <translation>Elemente von %1</translation>
+    </message>
+    <message>
+        <source>No entry matches.</source>
+        <translation>Kein Eintrag passt.</translation>
+    </message>
+    <message>
+        <source>Double-click or drag an entry to insert it.</source>
+        <translation>Doppelklick oder Ziehen fügt einen Eintrag ein.</translation>
+    </message>
+    <message>
+        <source>Double-click an entry to copy it.</source>
+        <translation>Ein Doppelklick kopiert einen Eintrag.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReferencePage</name>
+    <message>
+        <source>Copied: %1</source>
+        <translation>Kopiert: %1</translation>
+    </message>
+    <message>
+        <source>Script reference</source>
+        <translation>Skriptreferenz</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RepliesForm</name>
     <message>
         <source>Reply of %1</source>
@@ -9901,6 +10366,48 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SampleMenu</name>
+    <message>
+        <source>A stored message of this channel</source>
+        <translation>Eine gespeicherte Nachricht dieses Kanals</translation>
+    </message>
+    <message>
+        <source>A synthetic HL7 v2 message</source>
+        <translation>Eine künstliche HL7-v2-Nachricht</translation>
+    </message>
+    <message>
+        <source>A file…</source>
+        <translation>Eine Datei…</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird gesucht…</translation>
+    </message>
+    <message>
+        <source>The channel has no messages</source>
+        <translation>Der Kanal hat keine Nachrichten</translation>
+    </message>
+    <message>
+        <source>Message %1   %2</source>
+        <translation>Nachricht %1   %2</translation>
+    </message>
+    <message>
+        <source>Load a file as the sample</source>
+        <translation>Datei als Beispiel holen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleNames</name>
+    <message>
+        <source>Template of %1</source>
+        <translation>Vorlage von %1</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SamplePane</name>
     <message>
         <source>The template is malformed.</source>
@@ -9939,20 +10446,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine Nachricht als Beispiel holen</translation>
     </message>
     <message>
-        <source>A stored message of this channel</source>
-        <translation>Eine gespeicherte Nachricht dieses Kanals</translation>
-    </message>
-    <message>
-        <source>A synthetic HL7 v2 message</source>
-        <translation>Eine künstliche HL7-v2-Nachricht</translation>
-    </message>
-    <message>
         <source>Load %1 as the sample</source>
         <translation>%1 als Beispiel holen</translation>
-    </message>
-    <message>
-        <source>A file…</source>
-        <translation>Eine Datei…</translation>
     </message>
     <message>
         <source>Template</source>
@@ -10027,18 +10522,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Als JavaScript kopieren</translation>
     </message>
     <message>
-        <source>Loading…</source>
-        <translation>Wird gesucht…</translation>
-    </message>
-    <message>
-        <source>The channel has no messages</source>
-        <translation>Der Kanal hat keine Nachrichten</translation>
-    </message>
-    <message>
-        <source>Message %1   %2</source>
-        <translation>Nachricht %1   %2</translation>
-    </message>
-    <message>
         <source>Message %1 could not be loaded.</source>
         <translation>Nachricht %1 wurde nicht geholt.</translation>
     </message>
@@ -10049,10 +10532,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Load message %1 as the sample</source>
         <translation>Nachricht %1 als Beispiel holen</translation>
-    </message>
-    <message>
-        <source>Load a file as the sample</source>
-        <translation>Datei als Beispiel holen</translation>
     </message>
     <message>
         <source>%1 can&apos;t be read.</source>
@@ -10200,6 +10679,92 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::ScriptMarks</name>
+    <message>
+        <source>… %1 times</source>
+        <translation>… %1-mal</translation>
+    </message>
+    <message>
+        <source>Blocked file access: %1</source>
+        <translation>Dateizugriff gesperrt: %1</translation>
+    </message>
+    <message>
+        <source>Blocked network access: %1</source>
+        <translation>Netzwerkzugriff gesperrt: %1</translation>
+    </message>
+    <message>
+        <source>Blocked program: %1</source>
+        <translation>Programm gesperrt: %1</translation>
+    </message>
+    <message>
+        <source>Simulated call to a channel: %1</source>
+        <translation>Simulierter Aufruf eines Kanals: %1</translation>
+    </message>
+    <message>
+        <source>The channel needs the JVM: %1</source>
+        <translation>Der Kanal braucht die JVM: %1</translation>
+    </message>
+    <message>
+        <source>Message %1 failed here: %2</source>
+        <translation>Nachricht %1 ist hier fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>Log: %1</source>
+        <translation>Log: %1</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Angenommen</translation>
+    </message>
+    <message>
+        <source>Rejected</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ScriptNames</name>
+    <message>
+        <source>Global deploy script</source>
+        <translation>Globales Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Global undeploy script</source>
+        <translation>Globales Undeploy-Skript</translation>
+    </message>
+    <message>
+        <source>Global preprocessor</source>
+        <translation>Globaler Preprocessor</translation>
+    </message>
+    <message>
+        <source>Global postprocessor</source>
+        <translation>Globaler Postprocessor</translation>
+    </message>
+    <message>
+        <source>Deploy script</source>
+        <translation>Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Undeploy script</source>
+        <translation>Undeploy-Skript</translation>
+    </message>
+    <message>
+        <source>Preprocessor</source>
+        <translation>Preprocessor</translation>
+    </message>
+    <message>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
+    </message>
+    <message>
+        <source>Response of %1</source>
+        <translation>Antwort von %1</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ScriptSet</name>
     <message>
         <source>Scripts</source>
@@ -10234,6 +10799,73 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
             <numerusform>%n Zeile</numerusform>
             <numerusform>%n Zeilen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ScriptWorkbench</name>
+    <message>
+        <source>Run the preview</source>
+        <translation>Vorschau ausführen</translation>
+    </message>
+    <message>
+        <source>Run the channel on the sample without deploying it</source>
+        <translation>Den Kanal mit dem Beispiel ausführen, ohne ihn bereitzustellen</translation>
+    </message>
+    <message>
+        <source>Preview the previous stored message</source>
+        <translation>Vorschau der vorherigen gespeicherten Nachricht</translation>
+    </message>
+    <message>
+        <source>Preview the next stored message</source>
+        <translation>Vorschau der nächsten gespeicherten Nachricht</translation>
+    </message>
+    <message>
+        <source>Run while typing</source>
+        <translation>Beim Tippen ausführen</translation>
+    </message>
+    <message>
+        <source>Show values beside the lines</source>
+        <translation>Werte neben den Zeilen anzeigen</translation>
+    </message>
+    <message>
+        <source>Mask patient data in the preview</source>
+        <translation>Patientendaten in der Vorschau maskieren</translation>
+    </message>
+    <message>
+        <source>Show the preview</source>
+        <translation>Vorschau anzeigen</translation>
+    </message>
+    <message>
+        <source>Show the script reference</source>
+        <translation>Skriptreferenz anzeigen</translation>
+    </message>
+    <message>
+        <source>Start or continue debugging</source>
+        <translation>Debuggen starten oder fortsetzen</translation>
+    </message>
+    <message>
+        <source>Step over</source>
+        <translation>Nächste Anweisung</translation>
+    </message>
+    <message>
+        <source>Step into</source>
+        <translation>In die Funktion springen</translation>
+    </message>
+    <message>
+        <source>Step out</source>
+        <translation>Funktion verlassen</translation>
+    </message>
+    <message>
+        <source>Stop debugging</source>
+        <translation>Debuggen beenden</translation>
+    </message>
+    <message>
+        <source>Set or remove a breakpoint</source>
+        <translation>Haltepunkt setzen oder entfernen</translation>
+    </message>
+    <message>
+        <source>Remove all breakpoints</source>
+        <translation>Alle Haltepunkte entfernen</translation>
     </message>
 </context>
 <context>
@@ -10735,6 +11367,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>, canceled</source>
         <translation>, abgebrochen</translation>
     </message>
+    <message>
+        <source>Script editor</source>
+        <translation>Skripteditor</translation>
+    </message>
+    <message>
+        <source>Changes apply at once, to all workspaces.</source>
+        <translation>Änderungen gelten sofort und für alle Arbeitsbereiche.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StageButton</name>
@@ -10756,6 +11396,25 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show in the focused pane; Ctrl+click for a new pane</source>
         <translation>Im aktiven Bereich anzeigen; Strg+Klick öffnet einen neuen Bereich</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::StageView</name>
+    <message>
+        <source>The content is empty.</source>
+        <translation>Der Inhalt ist leer.</translation>
+    </message>
+    <message>
+        <source>Binary content, %1.</source>
+        <translation>Binärer Inhalt, %1.</translation>
+    </message>
+    <message>
+        <source>First %1 of %2 shown</source>
+        <translation>Erste %1 von %2 angezeigt</translation>
+    </message>
+    <message>
+        <source>Content in the preview</source>
+        <translation>Inhalt in der Vorschau</translation>
     </message>
 </context>
 <context>

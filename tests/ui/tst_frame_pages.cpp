@@ -8,6 +8,7 @@
 #include "ui/core/activity.h"
 #include "ui/core/command_registry.h"
 #include "ui/document/channel_documents.h"
+#include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_pane.h"
@@ -146,6 +147,10 @@ void tst_FramePages::init()
     auto *registry = new CommandRegistry(window);
     auto *problems = new ProblemList(m_workspace->engine().channels(),
                                      m_workspace->engine().configuration(), *documents, window);
+    const EngineServices services = m_workspace->engine().services();
+    auto *previews = new Previews(
+        {services.channels, services.messages, services.configuration, services.preview},
+        *documents, *problems, window);
     const PageType notes{
         u"note"_s,
         [this](const NavigationTarget &location, const PageContext &, QWidget *parent) -> Page * {
@@ -159,7 +164,7 @@ void tst_FramePages::init()
         }};
     m_area = new PageArea({notes},
                           {m_workspace->engine().services(), *theme, *channels, *activity,
-                           *commands, *documents, *maker, *registry, *problems},
+                           *commands, *documents, *maker, *registry, *problems, *previews},
                           window);
     window->resize(900, 600);
     m_area->resize(window->size());

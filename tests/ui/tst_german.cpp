@@ -244,6 +244,7 @@ void tst_German::screens_data()
                                "steps/0/filter",
                                "steps/0/transformer",
                                "steps/1/response",
+                               "connectorText/1/template",
                                "panel/queues",
                                "panel/maps",
                                "panel/log",
@@ -274,7 +275,8 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
-        const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s, u"tests"_s}.contains(page);
+        const bool isOfChannel =
+            QStringList{u"channel"_s, u"steps"_s, u"tests"_s, u"connectorText"_s}.contains(page);
         m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
     }
     QCoreApplication::processEvents();

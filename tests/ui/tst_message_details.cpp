@@ -254,7 +254,7 @@ void tst_MessageDetails::errorLinksToChannelScript()
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
-    QVERIFY(!details->errors()->toPlainText().contains(u"Open line 2"_s));
+    QVERIFY(details->errors()->toPlainText().contains(u"Open the script, line 2"_s));
     QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
     const auto open = [&](const QString &text) {
         QTextCursor link = details->errors()->document()->find(text);

@@ -13,6 +13,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
+#include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_pane.h"
@@ -76,6 +77,7 @@ private:
     std::unique_ptr<ChannelCommands> m_commands;
     std::unique_ptr<ChannelDocuments> m_documents;
     std::unique_ptr<ProblemList> m_problems;
+    std::unique_ptr<Previews> m_previews;
     std::shared_ptr<ChannelDocument> m_document;
     std::unique_ptr<StepsPage> m_page;
     ChannelId m_id;
@@ -218,10 +220,15 @@ private Q_SLOTS:
                                                          m_workspace->engine().recoveryKey());
         m_problems = std::make_unique<ProblemList>(
             m_workspace->engine().channels(), m_workspace->engine().configuration(), *m_documents);
+        const EngineServices services = m_workspace->engine().services();
+        m_previews = std::make_unique<Previews>(
+            Previews::Services{services.channels, services.messages, services.configuration,
+                               services.preview},
+            *m_documents, *m_problems);
         m_document = m_documents->open(m_id);
         m_page = std::make_unique<StepsPage>(m_document, m_workspace->engine().messages(),
                                              m_workspace->engine().configuration(), *m_channels,
-                                             *m_commands, *m_problems);
+                                             *m_commands, *m_problems, *m_previews);
         m_page->resize(1360, 760);
         m_page->show();
         m_page->activateWindow();
@@ -232,6 +239,7 @@ private Q_SLOTS:
     {
         m_page.reset();
         m_document.reset();
+        m_previews.reset();
         m_problems.reset();
         m_documents.reset();
         m_commands.reset();

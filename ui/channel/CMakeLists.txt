@@ -13,6 +13,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         millrace_ui_commands
         millrace_ui_forms
         millrace_ui_problems
+        millrace_ui_preview
         millrace_ui_scripts
     SOURCES
         action_question_dialog.cpp
@@ -23,6 +24,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         connector_action_button.cpp
         connector_pane.cpp
         connector_text.cpp
+        connector_text_page.cpp
         data_types_dialog.cpp
         destination_table.cpp
         destination_table_model.cpp

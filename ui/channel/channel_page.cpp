@@ -205,6 +205,7 @@ QWidget *ChannelPage::makeSource()
     connect(m_source, &ConnectorPane::stepsRequested, this,
             [this](StepsPart part) { openSteps(sourceMetaDataId, part); });
     connect(m_source, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
+    connectTextPage(m_source);
     return m_source;
 }
 
@@ -223,6 +224,7 @@ QWidget *ChannelPage::makeDestinations()
     connect(m_destinations->pane(), &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
     for (QAction *command : m_destinations->commands())
         connect(command, &QAction::changed, this, &ChannelPage::enableDestinationCommands);
+    connectTextPage(m_destinations->pane());
     return m_destinations;
 }
 
@@ -237,7 +239,25 @@ QWidget *ChannelPage::makeScripts()
     connect(m_scripts, &ChannelScriptsView::editFailed, this, [this](const QString &reason) {
         m_bar->show(MessageBar::Kind::Error, tr("The script can't be saved."), reason);
     });
+    if (m_previews)
+        enablePreview(*m_previews);
     return m_scripts;
+}
+
+void ChannelPage::enablePreview(Previews &previews)
+{
+    m_previews = &previews;
+    if (m_scripts)
+        addActions(m_scripts->enablePreview(previews));
+}
+
+void ChannelPage::connectTextPage(ConnectorPane *pane)
+{
+    connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
+        Q_EMIT navigationRequested({u"connectorText"_s,
+                                    m_document->id(),
+                                    {QString::number(pane->connector()), QString::fromUtf8(key)}});
+    });
 }
 
 void ChannelPage::openSteps(MetaDataId connector, StepsPart part)

@@ -26,6 +26,7 @@ class CountBadge;
 class DestinationsView;
 class FlowStrip;
 class MessageBar;
+class Previews;
 class ProblemList;
 class SummaryView;
 struct FlowTarget;
@@ -61,6 +62,8 @@ public:
     void save() override;
     QUndoStack *undoStack() const override;
 
+    /// Adds a preview to the Scripts tab. `previews` must outlive the page.
+    void enablePreview(Previews &previews);
     /// Adds an exported destination, or replaces the source, as one undo step.
     void importConnector(const QString &fileName);
     /// Writes the source or the current destination, as edited, in OIE's format.
@@ -79,6 +82,7 @@ private:
     QWidget *makeDestinations();
     QWidget *makeScripts();
     void openSteps(MetaDataId connector, StepsPart part);
+    void connectTextPage(ConnectorPane *pane);
     void addDestinationCommands();
     void addFileCommands();
     const ConnectorConfig *shownConnector() const; ///< Null if the tab shows none.
@@ -113,6 +117,7 @@ private:
     ConnectorPane *m_source = nullptr;
     DestinationsView *m_destinations = nullptr;
     ChannelScriptsView *m_scripts = nullptr;
+    Previews *m_previews = nullptr;
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
     std::map<MetaDataId, int> m_problemCounts;
     QAction *m_importConnector = nullptr;

@@ -21,6 +21,7 @@
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/link_button.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -266,6 +267,7 @@ void ConnectorPane::rebuild()
         QString::number(m_id));
     if (isKnown)
         addActionButtons(*type);
+    addTextPageLinks();
     markFields();
     if (!groups.empty() && !groups.front().specs.empty())
         m_help->setField(groups.front().specs.front());
@@ -279,6 +281,20 @@ void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
     for (const ConnectorActionInfo &action : type.actions) {
         m_form->addBelow(propertiesPrefix + action.afterKey,
                          new ConnectorActionButton(m_document, m_id, type, action, run, m_form));
+    }
+}
+
+void ConnectorPane::addTextPageLinks()
+{
+    for (const PropertySpec &spec : m_specs) {
+        if (!isEditorKind(spec.kind) || !m_form->field(propertiesPrefix + spec.key))
+            continue;
+        auto *link = new LinkButton(tr("Open in the editor"), m_form);
+        link->setObjectName(u"open."_s + QString::fromUtf8(spec.key));
+        link->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+        connect(link, &LinkButton::clicked, this,
+                [this, key = spec.key] { Q_EMIT textPageRequested(key); });
+        m_form->addBelow(propertiesPrefix + spec.key, link);
     }
 }
 

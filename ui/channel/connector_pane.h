@@ -62,6 +62,8 @@ public:
 Q_SIGNALS:
     void fieldEntered();
     void stepsRequested(millrace::ui::StepsPart part);
+    /// The user wants to edit the script or template `key` on a page of its own.
+    void textPageRequested(const QByteArray &key);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -84,6 +86,7 @@ private:
     void syncWithDocument();
     void rebuild();
     void addActionButtons(const ConnectorTypeInfo &type);
+    void addTextPageLinks();
     void updateHeader();
     void updateVariables();
     void changeType(int row);

@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         page.cpp
         navigation_target.cpp
         save_bar.cpp
+        script_target.cpp
         value_text.cpp
         write_file.cpp
 )

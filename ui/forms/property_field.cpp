@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 
+#include <QLayout>
 #include <algorithm>
 
 namespace millrace::ui {
@@ -45,6 +46,14 @@ void PropertyField::setProblem(const QString &sentence)
         part->setAccessibleDescription(sentence);
         part->update();
     }
+}
+
+void PropertyField::fillHeight()
+{
+    m_editor->setMinimumHeight(0);
+    m_editor->setMaximumHeight(QWIDGETSIZE_MAX);
+    m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    layout()->setAlignment(m_editor, {});
 }
 
 bool PropertyField::insertVariable(const QString &)

@@ -33,6 +33,8 @@ public:
     virtual bool hasOwnLabel() const { return false; }
     /// Returns whether the field should fill the available width.
     virtual bool isWide() const { return false; }
+    /// Makes a script or multi-line field take all the height that it is given.
+    void fillHeight();
     /// Inserts `text`, such as `${mrn}`, at the cursor. Returns false if the field does not accept
     /// variables.
     virtual bool insertVariable(const QString &text);

@@ -30,6 +30,12 @@ ScriptField::ScriptField(PropertySpec fieldSpec, QWidget *parent)
     connect(m_script, &ScriptEditor::typingPaused, this, &PropertyField::left);
 }
 
+// The editor is destroyed later and emits signals when it loses the focus.
+ScriptField::~ScriptField()
+{
+    m_script->disconnect(this);
+}
+
 void ScriptField::read(const PropertyTree &properties)
 {
     const QString script = properties.string(spec().key, QString::fromUtf8(spec().defaultValue));

@@ -15,6 +15,7 @@ class ScriptField : public PropertyField
 
 public:
     ScriptField(PropertySpec spec, QWidget *parent);
+    ~ScriptField() override;
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
     bool isWide() const override { return true; }

@@ -213,6 +213,8 @@ bool MultiLineField::insertVariable(const QString &text)
 
 void MultiLineField::fitHeight()
 {
+    if (m_text->sizePolicy().verticalPolicy() != QSizePolicy::Fixed)
+        return; // See fillHeight().
     const int lines = std::clamp(m_text->blockCount(), minVisibleLines, maxVisibleLines);
     m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * lines + scaled(16, this));
 }

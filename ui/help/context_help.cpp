@@ -18,6 +18,8 @@ constexpr std::pair<const char *, const char *> pageHeadings[] = {
     {"channel/summary", "Summary"},
     {"channel", "Channel editor"},
     {"steps", "Scripting"},
+    {"connectorText", "Preview and debugger"},
+    {"scriptReference", "Writing scripts"},
     {"codeTemplates", "Code templates and global scripts"},
     {"globalScripts", "Code templates and global scripts"},
     {"configurationMap", "Configuration map"},

@@ -10,6 +10,7 @@ millrace_add_module(millrace_ui_scripts AUTOMOC
         millrace_ui_review
         millrace_ui_document
         millrace_ui_code
+        millrace_ui_preview
     SOURCES
         channel_scripts_view.cpp
         code_libraries.cpp
@@ -19,5 +20,6 @@ millrace_add_module(millrace_ui_scripts AUTOMOC
         code_templates_page.cpp
         global_scripts_page.cpp
         pane_header.cpp
+        reference_page.cpp
         script_set.cpp
 )

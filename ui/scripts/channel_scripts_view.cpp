@@ -89,6 +89,11 @@ ChannelScriptsView::ChannelScriptsView(ChannelDocument &document,
     updateCompletions();
 }
 
+QList<QAction *> ChannelScriptsView::enablePreview(Previews &previews)
+{
+    return m_scripts->enablePreview(previews, m_document.id());
+}
+
 void ChannelScriptsView::showDocument()
 {
     const ChannelScripts &scripts = m_document.channel().scripts;

@@ -10,6 +10,7 @@
 
 namespace millrace::ui {
 
+class Previews;
 class ScriptSet;
 
 /// The Scripts tab of the channel editor: preprocessor, postprocessor, deploy and undeploy scripts.
@@ -25,6 +26,9 @@ public:
     /// The objects passed by reference must outlive the view.
     ChannelScriptsView(ChannelDocument &document, ConfigurationService &configurationService,
                        QWidget *parent = nullptr);
+
+    /// Adds a preview and returns its commands. `previews` must outlive the view.
+    QList<QAction *> enablePreview(Previews &previews);
 
     /// Returns the navigation path: "preprocessor", "postprocessor", "deploy" or "undeploy", then
     /// line and column.

@@ -10,6 +10,8 @@
 #include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
+#include "ui/preview/previews.h"
+#include "ui/preview/script_workbench.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
@@ -113,7 +115,47 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
 CodeTemplatesPage::~CodeTemplatesPage()
 {
     m_configurationService.disconnect(this);
-    delete m_pages; // The forms refer to m_libraries.
+    m_libraries.disconnect(this);
+    delete m_pages; // These refer to m_libraries.
+    delete m_workbench;
+}
+
+void CodeTemplatesPage::enablePreview(Previews &previews)
+{
+    m_workbench = new ScriptWorkbench(previews, {}, m_pages);
+    m_workbench->setChannelFilter([this](const ChannelId &channel) {
+        const CodeTemplateLibrary *library = m_libraries.libraryOf(currentId());
+        return library && library->isEnabledFor(channel);
+    });
+    addActions(m_workbench->commands());
+    // The libraries count as modified only after the signal for their first change.
+    const auto share = [this, &previews] {
+        const bool isSaved = m_libraries.all() == m_configurationService.codeTemplateLibraries();
+        previews.setUnsavedLibraries(isSaved ? std::nullopt : std::optional(m_libraries.all()));
+        updateWorkbench();
+    };
+    connect(&m_libraries, &CodeLibraries::changed, this, share);
+    connect(&m_libraries, &CodeLibraries::saved, this, share);
+    connect(
+        this, &QObject::destroyed, &previews,
+        [&previews] { previews.setUnsavedLibraries(std::nullopt); }, Qt::QueuedConnection);
+    updateWorkbench();
+}
+
+// Snippets for dragging never run, so they have no preview.
+void CodeTemplatesPage::updateWorkbench()
+{
+    if (!m_workbench)
+        return;
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_libraries.all());
+    const auto current = std::ranges::find(templates, currentId(), &CodeTemplate::id);
+    if (current == templates.end()) {
+        m_workbench->clearScript();
+        return;
+    }
+    const SourceLocation location{.kind = SourceLocation::Kind::CodeTemplate,
+                                  .name = current->name};
+    m_workbench->setScript({{sourceMetaDataId, location}}, m_templateForm->editor());
 }
 
 QAction *CodeTemplatesPage::addCommand(const QString &name, const QString &text,
@@ -232,9 +274,11 @@ void CodeTemplatesPage::showCurrent()
         const QString name = action->objectName();
         if (name == command("duplicate"))
             action->setEnabled(isTemplate);
-        else if (name != command("newLibrary") && name != command("import"))
+        else if (name.startsWith(command("")) && name != command("newLibrary")
+                 && name != command("import"))
             action->setEnabled(!id.isEmpty());
     }
+    updateWorkbench();
     Q_EMIT moved();
     Q_EMIT statusTextChanged();
 }

@@ -18,6 +18,8 @@ class CodeLibraryForm;
 class CodeTemplateForm;
 class CodeTemplateTree;
 class MessageBar;
+class Previews;
+class ScriptWorkbench;
 
 /// The Code Templates page: a tree of libraries and templates, and a form for the selected item.
 /// Errors in saving, importing and exporting appear in the page's message bar.
@@ -33,6 +35,10 @@ public:
     CodeTemplatesPage(ChannelService &channelService, ConfigurationService &configurationService,
                       const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
+
+    /// Adds a preview, and makes all previews use the unsaved edits while the page is open.
+    /// `previews` must outlive the page.
+    void enablePreview(Previews &previews);
 
     NavigationTarget location() const override;
     void goTo(const NavigationTarget &location) override;
@@ -62,6 +68,7 @@ private:
     QString currentLibraryId() const;
     void choose(const QString &id);
     void showCurrent();
+    void updateWorkbench();
     void showLibraries();
     void followWorkspace();
 
@@ -88,6 +95,7 @@ private:
     QWidget *m_empty = nullptr;
     CodeLibraryForm *m_libraryForm = nullptr;
     CodeTemplateForm *m_templateForm = nullptr;
+    ScriptWorkbench *m_workbench = nullptr;
     std::function<void()> m_afterSave;
 };
 

@@ -5,6 +5,7 @@
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/save_bar.h"
+#include "ui/preview/previews.h"
 #include "ui/scripts/script_set.h"
 #include "ui/widgets/message_bar.h"
 
@@ -74,6 +75,15 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
     connect(m_scripts, &ScriptSet::currentChanged, this, &GlobalScriptsPage::moved);
     connect(m_scripts, &ScriptSet::statusTextChanged, this, &GlobalScriptsPage::statusTextChanged);
     connect(&m_saving, &QFutureWatcherBase::finished, this, &GlobalScriptsPage::saved);
+}
+
+void GlobalScriptsPage::enablePreview(Previews &previews)
+{
+    m_previews = &previews;
+    addActions(m_scripts->enablePreview(previews, {}));
+    connect(
+        this, &QObject::destroyed, &previews,
+        [&previews] { previews.setUnsavedGlobalScripts(std::nullopt); }, Qt::QueuedConnection);
 }
 
 QString GlobalScriptsPage::statusText() const
@@ -159,6 +169,8 @@ void GlobalScriptsPage::showEvent(QShowEvent *event)
 void GlobalScriptsPage::edited()
 {
     const bool isModified = !isSame(texts(), m_saved);
+    if (m_previews)
+        m_previews->setUnsavedGlobalScripts(isModified ? std::optional(texts()) : std::nullopt);
     if (isModified == std::exchange(m_isModified, isModified))
         return;
     if (isModified)

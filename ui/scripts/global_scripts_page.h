@@ -10,6 +10,7 @@
 namespace millrace::ui {
 
 class MessageBar;
+class Previews;
 class ScriptSet;
 
 /// The Global Scripts page. Saved scripts apply to each channel from its next deployment.
@@ -25,6 +26,10 @@ public:
     /// `configurationService` must outlive this object.
     explicit GlobalScriptsPage(ConfigurationService &configurationService,
                                QWidget *parent = nullptr);
+
+    /// Adds a preview, and makes all previews use the unsaved edits while the page is open.
+    /// `previews` must outlive the page.
+    void enablePreview(Previews &previews);
 
     NavigationTarget location() const override { return {u"globalScripts"_s, {}, subpath()}; }
     void goTo(const NavigationTarget &location) override;
@@ -52,6 +57,7 @@ private:
     ConfigurationService &m_configurationService;
     ScriptSet *m_scripts;
     MessageBar *m_bar;
+    Previews *m_previews = nullptr;
     ChannelScripts m_saved; ///< As stored in the engine.
     ChannelScripts m_sent; ///< As passed to the last save.
     bool m_isModified = false;

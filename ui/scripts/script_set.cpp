@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
+#include "ui/preview/script_workbench.h"
 #include "ui/scripts/pane_header.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -162,6 +163,18 @@ ScriptSet::ScriptSet(std::vector<ScriptPart> parts, const QString &settingsKey, 
 }
 
 ScriptSet::~ScriptSet() = default;
+
+QList<QAction *> ScriptSet::enablePreview(Previews &previews, const ChannelId &channel)
+{
+    auto *workbench = new ScriptWorkbench(previews, channel, m_pages->parentWidget());
+    const auto follow = [this, workbench] {
+        workbench->setScript({{sourceMetaDataId, {m_model->part(current()).context}}},
+                             editor(current()));
+    };
+    follow();
+    connect(this, &ScriptSet::currentChanged, workbench, follow);
+    return workbench->commands();
+}
 
 QWidget *ScriptSet::buildList()
 {

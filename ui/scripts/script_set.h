@@ -14,6 +14,7 @@ class QStackedWidget;
 
 namespace millrace::ui {
 
+class Previews;
 class ScriptEditor;
 
 /// Describes one script of a ScriptSet.
@@ -68,6 +69,10 @@ public:
     /// `settingsKey` is the key under which the layout is remembered.
     ScriptSet(std::vector<ScriptPart> parts, const QString &settingsKey, QWidget *parent = nullptr);
     ~ScriptSet() override;
+
+    /// Adds a preview on `channel`, which is empty for the global scripts, and returns its
+    /// commands. `previews` must outlive the set.
+    QList<QAction *> enablePreview(Previews &previews, const ChannelId &channel);
 
     int count() const { return m_model->rowCount(); }
     QString script(int index) const;

@@ -15,6 +15,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_help
         millrace_ui_messages_viewer
         millrace_ui_messages_browser
+        millrace_ui_preview
         millrace_ui_scripts
         millrace_ui_steps
         millrace_ui_channel

@@ -78,6 +78,8 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
               m_channels),
       m_documents(services.channels, services.dataDir, services.recoveryKey),
       m_problems(services.channels, services.configuration, m_documents),
+      m_previews({services.channels, services.messages, services.configuration, services.preview},
+                 m_documents, m_problems),
       m_registry(new CommandRegistry(this))
 {
     setFont(QApplication::font()); // The theme changed the font after this widget was created.
@@ -171,7 +173,7 @@ void MainWindow::makeCentralWidget()
     m_rows->setChildrenCollapsible(false);
     m_pages = new PageArea(pageTypes(),
                            {m_services, m_theme, m_channels, m_activity, m_commands, m_documents,
-                            m_maker, *m_registry, m_problems},
+                            m_maker, *m_registry, m_problems, m_previews},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_services.dataDir, m_services.recoveryKey);
@@ -242,6 +244,12 @@ void MainWindow::makeCommands()
                     [this] { navigateTo(contextHelp(nullptr)); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
+    m_registry->add(u"help.scriptReference"_s,
+                    {tr("Script &reference"),
+                     u"book"_s,
+                     {},
+                     tr("List the variables and functions that scripts can use")},
+                    [this] { navigateTo({u"scriptReference"_s, {}, {}}); });
     m_registry->add(u"help.about"_s, {tr("&About Millrace"), {}, {}, tr("Version and license")},
                     [this] { showAbout(); });
     m_registry->add(
@@ -371,6 +379,7 @@ void MainWindow::makePanels()
         log->model()->setMasked(isMasking);
         connections->model()->setMasked(isMasking);
         maps->setMasked(isMasking);
+        m_previews.setWindowMasked(isMasking);
     };
     connect(m_pages, &PageArea::maskingChanged, this, updateMasking);
     connect(m_pages, &PageArea::currentChanged, this, updateMasking);
@@ -475,6 +484,7 @@ void MainWindow::connectParts()
     m_commands.setDeployGuard(std::bind_front(&UnsavedEdits::whenUsedEditsAreSaved, m_unsaved));
     connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::makeRoomForSplit);
     connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
+    connect(&m_previews, &Previews::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::currentChanged, this, &MainWindow::currentPageChanged);
     connect(m_pages, &PageArea::currentTextChanged, this, &MainWindow::currentTextChanged);

@@ -8,6 +8,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/core/navigation_target.h"
 #include "ui/document/channel_documents.h"
+#include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
@@ -52,6 +53,7 @@ public:
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }
+    Previews &previews() { return m_previews; }
     StallWatchdog *watchdog() const { return m_watchdog; } ///< Null in release builds.
     /// Imports the channel files and opens a message file in the Send Message dialog. Files are
     /// classified by content; see fileKind().
@@ -114,6 +116,7 @@ private:
     ChannelMaker m_maker;
     ChannelDocuments m_documents;
     ProblemList m_problems;
+    Previews m_previews;
     CommandRegistry *m_registry;
     StatusLine *m_status = nullptr;
     ChannelDialogs *m_dialogs = nullptr;

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/channel/channel_page.h"
+#include "ui/channel/connector_text_page.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/command_registry.h"
@@ -12,8 +13,11 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
+#include "ui/scripts/reference_page.h"
 #include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/resources_page.h"
@@ -29,6 +33,13 @@
 namespace millrace::ui {
 
 namespace {
+
+template<typename EditorPage>
+Page *withPreview(EditorPage *page, const PageContext &context)
+{
+    page->enablePreview(context.previews);
+    return page;
+}
 
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
@@ -74,17 +85,23 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
     connectSaveAsTest(context, page);
+    QObject::connect(page, &MessagesPage::sampleChosen, page,
+                     [&previews = context.previews](const QString &channel, MessageId message) {
+                         previews.setCurrentChannel(channel);
+                         previews.session(channel).loadSample(message);
+                     });
     return page;
 }
 
 Page *makeChannel(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(location.subject);
-    return document
-        ? new ChannelPage(std::move(document), context.services.messages,
-                          context.services.configuration, context.channels, context.commands,
-                          context.problems, location.subpath.value(0), parent)
-        : nullptr;
+    return document ? withPreview(new ChannelPage(std::move(document), context.services.messages,
+                                                  context.services.configuration, context.channels,
+                                                  context.commands, context.problems,
+                                                  location.subpath.value(0), parent),
+                                  context)
+                    : nullptr;
 }
 
 Page *makeHelp(const NavigationTarget &, const PageContext &, QWidget *parent)
@@ -108,13 +125,29 @@ Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *pa
 
 Page *makeGlobalScripts(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new GlobalScriptsPage(context.services.configuration, parent);
+    return withPreview(new GlobalScriptsPage(context.services.configuration, parent), context);
 }
 
 Page *makeCodeTemplates(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new CodeTemplatesPage(context.services.channels, context.services.configuration,
-                                 context.channels, parent);
+    return withPreview(new CodeTemplatesPage(context.services.channels,
+                                             context.services.configuration, context.channels,
+                                             parent),
+                       context);
+}
+
+Page *makeScriptReference(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new ReferencePage(context.services.configuration, parent);
+}
+
+Page *makeConnectorText(const NavigationTarget &location, const PageContext &context,
+                        QWidget *parent)
+{
+    auto document = context.documents.open(location.subject);
+    return document ? new ConnectorTextPage(std::move(document), context.channels, context.commands,
+                                            context.previews, parent)
+                    : nullptr;
 }
 
 Page *makeConfiguration(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -143,7 +176,7 @@ Page *makeSteps(const NavigationTarget &location, const PageContext &context, QW
     auto document = context.documents.open(location.subject);
     return document ? new StepsPage(std::move(document), context.services.messages,
                                     context.services.configuration, context.channels,
-                                    context.commands, context.problems, parent)
+                                    context.commands, context.problems, context.previews, parent)
                     : nullptr;
 }
 
@@ -159,6 +192,8 @@ const std::vector<PageType> &pageTypes()
         {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {u"channel"_s, makeChannel},
         {u"tests"_s, makeTests, [] { return TestsPage::tr("Tests"); }},
+        {u"connectorText"_s, makeConnectorText},
+        {u"scriptReference"_s, makeScriptReference},
         {u"globalScripts"_s, makeGlobalScripts,
          [] { return GlobalScriptsPage::tr("Global scripts"); }},
         {u"codeTemplates"_s, makeCodeTemplates,

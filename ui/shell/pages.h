@@ -18,6 +18,7 @@ class ChannelDocuments;
 class ChannelList;
 class ChannelMaker;
 class CommandRegistry;
+class Previews;
 class ProblemList;
 class Theme;
 
@@ -33,6 +34,7 @@ struct PageContext
     ChannelMaker &maker;
     CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
+    Previews &previews;
 };
 
 /// Describes one kind of page and how to create it.

@@ -14,6 +14,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         millrace_ui_code
         millrace_ui_problems
         millrace_ui_messages_viewer
+        millrace_ui_preview
     SOURCES
         field_drag.cpp
         sample_pane.cpp
@@ -25,6 +26,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         step_list_model.cpp
         step_list_pane.cpp
         step_pane.cpp
+        step_preview.cpp
         step_text.cpp
         steps_page.cpp
 )

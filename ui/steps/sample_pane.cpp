@@ -4,11 +4,13 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/code_spans.h"
+#include "ui/preview/preview_input.h"
+#include "ui/preview/sample_menu.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/compact_row.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -19,8 +21,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QEvent>
-#include <QFile>
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -82,25 +82,6 @@ namespace {
 
 constexpr int textDelay = 250; // Milliseconds after the last keystroke.
 constexpr int parseDelay = 200; // Milliseconds after the last change.
-constexpr int storedShown = 12;
-
-// Returns the content's line ending, which edits preserve.
-QByteArray lineEndOf(const QByteArray &content, const QString &dataType)
-{
-    if (content.contains("\r\n"))
-        return "\r\n";
-    if (content.contains('\r') || (dataType == QLatin1String("HL7V2") && !content.contains('\n')))
-        return "\r";
-    return "\n";
-}
-
-QString shownText(const QByteArray &content)
-{
-    QString text = QString::fromUtf8(content);
-    text.replace(QLatin1String("\r\n"), QLatin1String("\n"));
-    text.replace(QLatin1Char('\r'), QLatin1Char('\n'));
-    return text;
-}
 
 // Converts the step list's notation "PID-5.1" to the tree's "PID.5.1".
 QString asInTheTree(QString filter)
@@ -165,7 +146,7 @@ SamplePane::SamplePane(MessageService &messageService, ChannelDocument &document
 
 QWidget *SamplePane::makeHeader()
 {
-    auto *header = new QWidget(this);
+    auto *header = new CompactRow(this);
     header->setFixedHeight(scaled(36, this));
     m_sides = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, header);
     m_sides->setObjectName(u"sampleSide"_s);
@@ -180,16 +161,20 @@ QWidget *SamplePane::makeHeader()
     m_take->setAccessibleName(m_take->toolTip());
     m_take->setPopupMode(QToolButton::InstantPopup);
     m_take->setFocusPolicy(Qt::TabFocus);
-    auto *menu = new QMenu(m_take);
-    m_storedMenu = menu->addMenu(tr("A stored message of this channel"));
+    auto *menu = new SampleMenu(m_messageService, m_take);
+    menu->setChannel(m_document.id());
+    m_storedMenu = menu->storedMenu();
     m_storedMenu->setObjectName(u"sampleStored"_s);
-    connect(m_storedMenu, &QMenu::aboutToShow, this, &SamplePane::fillStoredMenu);
-    auto *samples = menu->addMenu(tr("A synthetic HL7 v2 message"));
-    for (const SampleMessage &sample : sampleMessages())
-        samples->addAction(sample.name, this, [this, sample] {
-            take(sample.content, tr("Load %1 as the sample").arg(sample.name));
-        });
-    menu->addAction(tr("A file…"), this, &SamplePane::openFile);
+    connect(menu, &SampleMenu::messageChosen, this, &SamplePane::takeStored);
+    connect(menu, &SampleMenu::contentChosen, this,
+            [this](const QString &name, const QByteArray &bytes) {
+                take(bytes, tr("Load %1 as the sample").arg(name));
+            });
+    connect(menu, &SampleMenu::readFailed, this,
+            [this](const QString &fileName, const QString &reason) {
+                m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),
+                               reason);
+            });
     m_take->setMenu(menu);
     auto *title = new QLabel(tr("Template"), header);
     title->setFont(semibold(font()));
@@ -200,6 +185,7 @@ QWidget *SamplePane::makeHeader()
     layout->addWidget(m_sides);
     layout->addStretch();
     layout->addWidget(m_take);
+    header->addCompactable(m_take);
     connect(m_sides, &SegmentedSwitch::currentChanged, this,
             [this](int side) { setSide(TemplateSide(side)); });
     return header;
@@ -323,7 +309,7 @@ void SamplePane::refresh()
     if (m_isTextWaiting || !config)
         return; // Do not overwrite pending typing.
     const QByteArray bytes = content();
-    const QString text = shownText(bytes);
+    const QString text = editableText(bytes);
     const QString &type =
         (m_side == TemplateSide::Inbound ? config->inbound : config->outbound).name;
     m_textTitle->setText(m_side == TemplateSide::Inbound
@@ -355,7 +341,7 @@ void SamplePane::refresh()
 // Highlighting also emits the change signal, so the text is compared.
 void SamplePane::textEdited()
 {
-    if (m_isReading || (!m_isTextWaiting && m_text->toPlainText() == shownText(content())))
+    if (m_isReading || (!m_isTextWaiting && m_text->toPlainText() == editableText(content())))
         return;
     const bool isFirst = !m_textTimer.isActive();
     m_isTextWaiting = true;
@@ -371,8 +357,7 @@ void SamplePane::flush()
         return;
     const QString type =
         (m_side == TemplateSide::Inbound ? transformer()->inbound : transformer()->outbound).name;
-    QByteArray bytes = m_text->toPlainText().toUtf8();
-    bytes.replace("\n", lineEndOf(content(), type));
+    const QByteArray bytes = editedContent(m_text->toPlainText(), content(), type);
     const QString key =
         u"template/%1/%2/%3"_s.arg(m_list.connector).arg(int(m_list.part)).arg(int(m_side));
     take(bytes, tr("Edit message template"), key);
@@ -388,6 +373,8 @@ void SamplePane::take(const QByteArray &content, const QString &undoText, const 
         undoText, [&](PropertyTree &tree) { setMessageTemplate(tree, m_list, m_side, content); },
         mergeKey);
     Q_ASSERT(done.ok());
+    if (m_side == TemplateSide::Inbound)
+        Q_EMIT inboundEdited();
 }
 
 bool SamplePane::eventFilter(QObject *watched, QEvent *event)
@@ -528,30 +515,6 @@ void SamplePane::showTreeMenu(const QPoint &position)
     menu.exec(m_tree->viewport()->mapToGlobal(position));
 }
 
-void SamplePane::fillStoredMenu()
-{
-    m_storedMenu->clear();
-    m_storedMenu->addAction(tr("Loading…"))->setEnabled(false);
-    MessageQuery query;
-    query.channelId = m_document.id();
-    query.limit = storedShown;
-    whenReady(this, m_messageService.findMessages(query), [this](const Result<MessagePage> &page) {
-        m_storedMenu->clear();
-        if (!page || page->messages.empty()) {
-            const QString why = page ? tr("The channel has no messages") : page.error().message;
-            m_storedMenu->addAction(why)->setEnabled(false);
-            return;
-        }
-        for (const MessageSummary &message : page->messages) {
-            QString text = tr("Message %1   %2")
-                               .arg(grouped(message.messageId), shortTime(message.receivedDate));
-            if (const QString type = message.metaData.value(u"TYPE"_s).toText(); !type.isEmpty())
-                text += u"   "_s + type;
-            m_storedMenu->addAction(text, this, [this, id = message.messageId] { takeStored(id); });
-        }
-    });
-}
-
 QByteArray SamplePane::contentFor(const Message &message, const StepList &list, TemplateSide side)
 {
     const auto at = [&](MetaDataId id) {
@@ -600,25 +563,6 @@ void SamplePane::takeStored(MessageId messageId)
                   else
                       take(bytes, tr("Load message %1 as the sample").arg(grouped(messageId)));
               });
-}
-
-void SamplePane::openFile()
-{
-    auto *dialog = new QFileDialog(this, tr("Load a file as the sample"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this,
-            [this, list = m_list, side = m_side](const QString &fileName) {
-                if (list != m_list || side != m_side)
-                    return;
-                QFile file(fileName);
-                if (file.open(QIODevice::ReadOnly))
-                    take(file.readAll(), tr("Load a file as the sample"));
-                else
-                    m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),
-                                   file.errorString());
-            });
-    dialog->open();
 }
 
 } // namespace millrace::ui

@@ -63,6 +63,8 @@ Q_SIGNALS:
     void stepRequested(const millrace::ui::FieldDrag &field);
     /// fieldText() changed.
     void fieldChanged();
+    /// The user has typed or loaded the inbound template.
+    void inboundEdited();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -80,9 +82,7 @@ private:
     void parse();
     void show(const Result<QByteArray> &serialized, SampleTree tree);
     void showState(const QString &sentence);
-    void fillStoredMenu();
     void takeStored(MessageId messageId);
-    void openFile();
     void showTreeMenu(const QPoint &position);
     FieldDrag currentField() const;
 

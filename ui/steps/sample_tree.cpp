@@ -11,6 +11,7 @@
 #include <QMimeData>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QSet>
 
 namespace millrace::ui {
 
@@ -169,6 +170,12 @@ void addJsonNodes(SampleTree &tree, const Outline &outline)
     }
 }
 
+QString labelWithoutIndex(const ContentNode &node)
+{
+    static const QRegularExpression indexPrefix(QStringLiteral(R"re(^\[\d+\] ?)re"));
+    return QString(node.label).remove(indexPrefix);
+}
+
 } // namespace
 
 SampleTree sampleTree(const QByteArray &serialized)
@@ -194,6 +201,32 @@ SampleTree sampleTree(const QByteArray &serialized)
     return tree;
 }
 
+MessageFields messageFields(const SampleTree &tree, const QString &variable)
+{
+    MessageFields fields;
+    QSet<QStringList> known;
+    std::vector<QStringList> paths(tree.nodes.size(), QStringList{variable});
+    for (size_t at = 1; at < tree.nodes.size(); ++at) {
+        const ContentNode &node = tree.nodes[at];
+        paths[at] = paths[size_t(node.parent)];
+        if (!tree.isXml && node.name.startsWith(u'['))
+            continue; // An item of an array.
+        if (known.contains(paths[at] << node.name))
+            continue;
+        known.insert(paths[at]);
+        const QString label = labelWithoutIndex(node);
+        fields[paths[size_t(node.parent)]].push_back({node.name, label, node.value});
+        // The tree has merged a lone component into its field.
+        const QString first = node.name + u".1"_s;
+        if (tree.paths[at].endsWith(quotedKey(first))
+            && !known.contains(paths[at] + QStringList{first})) {
+            known.insert(paths[at] + QStringList{first});
+            fields[paths[at]].push_back({first, label, node.value});
+        }
+    }
+    return fields;
+}
+
 void SampleTreeModel::setTree(SampleTree tree, TemplateSide side)
 {
     m_paths = std::move(tree.paths);
@@ -204,7 +237,6 @@ void SampleTreeModel::setTree(SampleTree tree, TemplateSide side)
 
 FieldDrag SampleTreeModel::field(const QModelIndex &index) const
 {
-    static const QRegularExpression indexPrefix(QStringLiteral(R"re(^\[\d+\] ?)re"));
     FieldDrag drag;
     const ContentNode *at = node(index);
     drag.side = m_side;
@@ -212,7 +244,7 @@ FieldDrag SampleTreeModel::field(const QModelIndex &index) const
         + (at ? m_paths[size_t(index.internalId())] : QString());
     drag.isXml = m_isXml;
     drag.isText = at && at->children.empty();
-    drag.label = at ? QString(at->label).remove(indexPrefix) : QString();
+    drag.label = at ? labelWithoutIndex(*at) : QString();
     return drag;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/code/script_completion.h"
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/steps/field_drag.h"
 
@@ -27,6 +28,9 @@ inline constexpr size_t maxSampleNodes = 20000;
 /// an index, and names in a namespace use `.*::name`. Malformed input gives the recognizable nodes
 /// and sets `error`. Thread-safe.
 SampleTree sampleTree(const QByteArray &serialized);
+/// Returns the fields of `tree` for completion after `variable`. Repeated nodes are merged.
+/// Thread-safe.
+MessageFields messageFields(const SampleTree &tree, const QString &variable);
 
 /// A model of a SampleTree whose rows can be dragged as FieldDrag data. UI thread only.
 class SampleTreeModel : public ContentTreeModel

@@ -116,10 +116,13 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         paintJoin(painter, row, RuleJoin(join.toInt()), tokens);
         columns.text.setRight(joinRect(row).left() - scaled(8, row.font));
     }
-    if (index.data(ProblemRole).isValid()) {
+    const bool hasProblem = index.data(ProblemRole).isValid();
+    const auto outcomeColor = Token(index.data(OutcomeColorRole).toInt());
+    if (hasProblem || index.data(OutcomeRole).isValid()) {
         const int side = scaled(16, row.font);
         const QRect mark(columns.text.right() - side, row.rect.center().y() - side / 2, side, side);
-        paintIcon(painter, mark, u"error"_s, tokens[Token::Error]);
+        paintIcon(painter, mark, hasProblem ? u"error"_s : index.data(OutcomeIconRole).toString(),
+                  tokens[hasProblem ? Token::Error : outcomeColor]);
         columns.text.setRight(mark.left() - scaled(4, row.font));
     }
     const bool isCurrent = row.state.testFlag(QStyle::State_Selected);
@@ -135,9 +138,13 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                       columns.text.height() - above.height());
     line(above, isCurrent ? semibold(row.font) : row.font, isEnabled ? Token::Text : Token::Text2,
          row.text);
-    line(below, secondaryFont(row.font), Token::Text2,
-         isEnabled ? index.data(SummaryRole).toString()
-                   : tr("disabled · %1").arg(index.data(SummaryRole).toString()));
+    const QString summary = index.data(SummaryRole).toString();
+    if (const QString outcome = index.data(OutcomeRole).toString(); isEnabled && !outcome.isEmpty())
+        line(below, secondaryFont(row.font),
+             outcomeColor == Token::Good ? Token::Accent : outcomeColor, outcome);
+    else
+        line(below, secondaryFont(row.font), Token::Text2,
+             isEnabled ? summary : tr("disabled · %1").arg(summary));
     painter->restore();
 }
 

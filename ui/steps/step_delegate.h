@@ -5,9 +5,9 @@
 
 namespace millrace::ui {
 
-/// Paints a StepListModel row: check box, number, icon, name and summary, plus a rule's clickable
-/// AND/OR operator and a problem marker. Edits are passed to the model's setData(); the delegate
-/// itself cannot fail. UI thread only.
+/// Paints a StepListModel row: check box, number, icon, name and summary or outcome, plus a rule's
+/// clickable AND/OR operator and a marker for a problem or verdict. Edits are passed to the model's
+/// setData(); the delegate itself cannot fail. UI thread only.
 class StepDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -60,15 +60,15 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
     return text.size() > maxEntryTextLength ? text.left(maxEntryTextLength) + u"…"_s : text;
 }
 
-CodeContext contextOf(const StepList &list)
+} // namespace
+
+CodeContext codeContextOf(const StepList &list)
 {
     if (list.part == StepPart::ResponseTransformer)
         return CodeContext::ResponseTransformer;
     return list.connector == sourceMetaDataId ? CodeContext::SourceFilterTransformer
                                               : CodeContext::DestinationFilterTransformer;
 }
-
-} // namespace
 
 StepForm::StepForm(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_stack(new QStackedLayout(this)),
@@ -393,7 +393,7 @@ void StepForm::setCodeTemplates(std::vector<CodeTemplate> templates)
 
 void StepForm::updateScriptContext()
 {
-    const CodeContext context = contextOf(m_list);
+    const CodeContext context = codeContextOf(m_list);
     m_script->setContext(context);
     if (m_functionsFor != context)
         m_script->setFunctions(functionsOf(m_templates, context));

@@ -27,6 +27,9 @@ class LinkButton;
 class ScriptEditor;
 class StepInput;
 
+/// Returns the context in which the scripts of `list` run.
+CodeContext codeContextOf(const StepList &list);
+
 /// Edits the settings of one rule or step, in a form built from stepFields() or in a script editor.
 ///
 /// Edits become undoable changes of the document, which must outlive the form, and document changes
@@ -43,6 +46,8 @@ public:
     /// Writes pending script edits to the document now instead of after the usual delay.
     void flush();
     void focusFirst();
+    /// Returns the editor of JavaScript rules and steps.
+    ScriptEditor *scriptEditor() const { return m_script; }
     /// Moves the script editor's caret to `line`, counted from 1.
     void goToLine(int line);
     /// Inserts `expression` at the current or most recent caret. Returns false if no input accepts

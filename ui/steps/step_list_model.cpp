@@ -82,7 +82,8 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
     m_channel = &channel;
     m_list = list;
     m_rows = std::move(rows);
-    m_problems.clear(); // They refer to the old rows.
+    m_problems.clear(); // These refer to the old rows.
+    m_outcomes.clear();
     endResetModel();
 }
 
@@ -101,6 +102,30 @@ const StepProblem *StepListModel::problemOf(const Row &row) const
 {
     const auto found = m_problems.find(row.path);
     return found == m_problems.end() ? nullptr : &found->second;
+}
+
+void StepListModel::setOutcomes(std::map<int, OutcomeText> outcomes)
+{
+    if (outcomes == m_outcomes)
+        return;
+    m_outcomes = std::move(outcomes);
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, 0),
+                           {OutcomeRole, OutcomeIconRole, OutcomeColorRole});
+}
+
+void StepListModel::dimOutcomes()
+{
+    std::map<int, OutcomeText> dimmed = m_outcomes;
+    for (auto &[row, outcome] : dimmed)
+        outcome.color = Token::Disabled;
+    setOutcomes(std::move(dimmed));
+}
+
+const OutcomeText *StepListModel::outcomeOf(const Row &row) const
+{
+    const auto found = row.path.size() == 1 ? m_outcomes.find(row.path.front()) : m_outcomes.end();
+    return found == m_outcomes.end() ? nullptr : &found->second;
 }
 
 StepPath StepListModel::pathOf(const QModelIndex &index) const
@@ -145,6 +170,8 @@ QString StepListModel::accessibleText(const Row &row) const
         parts << tr("disabled");
     if (const StepProblem *problem = problemOf(row))
         parts << problem->text;
+    if (const OutcomeText *outcome = outcomeOf(row); outcome && !outcome->text.isEmpty())
+        parts << outcome->text;
     return parts.join(u", "_s);
 }
 
@@ -154,17 +181,25 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
         return {};
     const Row &row = rowAt(index);
     const StepProblem *problem = problemOf(row);
+    const OutcomeText *outcome = outcomeOf(row);
     switch (role) {
     case Qt::DisplayRole: return row.title;
     case Qt::EditRole: return row.name;
     case Qt::CheckStateRole: return int(row.isEnabled ? Qt::Checked : Qt::Unchecked);
-    case Qt::ToolTipRole: return problem ? problem->text : row.summary;
+    case Qt::ToolTipRole:
+        if (problem || !outcome || outcome->text.isEmpty())
+            return problem ? problem->text : row.summary;
+        return u"<p>%1</p><p>%2</p>"_s.arg(row.summary.toHtmlEscaped(),
+                                           outcome->text.toHtmlEscaped());
     case Qt::AccessibleTextRole: return accessibleText(row);
     case SummaryRole: return row.summary;
     case NumberRole: return numberText(row.path);
     case IconRole: return row.icon;
     case JoinRole: return row.join ? QVariant(int(*row.join)) : QVariant();
     case ProblemRole: return problem ? QVariant(problem->text) : QVariant();
+    case OutcomeRole: return outcome ? QVariant(outcome->text) : QVariant();
+    case OutcomeIconRole: return outcome ? QVariant(outcome->icon) : QVariant();
+    case OutcomeColorRole: return outcome ? QVariant(int(outcome->color)) : QVariant();
     default: return {};
     }
 }

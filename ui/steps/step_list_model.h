@@ -3,6 +3,7 @@
 
 #include "engine/model/channel_config.h"
 #include "ui/document/step_edits.h"
+#include "ui/preview/script_marks.h"
 #include "ui/steps/step_fields.h"
 
 #include <QAbstractItemModel>
@@ -18,6 +19,9 @@ enum StepRole {
     NumberRole, ///< QString, such as "4.1".
     JoinRole, ///< int(RuleJoin), for rules joined to a previous one.
     ProblemRole, ///< QString: the validation error.
+    OutcomeRole, ///< QString: OutcomeText::text, for a step that ran in the preview.
+    OutcomeIconRole, ///< QString: OutcomeText::icon.
+    OutcomeColorRole, ///< int(Token).
 };
 
 /// A tree model of a filter's rules or a transformer's steps, with Iterators as parents.
@@ -35,6 +39,10 @@ public:
     /// valid while it is shown.
     void show(const ChannelConfig &channel, const StepList &list);
     void setProblems(std::map<StepPath, StepProblem> problems);
+    /// Sets what the top-level steps did in the preview, by row.
+    void setOutcomes(std::map<int, OutcomeText> outcomes);
+    /// Marks the outcomes as outdated.
+    void dimOutcomes();
 
     /// Returns the path of a row, or an empty path for an invalid index.
     StepPath pathOf(const QModelIndex &index) const;
@@ -95,11 +103,13 @@ private:
     }
     QString accessibleText(const Row &row) const;
     const StepProblem *problemOf(const Row &row) const;
+    const OutcomeText *outcomeOf(const Row &row) const;
 
     std::vector<Row> m_rows = std::vector<Row>(1); ///< Starts with the invisible root.
     const ChannelConfig *m_channel = nullptr;
     StepList m_list;
     std::map<StepPath, StepProblem> m_problems;
+    std::map<int, OutcomeText> m_outcomes;
 };
 
 } // namespace millrace::ui

@@ -39,6 +39,11 @@ public:
     {
         m_model->setProblems(std::move(problems));
     }
+    void setOutcomes(std::map<int, OutcomeText> outcomes)
+    {
+        m_model->setOutcomes(std::move(outcomes));
+    }
+    void dimOutcomes() { m_model->dimOutcomes(); }
     QTreeView *view() const { return m_view; }
     /// Returns the pane's actions. The objectName() of each is its command ID.
     const QList<QAction *> &commands() const { return m_commands; }

@@ -110,7 +110,10 @@ QWidget *StepPane::makeHeader()
     m_name->installEventFilter(this);
     connect(m_name, &QLineEdit::editingFinished, this, [this] { m_document.endMerging(); });
     connect(m_kind, &QComboBox::activated, this, &StepPane::changeKind);
-    connect(m_view, &SegmentedSwitch::currentChanged, this, &StepPane::showView);
+    connect(m_view, &SegmentedSwitch::currentChanged, this, [this] {
+        showView();
+        Q_EMIT editorChanged();
+    });
     return m_header;
 }
 
@@ -245,7 +248,26 @@ void StepPane::generate()
                           isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
                   m_generatedNote->setVisible(!m_generatedNote->text().isEmpty());
                   m_generatedScript->setText(script ? QString::fromUtf8(*script) : QString());
+                  if (const int line = std::exchange(m_wantedLine, 0))
+                      m_generatedScript->goTo(line);
+                  Q_EMIT editorChanged();
               });
+}
+
+ScriptEditor *StepPane::editor() const
+{
+    if (!step())
+        return nullptr;
+    if (m_stack->currentWidget() == m_generated)
+        return m_generatedScript;
+    return stepKind(step()->name) == StepKind::JavaScript ? m_form->scriptEditor() : nullptr;
+}
+
+void StepPane::showGeneratedLine(int line)
+{
+    m_wantedLine = line;
+    m_view->setCurrent(Generated);
+    generate();
 }
 
 void StepPane::flush()

@@ -37,6 +37,14 @@ public:
     void flush();
     void focusForm();
     StepForm *form() const { return m_form; }
+    /// Returns the script editor that is shown, or null if there is a form instead.
+    ScriptEditor *editor() const;
+    /// Shows the generated script at `line`.
+    void showGeneratedLine(int line);
+
+Q_SIGNALS:
+    /// Emitted when the user switches the view, and when the script has been generated.
+    void editorChanged();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -69,6 +77,7 @@ private:
     QLabel *m_nothing;
     QTimer m_generateTimer{this};
     int m_generation = 0;
+    int m_wantedLine = 0; ///< To be shown once the script has been generated.
     QThreadPool m_pool;
 };
 

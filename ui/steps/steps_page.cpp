@@ -6,10 +6,12 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
+#include "ui/preview/script_workbench.h"
 #include "ui/problems/problem_list.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_pane.h"
+#include "ui/steps/step_preview.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -37,7 +39,8 @@ namespace {
 constexpr int checkDelay = 300; // Milliseconds after the last change.
 constexpr double maxNameWidth = 200;
 constexpr double minWidthForDataTypes = 1080; // A narrower page shows only the link.
-const QString columnsKey = u"steps/columns1"_s;
+constexpr double minWidthForThreeColumns = 1400;
+const QString sideRowsKey = u"steps/sideRows"_s;
 
 QString partText(StepPart part)
 {
@@ -98,25 +101,26 @@ NavigationTarget StepsPage::targetFor(const ChannelId &channel, const StepList &
 
 StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                      ConfigurationService &configurationService, const ChannelList &channels,
-                     ChannelCommands &commands, ProblemList &problems, QWidget *parent)
+                     ChannelCommands &commands, ProblemList &problems, Previews &previews,
+                     QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_commands(commands), m_problems(problems),
       m_notice(new MessageBar(this)), m_columns(new QSplitter(this)),
-      m_steps(new StepListPane(*m_document, this)), m_step(new StepPane(*m_document, this)),
+      m_side(new QSplitter(Qt::Vertical, this)), m_steps(new StepListPane(*m_document, this)),
+      m_step(new StepPane(*m_document, this)),
       m_sample(new SamplePane(messageService, *m_document, this))
 {
     setObjectName(u"stepsPage"_s);
     m_notice->setObjectName(u"stepsPageNotice"_s);
     m_columns->setObjectName(u"stepsColumns"_s);
     m_columns->setChildrenCollapsible(false);
-    m_columns->addWidget(m_steps);
+    m_side->setChildrenCollapsible(false);
+    m_side->addWidget(m_steps);
+    m_columns->addWidget(m_side);
     m_columns->addWidget(m_step);
-    m_columns->addWidget(m_sample);
-    m_columns->setStretchFactor(1, 1);
-    m_steps->setMinimumWidth(scaled(180, this));
-    m_step->setMinimumWidth(scaled(440, this));
-    m_sample->setMinimumWidth(scaled(220, this));
-    m_columns->setSizes({scaled(264, this), scaled(764, this), scaled(340, this)});
-    m_columns->restoreState(QSettings().value(columnsKey).toByteArray());
+    m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_sample, this);
+    m_steps->setMinimumSize(scaled(180, this), scaled(90, this));
+    m_sample->setMinimumSize(scaled(220, this), scaled(120, this));
+    arrangePanes();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -125,6 +129,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &
     layout->addWidget(m_columns, 1);
     for (QAction *command : m_steps->commands())
         addAction(command);
+    addActions(m_preview->workbench()->commands());
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(checkDelay);
     connectPanes();
@@ -155,6 +160,8 @@ StepsPage::~StepsPage()
         focused->clearFocus();
     flush();
     m_document->disconnect(this);
+    m_steps->disconnect(this);
+    delete m_preview;
     delete m_columns;
 }
 
@@ -246,6 +253,7 @@ void StepsPage::connectPanes()
     });
     connect(m_steps, &StepListPane::currentChanged, this, [this] {
         m_step->show(m_list, m_steps->current());
+        m_preview->update();
         if (!m_isMoving)
             Q_EMIT moved();
     });
@@ -257,7 +265,28 @@ void StepsPage::connectPanes()
             [this] { setStatusText(m_sample->fieldText()); });
     connect(&m_checkTimer, &QTimer::timeout, this, &StepsPage::check);
     connect(m_columns, &QSplitter::splitterMoved, this,
-            [this] { QSettings().setValue(columnsKey, m_columns->saveState()); });
+            [this] { QSettings().setValue(m_columnsKey, m_columns->saveState()); });
+    connect(m_side, &QSplitter::splitterMoved, this,
+            [this] { QSettings().setValue(sideRowsKey, m_side->saveState()); });
+}
+
+// The script needs the width for its values, so only a wide page has a column for the template.
+void StepsPage::arrangePanes()
+{
+    const bool isWide = width() >= scaled(minWidthForThreeColumns, this);
+    const QString key = isWide ? u"steps/threeColumns"_s : u"steps/twoColumns"_s;
+    if (std::exchange(m_columnsKey, key) == key)
+        return;
+    if (isWide) {
+        m_columns->addWidget(m_sample);
+        m_columns->setSizes({scaled(280, this), scaled(760, this), scaled(360, this)});
+    } else {
+        m_side->addWidget(m_sample);
+        m_side->setSizes({scaled(200, this), scaled(300, this)});
+        m_side->restoreState(QSettings().value(sideRowsKey).toByteArray());
+        m_columns->setSizes({scaled(330, this), scaled(700, this)});
+    }
+    m_columns->restoreState(QSettings().value(key).toByteArray());
 }
 
 // Problems found in an older revision are not shown, because they may be fixed.
@@ -279,6 +308,7 @@ void StepsPage::setStatusText(const QString &text)
 void StepsPage::setList(const StepList &list)
 {
     flush();
+    m_selections[{m_list.connector, m_list.part}] = m_steps->current();
     m_list = list;
     const ConnectorConfig *connector = m_document->channel().connector(list.connector);
     if (!connector)
@@ -288,6 +318,8 @@ void StepsPage::setList(const StepList &list)
     refreshHeader();
     m_isMoving = true;
     m_steps->setList(m_list);
+    if (const StepPath &last = m_selections[{m_list.connector, m_list.part}]; !last.empty())
+        m_steps->setCurrent(last);
     m_step->show(m_list, m_steps->current());
     m_sample->setList(m_list);
     m_isMoving = false;
@@ -351,6 +383,7 @@ void StepsPage::documentChanged()
         return;
     }
     refreshHeader();
+    m_preview->update();
     m_checkTimer.start();
     Q_EMIT titleChanged();
 }
@@ -373,10 +406,8 @@ void StepsPage::goTo(const NavigationTarget &location)
     m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, location.subpath[2]));
     m_isMoving = false;
     m_steps->view()->setFocus();
-    if (const int line = location.subpath.value(3).toInt(); line > 0) {
-        m_step->focusForm();
-        m_step->form()->goToLine(line);
-    }
+    if (const int line = location.subpath.value(3).toInt(); line > 0)
+        m_preview->goToLine(line);
 }
 
 QString StepsPage::title() const
@@ -449,6 +480,7 @@ void StepsPage::check()
 void StepsPage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
+    arrangePanes();
     m_dataTypes->setVisible(width() > scaled(minWidthForDataTypes, this));
 }
 

@@ -26,10 +26,13 @@ class MessageBar;
 class SamplePane;
 class SegmentedSwitch;
 class StepPane;
+class StepPreview;
+class Previews;
 class ProblemList;
 
 /// The page that edits a channel's filters, transformers and response transformers. It shows a
-/// StepListPane, a StepPane and a SamplePane side by side.
+/// StepListPane, a StepPane with its preview, and a SamplePane, which moves below the list if
+/// the page is narrow.
 ///
 /// Steps are validated in the background and marked in the list. Save errors and conflicting
 /// changes appear in a message bar. The constructor's references must outlive the page. UI thread
@@ -41,7 +44,8 @@ class StepsPage : public Page
 public:
     StepsPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
               ConfigurationService &configurationService, const ChannelList &channels,
-              ChannelCommands &commands, ProblemList &problems, QWidget *parent = nullptr);
+              ChannelCommands &commands, ProblemList &problems, Previews &previews,
+              QWidget *parent = nullptr);
     ~StepsPage() override;
 
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is
@@ -67,6 +71,7 @@ protected:
 private:
     QWidget *makeHeader();
     void connectPanes();
+    void arrangePanes();
     void setList(const StepList &list);
     void documentChanged();
     void refreshHeader();
@@ -92,9 +97,14 @@ private:
     QPushButton *m_deploy = nullptr;
     MessageBar *m_notice;
     QSplitter *m_columns;
+    QSplitter *m_side; ///< The first column.
+    QString m_columnsKey; ///< The setting for the current arrangement.
     StepListPane *m_steps;
     StepPane *m_step;
     SamplePane *m_sample;
+    StepPreview *m_preview = nullptr;
+    /// The step that was selected last in each list.
+    std::map<std::pair<MetaDataId, StepPart>, StepPath> m_selections;
     QString m_statusText;
     bool m_isMoving = false;
     QTimer m_checkTimer{this};

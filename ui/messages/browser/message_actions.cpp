@@ -40,6 +40,9 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     addAction(Command::Resend, tr("Edit and re&send…"), u"send"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
               tr("Change the raw content and send it as a new message"));
+    addAction(Command::Preview, tr("&Open in preview"), u"code"_s,
+              QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
+              tr("Edit the channel with this message as the sample"));
     addAction(Command::SaveAsTest, tr("Save as &test…"), u"flask"_s,
               QKeySequence(Qt::CTRL | Qt::Key_T),
               tr("Keep this message and its results as a test"));
@@ -62,9 +65,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
                                const QKeySequence &key, const QString &what)
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
-    static constexpr const char *ids[] = {"messages.reprocess",  "messages.resend",
-                                          "messages.saveAsTest", "messages.export",
-                                          "messages.import",     "messages.delete"};
+    static constexpr const char *ids[] = {
+        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest",
+        "messages.export",    "messages.import", "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -80,7 +83,7 @@ void MessageActions::update(Message message)
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
     for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
         action(command)->setEnabled(hasAny);
-    for (const Command command : {Command::Resend, Command::SaveAsTest})
+    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
 }
 
@@ -92,6 +95,7 @@ void MessageActions::trigger(Command command)
     case Command::Import: m_panel->open(JobPanel::Job::Import, m_scope(), m_channel); break;
     case Command::Delete: m_panel->open(JobPanel::Job::Delete, m_scope(), m_channel); break;
     case Command::Resend: Q_EMIT resendRequested(); break;
+    case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
     }
 }

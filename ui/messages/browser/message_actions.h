@@ -26,7 +26,7 @@ class MessageActions : public QObject
 
 public:
     /// Identifies one of the actions.
-    enum class Command { Reprocess, Resend, SaveAsTest, Export, Import, Delete };
+    enum class Command { Reprocess, Resend, Preview, SaveAsTest, Export, Import, Delete };
     static constexpr int commandCount = int(Command::Delete) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.

@@ -2,14 +2,15 @@
 #include "ui/messages/browser/messages_page.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/code_template.h"
-#include "engine/model/script_text.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/script_target.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/filter/message_filter.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/theme/icons.h"
 
+#include <QAction>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
@@ -19,63 +20,6 @@ namespace {
 const QString pageName = u"messages"_s;
 const QString filterSubpath = u"filter"_s;
 const QString messageSubpath = u"message"_s;
-
-// Errors identify a step by its index, but the editor uses its sequence number.
-NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId metaDataId,
-                            const SourceLocation &location)
-{
-    const ConnectorConfig *connector = channel.connector(metaDataId);
-    if (!connector)
-        return {};
-    const bool isFilter = location.kind == SourceLocation::Kind::Rule;
-    const bool isResponse = location.context == CodeContext::ResponseTransformer;
-    if (isResponse && !connector->responseTransformer)
-        return {};
-    const std::vector<ScriptElement> &elements = isFilter ? connector->filter.rules
-        : isResponse                                      ? connector->responseTransformer->steps
-                                                          : connector->transformer.steps;
-    if (location.index < 0 || size_t(location.index) >= elements.size())
-        return {};
-    return {u"steps"_s,
-            channel.id,
-            {QString::number(metaDataId),
-             isFilter         ? u"filter"_s
-                 : isResponse ? u"response"_s
-                              : u"transformer"_s,
-             elements[size_t(location.index)].sequenceNumber, QString::number(location.line)}};
-}
-
-// Returns the editor target for an error, or a null target if the script no longer exists.
-NavigationTarget scriptTarget(ChannelService &channelService,
-                              ConfigurationService &configurationService, const ChannelId &id,
-                              MetaDataId connector, const SourceLocation &location)
-{
-    const Result<ChannelConfig> channel = channelService.channelConfig(id);
-    if (!channel)
-        return {};
-    const QString line = QString::number(location.line);
-    if (location.kind == SourceLocation::Kind::CodeTemplate) {
-        for (const CodeTemplate &one :
-             codeTemplatesOf(configurationService.codeTemplateLibraries())) {
-            if (one.name == location.name)
-                return {u"codeTemplates"_s, {}, {one.id, line}};
-        }
-        return {};
-    }
-    if (location.kind != SourceLocation::Kind::Script)
-        return stepTarget(*channel, connector, location);
-    switch (location.context) {
-    case CodeContext::Preprocessor:
-        return {u"channel"_s, id, {u"scripts"_s, u"preprocessor"_s, line}};
-    case CodeContext::Postprocessor:
-        return {u"channel"_s, id, {u"scripts"_s, u"postprocessor"_s, line}};
-    case CodeContext::GlobalPreprocessor:
-        return {u"globalScripts"_s, {}, {u"preprocessor"_s, line}};
-    case CodeContext::GlobalPostprocessor:
-        return {u"globalScripts"_s, {}, {u"postprocessor"_s, line}};
-    default: return {};
-    }
-}
 
 } // namespace
 
@@ -128,16 +72,46 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
         Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
     });
-    connect(m_browser, &MessageBrowser::scriptRequested, this,
-            [this, &channelService, &configurationService](const QString &id, MetaDataId connector,
-                                                           const SourceLocation &location) {
-                Q_EMIT navigationRequested(
-                    scriptTarget(channelService, configurationService, id, connector, location));
-            });
+    connectEditors(channelService, configurationService);
     for (QAction *action :
          m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);
     connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
+}
+
+void MessagesPage::connectEditors(ChannelService &channelService,
+                                  ConfigurationService &configurationService)
+{
+    const auto targetOf = [&channelService, &configurationService](const QString &id,
+                                                                   MetaDataId connector,
+                                                                   const SourceLocation &location) {
+        const Result<ChannelConfig> channel = channelService.channelConfig(id);
+        return channel ? scriptTarget(*channel, configurationService.codeTemplateLibraries(),
+                                      connector, location)
+                       : NavigationTarget();
+    };
+    const auto open = [this](const NavigationTarget &target) {
+        if (const MessageId message = m_browser->shownMessage(); message > 0 && !target.isNull())
+            Q_EMIT sampleChosen(m_browser->channelId(), message);
+        Q_EMIT navigationRequested(target);
+    };
+    connect(m_browser, &MessageBrowser::scriptRequested, this,
+            [=](const QString &id, MetaDataId connector, const SourceLocation &location) {
+                open(targetOf(id, connector, location));
+            });
+    QAction *preview = m_browser->messageActions()->action(MessageActions::Command::Preview);
+    connect(preview, &QAction::triggered, this, [=, this] {
+        const ChannelId id = m_browser->channelId();
+        NavigationTarget target;
+        if (const auto &message = m_browser->panes()->message()) {
+            for (const ConnectorMessage &connector : message->connectorMessages) {
+                if (target.isNull() && !connector.errorLocations.isEmpty())
+                    target = targetOf(id, connector.metaDataId, connector.errorLocations.first());
+            }
+        }
+        open(target.isNull() ? NavigationTarget{u"steps"_s, id, {u"0"_s, u"transformer"_s}}
+                             : target);
+    });
 }
 
 NavigationTarget MessagesPage::location() const

@@ -50,7 +50,12 @@ public:
     QString iconName() const override;
     bool isMasking() const override;
 
+Q_SIGNALS:
+    /// Emitted before the page opens an editor whose preview should run on `message`.
+    void sampleChosen(const QString &channelId, millrace::MessageId message);
+
 private:
+    void connectEditors(ChannelService &channelService, ConfigurationService &configurationService);
     void listChanged();
 
     const ChannelList &m_channels;

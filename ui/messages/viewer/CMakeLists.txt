@@ -38,6 +38,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         pdf_view.cpp
         save_content.cpp
         sent_properties.cpp
+        stack_frames.cpp
         stage_content.cpp
         stage_strip.cpp
         tool_row.cpp

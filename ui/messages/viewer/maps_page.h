@@ -33,6 +33,11 @@ public:
     /// not null. Credentials are hidden until the user asks for them.
     void setConnector(const ConnectorMessage *connector,
                       std::shared_ptr<const PatientMask> mask = {});
+    /// Adds the maps of a preview to those that the next setConnector() shows.
+    void setGlobalMaps(const ValueMap &globalChannelMap, const ValueMap &globalMap)
+    {
+        m_globalMaps = {globalChannelMap, globalMap};
+    }
     QTreeWidget *tree() const { return m_tree; }
     ContentText *value() const { return m_value; }
 
@@ -48,6 +53,7 @@ private:
     ContentText *m_value;
     QCheckBox *m_showCredentials;
     std::optional<ConnectorMessage> m_connector;
+    std::optional<std::pair<ValueMap, ValueMap>> m_globalMaps;
     std::shared_ptr<const PatientMask> m_mask;
     int m_generation = 0; ///< Identifies stale background results.
 };

@@ -8,6 +8,7 @@
 #include "ui/messages/viewer/maps_page.h"
 #include "ui/messages/viewer/name_value_tree.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/stack_frames.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
@@ -33,6 +34,12 @@ namespace {
 
 constexpr qsizetype maxErrorCharacters = 20000; // characters shown
 
+// Each character of the result takes one position in a QTextDocument.
+QString shownError(const QString &text)
+{
+    return text.left(maxErrorCharacters).trimmed().replace(u"\r\n"_s, u"\n"_s).replace(u'\t', u' ');
+}
+
 // Returns an empty string for a location that cannot be opened.
 QString linkText(const SourceLocation &location)
 {
@@ -45,6 +52,8 @@ QString linkText(const SourceLocation &location)
     case CodeContext::Postprocessor:
     case CodeContext::GlobalPostprocessor:
         return MessageDetails::tr("Open the postprocessor, %1").arg(location.toString());
+    case CodeContext::DestinationDispatcher:
+        return MessageDetails::tr("Open the script, %1").arg(location.toString());
     default: return {};
     }
 }
@@ -175,6 +184,14 @@ void MessageDetails::fillErrors()
     QTextCharFormat body;
     body.setFont(editorFont());
     body.setForeground(tokens[Token::Error]);
+    const auto linkFormat = [&tokens](const QString &address) {
+        QTextCharFormat link;
+        link.setAnchor(true);
+        link.setAnchorHref(address);
+        link.setForeground(tokens[Token::Accent]);
+        link.setFontUnderline(true);
+        return link;
+    };
     QTextBlockFormat gap;
     gap.setTopMargin(scaled(8, this));
     for (const ConnectorMessage &connector :
@@ -198,34 +215,34 @@ void MessageDetails::fillErrors()
             cursor.insertText(connectorLabel(connector.metaDataId, connector.connectorName)
                                   + u" · "_s + kind,
                               heading);
+            const auto linkTo = [&](const SourceLocation &target) {
+                m_scriptLinks.emplace_back(connector.metaDataId, target);
+                return linkFormat(u"script:%1"_s.arg(m_scriptLinks.size() - 1));
+            };
             if (const QString label = linkText(location); !label.isEmpty()) {
-                QTextCharFormat link;
-                link.setAnchor(true);
-                link.setAnchorHref(u"script:%1"_s.arg(m_scriptLinks.size()));
-                link.setForeground(tokens[Token::Accent]);
-                link.setFontUnderline(true);
                 cursor.insertBlock(QTextBlockFormat());
-                cursor.insertText(label, link);
-                m_scriptLinks.emplace_back(connector.metaDataId, location);
+                cursor.insertText(label, linkTo(location));
             }
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;
-            cursor.insertText(whole.left(maxErrorCharacters)
-                                  .trimmed()
-                                  .replace(QLatin1Char('\t'), QLatin1Char(' ')),
-                              body);
+            const int start = cursor.position();
+            cursor.insertText(shownError(whole), body);
+            // Masking keeps the offsets, but can hide a name that a link needs.
+            for (const StackFrame &frame : stackFrames(shownError(*text), location.context)) {
+                QTextCursor place(m_errors->document());
+                place.setPosition(start + int(frame.start));
+                place.setPosition(start + int(frame.start + frame.length), QTextCursor::KeepAnchor);
+                if (!linkText(frame.location).isEmpty())
+                    place.mergeCharFormat(linkTo(frame.location));
+            }
             if (whole.size()
                 > maxErrorCharacters) { // Wrapping a very long text would take seconds.
                 cursor.insertBlock(gap);
                 cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size()))
                                       + QLatin1Char(' '),
                                   heading);
-                QTextCharFormat link;
-                link.setAnchor(true);
-                link.setAnchorHref(u"copy:%1"_s.arg(m_wholeErrors.size()));
-                link.setForeground(tokens[Token::Accent]);
-                link.setFontUnderline(true);
-                cursor.insertText(tr("Copy full text"), link);
+                cursor.insertText(tr("Copy full text"),
+                                  linkFormat(u"copy:%1"_s.arg(m_wholeErrors.size())));
                 m_wholeErrors.append(whole);
             }
         }

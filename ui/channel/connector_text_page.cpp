@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/channel/connector_text_page.h"
+
+#include "engine/authoring/connector_forms.h"
+#include "engine/authoring/connector_types.h"
+#include "ui/code/channel_names.h"
+#include "ui/code/script_editor.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
+#include "ui/document/channel_edits.h"
+#include "ui/forms/field_help.h"
+#include "ui/forms/form_groups.h"
+#include "ui/forms/property_field.h"
+#include "ui/preview/previews.h"
+#include "ui/preview/script_workbench.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace millrace::ui {
+
+ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
+                                     const ChannelList &channels, ChannelCommands &commands,
+                                     Previews &previews, QWidget *parent)
+    : Page(parent), m_document(std::move(document)), m_channels(channels), m_previews(previews),
+      m_bar(new MessageBar(this)), m_help(new FieldHelp(this))
+{
+    auto *columns = new QSplitter(this);
+    columns->setChildrenCollapsible(false);
+    auto *holder = new QWidget(columns);
+    m_fieldLayout = new QVBoxLayout(holder);
+    m_fieldLayout->setContentsMargins(0, 0, 0, 0);
+    m_workbench = new ScriptWorkbench(previews, m_document->id(), holder);
+    columns->addWidget(m_help);
+    addActions(m_workbench->commands());
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(makeHeader(commands));
+    layout->addWidget(m_bar);
+    layout->addWidget(columns, 1);
+
+    connect(m_document.get(), &ChannelDocument::changed, this, &ConnectorTextPage::refresh);
+    connect(m_document.get(), &ChannelDocument::modifiedChanged, this, &Page::titleChanged);
+    connect(m_document.get(), &ChannelDocument::saved, m_bar, &MessageBar::dismiss);
+    connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
+        m_bar->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
+    });
+    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
+        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
+                    tr("Saving overwrites those changes."));
+    });
+    connect(&channels, &ChannelList::listChanged, this, [this] {
+        if (!m_channels.find(m_document->id()))
+            Q_EMIT subjectRemoved();
+    });
+}
+
+ConnectorTextPage::~ConnectorTextPage()
+{
+    m_document->disconnect(this);
+    delete m_workbench; // The field uses the document when it loses the focus.
+}
+
+QWidget *ConnectorTextPage::makeHeader(ChannelCommands &commands)
+{
+    auto *header = new QWidget(this);
+    header->setFixedHeight(scaled(45, this));
+    m_back = new LinkButton({}, header);
+    m_back->setObjectName(u"connectorTextBack"_s);
+    auto *deploy = new QPushButton(icon(u"deploy"_s, Token::OnAccent), tr("Save and deploy"),
+                                   header);
+    deploy->setObjectName(u"connectorTextDeploy"_s);
+    deploy->setProperty("primary", true);
+    auto *layout = new QHBoxLayout(header);
+    layout->setContentsMargins(scaled(8, this), 0, scaled(12, this), 0);
+    layout->addWidget(m_back);
+    layout->addStretch();
+    layout->addWidget(deploy);
+    connect(m_back, &LinkButton::clicked, this, [this] {
+        QStringList path{u"source"_s};
+        if (m_connector != sourceMetaDataId)
+            path = QStringList{u"destinations"_s, QString::number(m_connector)};
+        Q_EMIT navigationRequested(
+            {u"channel"_s, m_document->id(), path << QString::fromUtf8(m_key)});
+    });
+    connect(deploy, &QPushButton::clicked, this, [this, &commands] {
+        commands.run(ChannelCommands::Command::Deploy, m_document->id());
+    });
+    return header;
+}
+
+NavigationTarget ConnectorTextPage::location() const
+{
+    return {u"connectorText"_s,
+            m_document->id(),
+            {QString::number(m_connector), QString::fromUtf8(m_key)}};
+}
+
+void ConnectorTextPage::goTo(const NavigationTarget &location)
+{
+    const MetaDataId connector = location.subpath.value(0).toInt();
+    if (std::exchange(m_connector, connector) != connector)
+        delete std::exchange(m_field, nullptr);
+    m_key = location.subpath.value(1).toUtf8();
+    refresh();
+    if (!m_field)
+        return;
+    m_field->editor()->setFocus();
+    auto *editor = qobject_cast<ScriptEditor *>(m_field->editor());
+    if (const int line = location.subpath.value(2).toInt(); editor && line > 0)
+        editor->goTo(line);
+}
+
+QString ConnectorTextPage::title() const
+{
+    const QString &name = m_document->channel().name;
+    return m_field ? u"%1 · %2"_s.arg(name, specText(m_field->spec().label)) : name;
+}
+
+std::optional<PropertySpec> ConnectorTextPage::findSpec() const
+{
+    const ConnectorConfig *connector = m_document->channel().connector(m_connector);
+    const std::vector<ConnectorTypeInfo> &types = authoring::connectorTypes();
+    const ConnectorTypeInfo *type = connector
+        ? findConnectorType(types, connector->transportName, connector->mode)
+        : nullptr;
+    for (const PropertySpec &spec :
+         type ? authoring::formSpecs(*type, connector->properties) : std::vector<PropertySpec>()) {
+        if (m_key.isEmpty() ? spec.kind == PropertyKind::Script
+                            : spec.key == m_key && isEditorKind(spec.kind))
+            return spec;
+    }
+    return std::nullopt;
+}
+
+void ConnectorTextPage::refresh()
+{
+    const ChannelConfig &channel = m_document->channel();
+    const ConnectorConfig *connector = channel.connector(m_connector);
+    const QString path = u"%1 › %2"_s.arg(
+        channel.name, connectorLabel(m_connector, connector ? connector->name : QString()));
+    m_back->setText(fontMetrics().elidedText(path, Qt::ElideMiddle, scaled(300, this)));
+    m_back->setAccessibleName(path);
+    m_back->updateGeometry();
+    if (const std::optional<PropertySpec> spec = findSpec()) {
+        if (!m_field || m_field->spec().key != spec->key || m_field->spec().kind != spec->kind)
+            makeField(*spec);
+        m_field->read(connector->properties);
+    } else {
+        m_workbench->clearScript();
+        delete std::exchange(m_field, nullptr);
+        m_help->hide();
+        m_bar->show(MessageBar::Kind::Info, tr("The connector no longer has this setting."));
+    }
+    Q_EMIT titleChanged();
+}
+
+void ConnectorTextPage::makeField(const PropertySpec &spec)
+{
+    delete m_field;
+    m_bar->dismiss();
+    m_key = spec.key;
+    m_field = makePropertyField(spec, {}, m_channels, m_fieldLayout->parentWidget());
+    m_field->fillHeight();
+    m_field->read(m_document->channel().connector(m_connector)->properties);
+    m_fieldLayout->addWidget(m_field);
+    m_field->show();
+    connect(m_field, &PropertyField::edited, this, &ConnectorTextPage::commitEdit);
+    connect(m_field, &PropertyField::left, m_document.get(), &ChannelDocument::endMerging);
+    connect(m_help, &FieldHelp::variableChosen, m_field, &PropertyField::insertVariable);
+
+    auto *editor = qobject_cast<ScriptEditor *>(m_field->editor());
+    const bool isSource = m_connector == sourceMetaDataId;
+    const CodeContext context = isSource ? CodeContext::SourceReceiver
+                                         : CodeContext::DestinationDispatcher;
+    m_workbench->setScript({{m_connector, {context}}}, editor);
+    m_workbench->pane()->showTab(editor || isSource ? PreviewPane::Output : PreviewPane::Sent);
+    m_help->setVisible(!editor);
+    m_help->setField(spec);
+    if (editor) {
+        editor->setContext(context);
+        editor->setFunctions(
+            functionsOf(codeTemplatesOf(m_document->id(), m_previews.libraries()), context));
+        return;
+    }
+    const VariableSources sources = variableSources(m_document->channel());
+    runInlineOrAsync(
+        m_field, sources.bytes(), [sources] { return templateVariables(sources); },
+        [this](const std::vector<TemplateVariable> &variables) {
+            m_help->setVariables(variables);
+        });
+}
+
+void ConnectorTextPage::commitEdit()
+{
+    const Result<void> done = m_document->edit(
+        tr("Change %1").arg(specText(m_field->spec().label)),
+        [this](PropertyTree &document) {
+            m_field->write(*connectorElement(document, m_connector)->child("properties"));
+        },
+        location().toString());
+    if (!done)
+        m_bar->show(MessageBar::Kind::Error, tr("Not changed."), done.error().message);
+}
+
+} // namespace millrace::ui
+
+#include "moc_connector_text_page.cpp"

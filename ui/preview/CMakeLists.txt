@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_preview AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_authoring
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_hl7
+        millrace_ui_core
+        millrace_ui_document
+        millrace_ui_commands
+        millrace_ui_code
+        millrace_ui_problems
+        millrace_ui_messages_viewer
+    SOURCES
+        breakpoints.cpp
+        content_changes.cpp
+        debugger.cpp
+        debugger_view.cpp
+        preview_bar.cpp
+        preview_commands.cpp
+        preview_footer.cpp
+        preview_input.cpp
+        preview_lists.cpp
+        preview_pane.cpp
+        preview_run.cpp
+        preview_session.cpp
+        previews.cpp
+        sample_menu.cpp
+        script_marks.cpp
+        script_texts.cpp
+        script_workbench.cpp
+        stage_view.cpp
+)

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_bar.h"
+
+#include "ui/preview/preview_session.h"
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+PreviewBar::PreviewBar(QWidget *parent) : MessageBar(parent)
+{
+    setObjectName(u"previewBar"_s);
+}
+
+QString PreviewBar::nameOf(SideEffect effect)
+{
+    switch (effect) {
+    case SideEffect::Files: return tr("Files");
+    case SideEffect::Network: return tr("Network and databases");
+    case SideEffect::Processes: return tr("Programs");
+    case SideEffect::Channels: return tr("Other channels");
+    case SideEffect::Jvm: return tr("Java, without restrictions");
+    }
+    return {};
+}
+
+void PreviewBar::present(const PreviewSession &session, Kind kind, const QString &lead,
+                         const QString &text, std::vector<Link> links)
+{
+    const QString id = session.channelId() + lead + text;
+    if (std::exchange(m_presented, id) != id)
+        show(kind, lead, text, std::move(links));
+}
+
+void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
+{
+    using enum PreviewSession::Obstacle;
+    if (!session
+        || (session->obstacle() != Untrusted && session->blocked().empty()
+            && !session->allowed())) {
+        m_presented.clear();
+        dismiss();
+        return;
+    }
+    // Only the question about a blocked call can be left unanswered.
+    setDismissable(false);
+    if (session->obstacle() == Untrusted) {
+        present(*session, Kind::Warning, tr("This channel was imported."),
+                tr("The preview runs its scripts, with files, network and programs blocked."),
+                {{tr("Run its scripts"), [session] { session->trust(); }}});
+        return;
+    }
+    const auto call = std::ranges::find_if(session->blocked(), [session](const BlockedCall &one) {
+        return !session->allowed().testFlag(one.kind);
+    });
+    std::vector<Link> links;
+    if (call != session->blocked().end()) {
+        links.push_back({tr("Allow and run"), [session, kind = call->kind] {
+                             session->setAllowed(session->allowed() | kind);
+                             session->run();
+                         }});
+    }
+    QStringList allowed;
+    for (const SideEffect effect : allEffects) {
+        if (session->allowed().testFlag(effect))
+            allowed << nameOf(effect);
+    }
+    if (!allowed.isEmpty())
+        links.push_back({tr("Block all"), [session] { session->setAllowed({}); }});
+    if (call != session->blocked().end()) {
+        const bool isJvm = call->kind == SideEffect::Jvm;
+        setDismissable(allowed.isEmpty() && !isJvm);
+        present(*session, allowed.isEmpty() && !isJvm ? Kind::Info : Kind::Warning,
+                blockedText(*call, mask).left(160),
+                isJvm ? tr("Java code can't be kept from using files, the network and programs.")
+                    : allowed.isEmpty() ? QString()
+                                        : tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
+                std::move(links));
+        return;
+    }
+    present(*session, Kind::Warning, tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
+            session->blocked().empty()
+                ? tr("These calls have real effects, so the preview runs only on request.")
+                : tr("The script permissions in Settings still block a call."),
+            std::move(links));
+}
+
+} // namespace millrace::ui
+
+#include "moc_preview_bar.cpp"

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_commands.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/command_registry.h"
+#include "ui/preview/script_workbench.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/text.h"
+
+namespace millrace::ui {
+
+PreviewCommands::PreviewCommands(QObject *owner)
+{
+    const auto make = [owner](const char *id, const CommandAppearance &face) {
+        auto *action = new QAction(face.text, owner);
+        action->setObjectName(QLatin1String(id));
+        if (!face.iconName.isEmpty())
+            action->setIcon(icon(face.iconName));
+        action->setShortcut(QKeySequence(face.keys));
+        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+        action->setToolTip(withKey(face.toolTip.isEmpty() ? face.text : face.toolTip,
+                                   action->shortcut().toString(QKeySequence::NativeText)));
+        return action;
+    };
+    run = make("preview.run",
+               {ScriptWorkbench::tr("Run the preview"), u"start"_s, u"Ctrl+Return"_s,
+                ScriptWorkbench::tr("Run the channel on the sample without deploying it")});
+    olderMessage = make("preview.olderMessage",
+                        {ScriptWorkbench::tr("Preview the previous stored message"),
+                         u"chevron-left"_s, u"Alt+PgUp"_s});
+    newerMessage = make("preview.newerMessage",
+                        {ScriptWorkbench::tr("Preview the next stored message"), u"chevron-right"_s,
+                         u"Alt+PgDown"_s});
+    autoRun = make("preview.autoRun", {ScriptWorkbench::tr("Run while typing")});
+    values = make("preview.values", {ScriptWorkbench::tr("Show values beside the lines")});
+    mask = make("preview.mask", {ScriptWorkbench::tr("Mask patient data in the preview")});
+    pane = make("preview.pane", {ScriptWorkbench::tr("Show the preview"), {}, u"Ctrl+J"_s});
+    reference = make(
+        "preview.reference",
+        {ScriptWorkbench::tr("Show the script reference"), u"book"_s, u"Ctrl+Shift+J"_s});
+    debug = make("debug.continue",
+                 {ScriptWorkbench::tr("Start or continue debugging"), u"debug"_s, u"F5"_s});
+    stepOver = make("debug.stepOver", {ScriptWorkbench::tr("Step over"), u"step-over"_s, u"F10"_s});
+    stepInto = make("debug.stepInto", {ScriptWorkbench::tr("Step into"), u"step-into"_s, u"F11"_s});
+    stepOut = make("debug.stepOut",
+                   {ScriptWorkbench::tr("Step out"), u"step-out"_s, u"Shift+F11"_s});
+    stop = make("debug.stop", {ScriptWorkbench::tr("Stop debugging"), u"stop"_s, u"Shift+F5"_s});
+    breakpoint = make("debug.breakpoint",
+                      {ScriptWorkbench::tr("Set or remove a breakpoint"), {}, u"F8"_s});
+    clearBreakpoints = make("debug.clearBreakpoints",
+                            {ScriptWorkbench::tr("Remove all breakpoints")});
+    for (QAction *toggle : {autoRun, values, mask, pane, reference})
+        toggle->setCheckable(true);
+}
+
+QList<QAction *> PreviewCommands::all() const
+{
+    return {run,      olderMessage, newerMessage, autoRun,    values,
+            mask,     pane,         reference,    debug,      stepOver,
+            stepInto, stepOut,      stop,         breakpoint, clearBreakpoints};
+}
+
+} // namespace millrace::ui

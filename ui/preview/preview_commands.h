@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QAction>
+
+namespace millrace::ui {
+
+/// The commands of a ScriptWorkbench, with their IDs, texts and default shortcuts. The workbench
+/// connects and enables them. UI thread only.
+struct PreviewCommands
+{
+    /// Creates the actions, which `owner` owns.
+    explicit PreviewCommands(QObject *owner);
+
+    /// Returns all commands in menu order.
+    QList<QAction *> all() const;
+
+    QAction *run;
+    QAction *olderMessage;
+    QAction *newerMessage;
+    QAction *autoRun;
+    QAction *values;
+    QAction *mask;
+    QAction *pane;
+    QAction *reference;
+    QAction *debug; ///< Starts or continues.
+    QAction *stepOver;
+    QAction *stepInto;
+    QAction *stepOut;
+    QAction *stop;
+    QAction *breakpoint;
+    QAction *clearBreakpoints;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_input.h"
+
+#include "engine/authoring/documents.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/message_text.h"
+#include "ui/document/channel_edits.h"
+#include "ui/messages/viewer/display_text.h"
+#include "ui/messages/viewer/stage_content.h"
+#include "ui/preview/script_texts.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+struct SampleNames
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::SampleNames)
+};
+
+PreviewInput inputOf(const QString &name, const QByteArray &content)
+{
+    PreviewInput input{name, {}};
+    input.message.content = content;
+    return input;
+}
+
+std::optional<PreviewInput> templateInput(const ChannelConfig &channel, MetaDataId id)
+{
+    const ConnectorConfig *connector = channel.connector(id);
+    if (!connector || connector->transformer.inboundTemplate.trimmed().isEmpty())
+        return std::nullopt;
+    PreviewInput input = inputOf(
+        SampleNames::tr("Template of %1").arg(connectorLabel(id, connector->name)),
+        connector->transformer.inboundTemplate);
+    input.skipsSource = !connector->isSource();
+    return input;
+}
+
+// Makes the source hand its input to the destinations unchanged.
+void passThroughSource(PropertyTree &document)
+{
+    const std::vector<DataTypeDescription> &types = authoring::dataTypes();
+    const DataTypeDescription &raw = *std::ranges::find(types, u"RAW"_s,
+                                                        &DataTypeDescription::name);
+    document.set("preprocessingScript", "return message;");
+    document.set("properties/attachmentProperties/type", "None");
+    PropertyTree &source = *connectorElement(document, sourceMetaDataId);
+    source.set("properties/sourceConnectorProperties/processBatch", "false");
+    for (const char *list : {"filter/elements", "transformer/elements"}) {
+        if (PropertyTree *elements = source.find(list))
+            elements->children.clear();
+    }
+    source.set("transformer/outboundTemplate", "");
+    for (const DataSide side : {DataSide::Inbound, DataSide::Outbound})
+        setDataType(*source.child("transformer"), side, raw);
+}
+
+} // namespace
+
+std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const PreviewSample &sample,
+                                         MetaDataId edited)
+{
+    if (sample.kind == PreviewSample::Kind::Content) {
+        PreviewInput input = inputOf(sample.name, sample.content);
+        if (!isReadableText(startOfText(sample.content, 4096)))
+            input.message.form = ContentForm::Binary;
+        return input;
+    }
+    if (sample.kind == PreviewSample::Kind::Stored) {
+        const ConnectorMessage &source = *findConnector(sample.message, sourceMetaDataId);
+        PreviewInput input = inputOf(
+            SampleNames::tr("Message %1").arg(grouped(sample.message.messageId)), source.raw->data);
+        input.message.sourceMap = source.sourceMap;
+        input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that anew.
+        return input;
+    }
+    for (const MetaDataId id :
+         {sample.connector == edited ? edited : sourceMetaDataId, sourceMetaDataId, edited}) {
+        if (auto input = templateInput(channel, id))
+            return input;
+    }
+    if (channel.source.transformer.inbound.name != u"HL7V2")
+        return std::nullopt;
+    const SampleMessage synthetic = sampleMessages().front();
+    return inputOf(synthetic.name, synthetic.content);
+}
+
+ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &destination,
+                          const PreviewSample &sample)
+{
+    using enum ReplyChoice::Kind;
+    if (choice.kind != Automatic && choice.kind != Template && choice.kind != Stored)
+        return choice;
+    if (choice.kind == Automatic && connectorScript(destination))
+        return {Ack};
+    const ConnectorMessage *stored = findConnector(sample.message, destination.metaDataId);
+    const QByteArray reply = stored && stored->response ? stored->response->message : QByteArray();
+    const QByteArray example = destination.responseTransformer
+        ? destination.responseTransformer->inboundTemplate
+        : QByteArray();
+    if (!example.trimmed().isEmpty() && (choice.kind == Template || reply.isEmpty()))
+        return {Template, example};
+    return {reply.isEmpty() ? Ack : Stored, reply};
+}
+
+PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, MetaDataId edited)
+{
+    const ConnectorConfig *connector = setup.channel.connector(edited);
+    if (connector && (input.skipsSource || !connector->enabled)) {
+        PropertyTree document = setup.channel.document;
+        connectorElement(document, edited)->set("enabled", "true");
+        if (input.skipsSource)
+            passThroughSource(document);
+        // These changes cannot make the channel unreadable.
+        setup.channel = authoring::readChannel(std::move(document)).value();
+    }
+    RawMessage message = input.message;
+    if (input.skipsSource) {
+        message.destinationIds = std::vector{edited};
+        if (setup.globalScripts)
+            setup.globalScripts->preprocessing.clear();
+    }
+    return {std::move(setup), {std::move(message)}, PreviewRequest::Detail::Values};
+}
+
+QString editableText(const QByteArray &content)
+{
+    return QString::fromUtf8(content).replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
+}
+
+QByteArray editedContent(const QString &text, const QByteArray &original, const QString &dataType)
+{
+    QByteArray content = text.toUtf8();
+    if (original.contains("\r\n"))
+        content.replace("\n", "\r\n");
+    else if (original.contains('\r') || (dataType == u"HL7V2" && !original.contains('\n')))
+        content.replace('\n', '\r');
+    return content;
+}
+
+} // namespace millrace::ui

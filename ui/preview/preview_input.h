@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Turns the user's choice of sample and replies into a PreviewRequest. The functions are for the
+/// UI thread and cannot fail.
+
+#include "engine/model/preview.h"
+
+namespace millrace::ui {
+
+/// The message on which the user wants a channel to run.
+struct PreviewSample
+{
+    enum class Kind { Template, Content, Stored };
+    Kind kind = Kind::Template;
+    /// For Template, whose inbound template. That of a destination applies only while that
+    /// destination is edited.
+    MetaDataId connector = sourceMetaDataId;
+    QString name = {}; ///< For Content.
+    QByteArray content = {}; ///< For Content.
+    Message message = {}; ///< For Stored. Its source must have Raw content.
+};
+
+/// The reply that the user wants a destination to get.
+struct ReplyChoice
+{
+    /// Automatic is Stored if the sample has a reply, else Template if there is one, else Ack. For
+    /// a destination with a script it is Ack, because any other reply would replace the script.
+    enum class Kind { Automatic, Ack, Nack, Timeout, Template, Stored, Text };
+    Kind kind = Kind::Automatic;
+    QByteArray text = {}; ///< For Text, and after resolvedReply() also for Template and Stored.
+};
+
+/// A sample as the channel receives it.
+struct PreviewInput
+{
+    QString name; ///< For display.
+    RawMessage message;
+    /// Whether it is the template of the edited destination, which the source must pass on as is.
+    bool skipsSource = false;
+};
+
+/// Returns the input for a channel whose connector `edited` is being edited. A missing template is
+/// replaced by that of the source, that of `edited`, or a synthetic HL7 v2 message, in that order.
+/// Returns nothing if none of them fits.
+std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const PreviewSample &sample,
+                                         MetaDataId edited);
+
+/// Returns `choice` with its text. A kind that is not available is replaced by the automatic one.
+ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &destination,
+                          const PreviewSample &sample);
+
+/// Returns the request that runs `input`. The destination `edited` runs even if it is disabled.
+PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, MetaDataId edited);
+
+/// Returns `content` with line feeds only, for a text editor.
+QString editableText(const QByteArray &content);
+/// Reverses editableText(), using the line ending of `original` or else that of the data type.
+QByteArray editedContent(const QString &text, const QByteArray &original, const QString &dataType);
+
+} // namespace millrace::ui

@@ -1,0 +1,419 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_pane.h"
+
+#include "engine/model/error_text.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/viewer/maps_page.h"
+#include "ui/preview/debugger_view.h"
+#include "ui/preview/preview_bar.h"
+#include "ui/preview/preview_commands.h"
+#include "ui/preview/preview_footer.h"
+#include "ui/preview/preview_lists.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
+#include "ui/preview/stage_view.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/theme/status_chip.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/text.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QMenu>
+#include <QPainter>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QToolButton>
+
+namespace millrace::ui {
+
+namespace {
+
+constexpr double minPaneHeight = 130;
+
+// Returns the stages that a script of `context` reads and produces.
+std::pair<ContentType, ContentType> stagesAround(CodeContext context)
+{
+    switch (context) {
+    case CodeContext::GlobalPreprocessor:
+    case CodeContext::Preprocessor: return {ContentType::Raw, ContentType::ProcessedRaw};
+    case CodeContext::GlobalPostprocessor:
+    case CodeContext::Postprocessor: return {ContentType::Raw, ContentType::Response};
+    case CodeContext::DestinationDispatcher: return {ContentType::Encoded, ContentType::Response};
+    case CodeContext::ResponseTransformer:
+        return {ContentType::Response, ContentType::ProcessedResponse};
+    case CodeContext::SourceFilterTransformer:
+        return {ContentType::ProcessedRaw, ContentType::Encoded};
+    default: return {ContentType::Raw, ContentType::Encoded};
+    }
+}
+
+// Returns the error that ended the message at `id` or before it, if any.
+QString errorUpTo(const Message &message, MetaDataId id)
+{
+    const ConnectorMessage *own = findConnector(message, id);
+    const ConnectorMessage *connector = own ? own : findConnector(message, sourceMetaDataId);
+    if (!connector)
+        return {};
+    return connector->responseError.isEmpty() ? connector->processingError
+                                              : connector->responseError;
+}
+
+} // namespace
+
+PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QWidget *parent)
+    : QWidget(parent), m_previews(previews), m_tabs(new QTabBar(this)), m_bar(new PreviewBar(this)),
+      m_pages(new QStackedWidget(this)), m_stage(new StageView(this)),
+      m_changes(new PreviewList(previews, this)), m_maps(new MapsPage(this)),
+      m_log(new PreviewList(previews, this)),
+      m_debugger(new DebuggerView(
+          previews,
+          {commands.debug, commands.stepOver, commands.stepInto, commands.stepOut, commands.stop},
+          this)),
+      m_status(new ElidedLabel(this)),
+      m_footer(new PreviewFooter(previews, commands, m_status, this))
+{
+    setObjectName(u"previewPane"_s);
+    m_changes->setObjectName(u"previewChanges"_s);
+    m_changes->setAccessibleName(tr("Changes"));
+    m_log->setObjectName(u"previewLog"_s);
+    m_log->setAccessibleName(tr("Log"));
+    m_status->setObjectName(u"previewStatus"_s);
+    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    for (QWidget *page :
+         std::initializer_list<QWidget *>{m_stage, m_changes, m_maps, m_log, m_debugger})
+        m_pages->addWidget(page);
+    // These would clash with the page's shortcuts. The trees handle the Copy key themselves.
+    for (const QTreeWidget *tree : findChildren<QTreeWidget *>()) {
+        for (QAction *action : tree->actions())
+            action->setShortcut({});
+    }
+    // A result must never resize the pane, and with it the editor.
+    m_pages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_footer->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto *layout = new QVBoxLayout(this);
+    layout->setSizeConstraint(QLayout::SetNoConstraint);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(makeHeader(commands));
+    layout->addWidget(m_bar);
+    layout->addWidget(m_pages, 1);
+    layout->addWidget(m_footer);
+
+    connect(m_tabs, &QTabBar::currentChanged, this, &PreviewPane::showResult);
+    connect(m_tabs, &QTabBar::tabBarClicked, this,
+            [this] { m_previews.setOn(Previews::Option::Pane, true); });
+    connect(m_footer, &PreviewFooter::messageIndexChanged, this, [this] {
+        showState();
+        showResult();
+    });
+    connect(&previews, &Previews::optionsChanged, this, &PreviewPane::applyOptions);
+    applyOptions();
+}
+
+QWidget *PreviewPane::makeHeader(const PreviewCommands &commands)
+{
+    m_header = new QWidget(this);
+    m_header->setFixedHeight(scaled(33, this));
+    m_tabs->setObjectName(u"previewTabs"_s);
+    m_tabs->setAccessibleName(tr("Preview"));
+    m_tabs->setProperty("tabEdge", Qt::BottomEdge);
+    m_tabs->setDrawBase(false);
+    m_tabs->setExpanding(false);
+    for (const QString &name : {tr("Input"), tr("Output"), contentLabel(ContentType::Sent),
+                                tr("Changes"), tr("Maps"), tr("Log"), tr("Debugger")})
+        m_tabs->addTab(name);
+    m_tabs->setCurrentIndex(Output);
+    auto *layout = new QHBoxLayout(m_header);
+    layout->setContentsMargins(0, 0, scaled(6, this), 1);
+    layout->setSpacing(scaled(2, this));
+    layout->addWidget(m_tabs, 1);
+    const auto addButton = [&](const QString &name, const QString &text) {
+        auto *button = new QToolButton(m_header);
+        button->setObjectName(name);
+        button->setToolTip(text);
+        button->setAccessibleName(text);
+        button->setFocusPolicy(Qt::TabFocus);
+        layout->addWidget(button);
+        return button;
+    };
+    for (QAction *action : {commands.run, commands.debug, commands.reference})
+        addButton(action->objectName() + u".tool"_s, action->text())->setDefaultAction(action);
+    auto *menu = new QMenu(this);
+    menu->addActions({commands.autoRun, commands.values, commands.mask});
+    addSideEffectMenu(menu);
+    menu->addSeparator();
+    menu->addActions({commands.breakpoint, commands.clearBreakpoints});
+    QToolButton *options = addButton(u"previewOptions"_s, tr("Preview options"));
+    options->setIcon(icon(u"more"_s));
+    options->setPopupMode(QToolButton::InstantPopup);
+    options->setMenu(menu);
+    m_fold = addButton(u"previewFold"_s, tr("Show or hide the preview"));
+    connect(m_fold, &QToolButton::clicked, commands.pane, &QAction::trigger);
+    return m_header;
+}
+
+void PreviewPane::addSideEffectMenu(QMenu *menu)
+{
+    QMenu *effects = menu->addMenu(tr("Allow side effects"));
+    for (const SideEffect effect : PreviewBar::allEffects) {
+        QAction *action = effects->addAction(PreviewBar::nameOf(effect), this, [this, effect] {
+            m_session->setAllowed(m_session->allowed() ^ effect);
+        });
+        action->setCheckable(true);
+        connect(effects, &QMenu::aboutToShow, action, [this, action, effect] {
+            action->setEnabled(m_session);
+            action->setChecked(m_session && m_session->allowed().testFlag(effect));
+        });
+    }
+}
+
+void PreviewPane::setSession(PreviewSession *session, const ScriptPosition &script)
+{
+    const bool isSameStage = script.connector == m_script.connector
+        && script.location.context == m_script.location.context;
+    m_script = script;
+    if (session == m_session && session && isSameStage)
+        return;
+    if (session != m_session) {
+        if (m_session)
+            m_session->disconnect(this);
+        m_session = session;
+        m_debugger->setSession(session);
+        if (session) {
+            connect(session, &PreviewSession::stateChanged, this, &PreviewPane::showState);
+            connect(session, &PreviewSession::resultChanged, this, &PreviewPane::showResult);
+        }
+    }
+    showState();
+    showResult();
+}
+
+void PreviewPane::showTab(Tab tab)
+{
+    m_tabs->setCurrentIndex(tab);
+}
+
+void PreviewPane::applyOptions()
+{
+    const bool isOpen = m_previews.isOn(Previews::Option::Pane);
+    m_pages->setVisible(isOpen);
+    m_fold->setIcon(icon(isOpen ? u"chevron-down"_s : u"chevron-up"_s));
+    const int folded = m_header->minimumHeight() + scaled(30, this);
+    setMinimumHeight(isOpen ? scaled(minPaneHeight, this) : folded);
+    setMaximumHeight(isOpen ? QWIDGETSIZE_MAX : folded);
+    showState();
+    showResult();
+}
+
+void PreviewPane::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    showState();
+    showResult();
+}
+
+void PreviewPane::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) {
+        showState();
+        showResult();
+    }
+}
+
+void PreviewPane::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    const Tokens &tokens = Tokens::of(palette());
+    painter.fillRect(rect(), tokens[Token::Window]);
+    for (const int y : {m_header->geometry().bottom(), m_footer->y()})
+        painter.fillRect(QRect(0, y, width(), 1), tokens[Token::Line]);
+}
+
+PreviewMask PreviewPane::currentMask() const
+{
+    return {m_previews.isMasked(), m_session ? m_session->lastRun().get() : nullptr};
+}
+
+// A code template can be called from any connector, so it shows the one that was edited last.
+MetaDataId PreviewPane::connector() const
+{
+    return m_session && m_script.location.kind == SourceLocation::Kind::CodeTemplate
+        ? m_session->connector()
+        : m_script.connector;
+}
+
+const Message *PreviewPane::message() const
+{
+    const PreviewRun *run = m_session ? m_session->lastRun().get() : nullptr;
+    if (!run || run->messages().empty())
+        return nullptr;
+    return &run->messages()[std::min(m_footer->messageIndex(), run->messages().size() - 1)];
+}
+
+// The Debugger tab opens at the first pause, and gives way to the result at the end.
+void PreviewPane::followDebugger()
+{
+    const Debugger::State state = m_session ? m_session->debugger().state()
+                                            : Debugger::State::Inactive;
+    if (state == Debugger::State::Paused && !m_tabBeforeDebugging) {
+        m_tabBeforeDebugging = m_tabs->currentIndex();
+        showTab(Debug);
+    } else if (state == Debugger::State::Inactive && m_tabBeforeDebugging) {
+        const int before = *std::exchange(m_tabBeforeDebugging, std::nullopt);
+        if (m_tabs->currentIndex() == Debug)
+            m_tabs->setCurrentIndex(before);
+    }
+}
+
+void PreviewPane::showState()
+{
+    followDebugger();
+    if (!isVisible())
+        return;
+    const bool isResponse = m_script.location.context == CodeContext::ResponseTransformer;
+    m_footer->refresh(m_session, isResponse ? std::optional(m_script.connector) : std::nullopt);
+    m_bar->refresh(m_pages->isHidden() ? nullptr : m_session.get(), currentMask());
+    const auto [text, color] = status();
+    m_status->setText(text.simplified());
+    QPalette colors;
+    colors.setColor(QPalette::WindowText, Tokens::of(palette())[color]);
+    m_status->setPalette(colors);
+}
+
+std::pair<QString, Token> PreviewPane::status() const
+{
+    using State = PreviewSession::State;
+    if (!m_session)
+        return {};
+    const PreviewMask mask = currentMask();
+    const PreviewRun *run = m_session->lastRun().get();
+    if (const DebugFrame *frame = m_session->debugger().frame())
+        return {tr("Paused in %1")
+                    .arg(positionText(m_previews.editedChannel(m_session->channelId()),
+                                      frame->position)),
+                Token::Warning};
+    if (m_session->state() == State::Outdated && !m_session->runsAutomatically())
+        return {tr("Run the preview to see the current result."), Token::Warning};
+    if (m_session->state() != State::Current)
+        return {tr("Running…"), Token::Text2};
+    switch (m_session->obstacle()) {
+    case PreviewSession::Obstacle::None: break;
+    case PreviewSession::Obstacle::Failure: return {m_session->failure(), Token::Error};
+    default:
+        if (!m_session->problems().empty())
+            return {tr("Not run: %1").arg(m_session->problems().front().sentence()), Token::Error};
+        return {tr("Not run."), Token::Warning};
+    }
+    if (!run->result.errors.empty()) {
+        const PreviewScriptError &error = run->result.errors.front();
+        return {positionText(run->channel, error.position) + u": "_s + mask.sentence(error.text),
+                Token::Error};
+    }
+    const Message *shown = message();
+    if (!shown)
+        return {missingResultText(), Token::Error};
+    QStringList statuses;
+    bool hasError = false;
+    for (const ConnectorMessage &one : shown->connectorMessages) {
+        const QString name = one.isSource() ? connectorLabel(sourceMetaDataId, {})
+                                            : u"D%1"_s.arg(one.metaDataId);
+        statuses << name + u": "_s + messageStatusLabel(one.status);
+        hasError |= one.status == MessageStatus::Error;
+    }
+    return {statuses.join(u" · "_s), hasError ? Token::Error : Token::Good};
+}
+
+QString PreviewPane::missingResultText() const
+{
+    if (!m_session)
+        return tr("No channel uses this code, so there is nothing to run.");
+    if (m_session->state() == PreviewSession::State::Debugging)
+        return tr("The result appears when the debugger has finished.");
+    switch (m_session->obstacle()) {
+    case PreviewSession::Obstacle::NoSample:
+        return tr("There is no sample. Choose one below, or give the source an inbound template.");
+    case PreviewSession::Obstacle::Failure: return m_session->failure();
+    default: break;
+    }
+    if (!m_session->problems().empty())
+        return tr("The channel can't run: %1").arg(m_session->problems().front().sentence());
+    const PreviewRun *run = m_session->lastRun().get();
+    if (!run)
+        return tr("The preview has not run yet.");
+    const QString error = run->result.outputs.empty() ? QString()
+                                                      : run->result.outputs.front().error;
+    return error.isEmpty() ? tr("The sample gave no message.") : currentMask().sentence(error);
+}
+
+void PreviewPane::showResult()
+{
+    if (!isVisible())
+        return;
+    m_tabs->setTabVisible(Sent, connector() != sourceMetaDataId);
+    const int entries = m_session ? PreviewList::logSize(*m_session) : 0;
+    m_tabs->setTabText(Log, entries > 0 ? tr("Log %1").arg(grouped(entries)) : tr("Log"));
+    if (m_pages->isHidden())
+        return;
+    const auto tab = Tab(m_tabs->currentIndex());
+    const Message *shown = message();
+    QWidget *page = m_stage;
+    if (tab == Debug && m_session) {
+        page = m_debugger;
+    } else if (tab == Log && m_session) {
+        m_log->showLog(*m_session, currentMask());
+        page = m_log;
+    } else if (tab == Changes && m_session && m_session->lastRun()) {
+        const bool isStep = m_script.location.kind == SourceLocation::Kind::Step
+            || m_script.location.kind == SourceLocation::Kind::Rule;
+        m_changes->showChanges(*m_session, isStep ? std::optional(connector()) : std::nullopt,
+                               currentMask());
+        page = m_changes;
+    } else if (!shown) {
+        m_stage->setNotice(missingResultText());
+    } else if (tab == Maps) {
+        const PreviewResult &result = m_session->lastRun()->result;
+        const ConnectorMessage *own = findConnector(*shown, connector());
+        m_maps->setGlobalMaps(result.globalChannelMap, result.globalMap);
+        m_maps->setConnector(own ? own : findConnector(*shown, sourceMetaDataId),
+                             currentMask().known());
+        page = m_maps;
+    } else {
+        showStage(tab, *shown);
+    }
+    m_pages->setCurrentWidget(page);
+}
+
+void PreviewPane::showStage(Tab tab, const Message &message)
+{
+    const ChannelConfig &channel = m_session->lastRun()->channel;
+    auto [before, after] = stagesAround(m_script.location.context);
+    const auto stage = [&](ContentType type) {
+        return stageContent(message, channel, {connector(), type});
+    };
+    // Without a preprocessor or a response transformer, these stages do not exist.
+    if (before == ContentType::ProcessedRaw && !stage(before).content)
+        before = ContentType::Raw;
+    const QString error = errorUpTo(message, connector());
+    const bool isOptional = after == ContentType::ProcessedRaw
+        || after == ContentType::ProcessedResponse;
+    if (isOptional && !stage(after).content && error.isEmpty())
+        after = before;
+    const ContentType type = tab == Input ? before : tab == Sent ? ContentType::Sent : after;
+    const StageContent content = stage(type);
+    if (!content.content && !error.isEmpty()) {
+        m_stage->setNotice(currentMask().sentence(errorSummary(error)).left(1000));
+        return;
+    }
+    const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
+    m_stage->setStage(content, type,
+                      isCompared ? stage(tab == Sent ? ContentType::Raw : before).content
+                                 : std::nullopt,
+                      currentMask().known());
+}
+
+} // namespace millrace::ui
+
+#include "moc_preview_pane.cpp"

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/preview/script_marks.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QMenu;
+class QStackedWidget;
+class QTabBar;
+class QToolButton;
+
+namespace millrace::ui {
+
+class DebuggerView;
+class ElidedLabel;
+class MapsPage;
+class PreviewBar;
+class PreviewFooter;
+class PreviewList;
+class Previews;
+class StageView;
+struct PreviewCommands;
+
+/// Shows the result of a PreviewSession as it concerns one script: the message before and after
+/// it, what was sent, the changes of each step, the maps, the log and the debugger.
+///
+/// Only the visible tab is filled. What kept the channel from running is explained in place of the
+/// result. UI thread only.
+class PreviewPane : public QWidget
+{
+    Q_OBJECT
+
+public:
+    enum Tab { Input, Output, Sent, Changes, Maps, Log, Debug };
+
+    /// `previews` must outlive the pane.
+    PreviewPane(Previews &previews, const PreviewCommands &commands, QWidget *parent = nullptr);
+
+    /// Shows `session`, or says that there is no channel if it is null.
+    void setSession(PreviewSession *session, const ScriptPosition &script);
+    void showTab(Tab tab);
+    PreviewFooter *footer() const { return m_footer; }
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void changeEvent(QEvent *event) override;
+
+private:
+    QWidget *makeHeader(const PreviewCommands &commands);
+    void addSideEffectMenu(QMenu *menu);
+    PreviewMask currentMask() const;
+    MetaDataId connector() const;
+    const Message *message() const;
+    void applyOptions();
+    void followDebugger();
+    void showState();
+    std::pair<QString, Token> status() const;
+    void showResult();
+    QString missingResultText() const;
+    void showStage(Tab tab, const Message &message);
+
+    Previews &m_previews;
+    QPointer<PreviewSession> m_session;
+    ScriptPosition m_script;
+    std::optional<int> m_tabBeforeDebugging;
+    QWidget *m_header = nullptr;
+    QTabBar *m_tabs;
+    QToolButton *m_fold = nullptr;
+    PreviewBar *m_bar;
+    QStackedWidget *m_pages;
+    StageView *m_stage;
+    PreviewList *m_changes;
+    MapsPage *m_maps;
+    PreviewList *m_log;
+    DebuggerView *m_debugger;
+    ElidedLabel *m_status;
+    PreviewFooter *m_footer;
+};
+
+} // namespace millrace::ui

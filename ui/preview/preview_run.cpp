@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_run.h"
+
+#include "engine/model/event.h"
+#include "ui/messages/viewer/stack_frames.h"
+
+namespace millrace::ui {
+
+PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
+{
+    PreviewRun run{request.setup.channel, std::move(result)};
+    run.channel.storageMode = StorageMode::Development;
+    run.channel.removeContentOnCompletion = false;
+    for (const ElementOutcome &element : run.result.elements) {
+        run.changes.push_back(element.before == element.after
+                                  ? std::vector<ContentChange>()
+                                  : contentChanges(preparedContent({element.before, {}}),
+                                                   preparedContent({element.after, {}})));
+    }
+    run.errorFrames = run.result.errors;
+    Message all; // The input comes first, because a paused run has no messages.
+    all.connectorMessages.emplace_back().raw = Content{request.inputs.front().content, {}};
+    for (const Message &message : run.messages()) {
+        std::ranges::copy(errorFramesOf(message), std::back_inserter(run.errorFrames));
+        std::ranges::copy(message.connectorMessages, std::back_inserter(all.connectorMessages));
+    }
+    run.mask = std::make_shared<const PatientMask>(all);
+    return run;
+}
+
+const std::vector<Message> &PreviewRun::messages() const
+{
+    static const std::vector<Message> none;
+    return result.outputs.empty() ? none : result.outputs.front().messages;
+}
+
+std::vector<PreviewScriptError> errorFramesOf(const Message &message)
+{
+    std::vector<PreviewScriptError> errors;
+    for (const ConnectorMessage &connector : message.connectorMessages) {
+        for (const auto &[kind, text] :
+             {std::pair(ErrorKind::Processing, connector.processingError),
+              std::pair(ErrorKind::Response, connector.responseError),
+              std::pair(ErrorKind::Postprocessor, connector.postprocessorError)}) {
+            if (!connector.errorLocations.contains(kind))
+                continue;
+            const SourceLocation innermost = connector.errorLocations.value(kind);
+            const QString line = errorMessageLine(text);
+            errors.push_back({line, {connector.metaDataId, innermost}});
+            for (const StackFrame &frame : stackFrames(text, innermost.context))
+                errors.push_back({line, {connector.metaDataId, frame.location}});
+        }
+    }
+    return errors;
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/preview.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/preview/content_changes.h"
+
+namespace millrace::ui {
+
+/// The result of a preview together with what the views derive from it. Immutable, and usable from
+/// any thread.
+struct PreviewRun
+{
+    ChannelConfig channel; ///< As it ran.
+    PreviewResult result;
+    /// What each of PreviewResult::elements changed in the message.
+    std::vector<std::vector<ContentChange>> changes = {};
+    /// PreviewResult::errors, followed by the other frames of their stack traces.
+    std::vector<PreviewScriptError> errorFrames = {};
+    std::shared_ptr<const PatientMask> mask = {};
+
+    /// Derives the other members. This takes time in proportion to the size of the messages.
+    static PreviewRun of(const PreviewRequest &request, PreviewResult result);
+    /// Returns the messages that the sample gave. There are none while the debugger is paused.
+    const std::vector<Message> &messages() const;
+};
+
+/// Returns an entry for each line of the user's code that is involved in an error of `message`.
+/// Thread-safe.
+std::vector<PreviewScriptError> errorFramesOf(const Message &message);
+
+} // namespace millrace::ui

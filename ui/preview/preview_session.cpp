@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/preview_session.h"
+
+#include "ui/core/inline_or_async.h"
+#include "ui/document/channel_document.h"
+#include "ui/messages/viewer/stage_content.h"
+#include "ui/preview/previews.h"
+#include "ui/widgets/text.h"
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+SimulatedReply simulated(const ReplyChoice &reply)
+{
+    switch (reply.kind) {
+    case ReplyChoice::Kind::Automatic:
+    case ReplyChoice::Kind::Ack: return {};
+    case ReplyChoice::Kind::Nack: return {SimulatedReply::Kind::Nack};
+    case ReplyChoice::Kind::Timeout: return {SimulatedReply::Kind::Timeout};
+    default: return {SimulatedReply::Kind::Text, reply.text};
+    }
+}
+
+} // namespace
+
+PreviewSession::PreviewSession(Previews &previews, const ChannelId &channel)
+    : m_previews(previews), m_channelId(channel), m_debugger(previews.services().preview)
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &PreviewSession::run);
+    connect(&previews, &Previews::sharedCodeChanged, this, &PreviewSession::codeChanged);
+    connect(&previews, &Previews::optionsChanged, this, [this] { schedule(0); });
+    ChannelService *channels = &previews.services().channels;
+    connect(channels, &ChannelService::channelListChanged, this, &PreviewSession::compareChannel);
+    connect(channels, &ChannelService::channelsChanged, this, [this] {
+        if (m_obstacle == Obstacle::Untrusted && m_state == State::Current && !needsConsent())
+            invalidate(0); // The channel has been deployed.
+    });
+    connectDebugger();
+}
+
+PreviewSession::~PreviewSession()
+{
+    m_running.cancel();
+}
+
+void PreviewSession::connectDebugger()
+{
+    connect(&m_debugger, &Debugger::progressed, this, [this](const PreviewResult &result) {
+        if (m_debugger.state() == Debugger::State::Inactive)
+            m_state = State::Running;
+        ++m_round;
+        analyze(m_debugged, result);
+    });
+    connect(&m_debugger, &Debugger::stateChanged, this, [this] {
+        if (m_debugger.state() == Debugger::State::Inactive && m_state == State::Debugging)
+            invalidate(0); // It was stopped, so the result is incomplete.
+        else
+            Q_EMIT stateChanged();
+    });
+    connect(&m_debugger, &Debugger::frameSelected, this,
+            [this] { m_previews.open(m_channelId, m_debugger.frame()->position); });
+    connect(&m_debugger, &Debugger::failed, this, &PreviewSession::fail);
+}
+
+void PreviewSession::watch(ChannelDocument &document)
+{
+    connect(&document, &ChannelDocument::changed, this, [this] {
+        if (!m_previews.breakpoints().isEmpty())
+            m_previews.breakpoints().follow(m_previews.editedSetup(m_channelId));
+        codeChanged();
+    });
+    connect(&document, &ChannelDocument::saved, this, [this] {
+        const Result<ChannelConfig> saved = m_previews.services().channels.channelConfig(
+            m_channelId);
+        if (m_trusted && saved) // The user's own edits need no consent.
+            m_trusted = saved->document;
+    });
+    // Closing the document discards its unsaved edits.
+    connect(&document, &QObject::destroyed, this, &PreviewSession::compareChannel,
+            Qt::QueuedConnection);
+}
+
+void PreviewSession::addView()
+{
+    ++m_views;
+    schedule(0);
+}
+
+void PreviewSession::removeView()
+{
+    if (--m_views == 0)
+        m_timer.stop();
+}
+
+// The debugger opens the editors of other connectors, which must not end its session.
+void PreviewSession::setConnector(MetaDataId connector)
+{
+    if (connector == m_connector)
+        return;
+    const ChannelConfig channel = m_previews.editedChannel(m_channelId);
+    const auto isSpecial = [&](MetaDataId id) {
+        const std::optional<PreviewInput> in = previewInput(channel, m_sample, id);
+        return (in && in->skipsSource)
+            || (channel.connector(id) && !channel.connector(id)->enabled);
+    };
+    const MetaDataId before = std::exchange(m_connector, connector);
+    if (m_state != State::Debugging && (isSpecial(before) || isSpecial(connector)))
+        invalidate(0);
+}
+
+// Changes
+
+void PreviewSession::noteTyping()
+{
+    m_isTyping = false;
+    codeChanged();
+    m_isTyping = true;
+}
+
+// Editors pass typed text to the document with a delay, which must not prolong the pause.
+void PreviewSession::codeChanged()
+{
+    m_storedErrors.clear();
+    if (m_state != State::Outdated)
+        invalidate(typingPause);
+    else if (!m_isTyping || !m_timer.isActive())
+        schedule(typingPause);
+}
+
+void PreviewSession::compareChannel()
+{
+    const PreviewSetup setup = m_previews.editedSetup(m_channelId);
+    m_previews.breakpoints().follow(setup);
+    if (m_state != State::Outdated && setup.channel.document != m_attempted)
+        codeChanged();
+}
+
+void PreviewSession::invalidate(int delay)
+{
+    ++m_round;
+    m_running.cancel();
+    m_state = State::Outdated;
+    m_debugger.stop();
+    schedule(delay);
+    Q_EMIT stateChanged();
+}
+
+void PreviewSession::schedule(int delay)
+{
+    if (m_state == State::Outdated && m_views > 0 && !m_isLoadingSample && runsAutomatically())
+        m_timer.start(delay);
+    else
+        m_timer.stop();
+}
+
+// Choices
+
+void PreviewSession::setSample(PreviewSample sample)
+{
+    ++m_sampleRound;
+    m_isLoadingSample = false;
+    m_sample = std::move(sample);
+    m_storedErrors = errorFramesOf(m_sample.message);
+    m_lastRun.reset(); // It must not pass for the result of the new sample.
+    m_blocked.clear();
+    invalidate(0);
+    Q_EMIT resultChanged();
+}
+
+void PreviewSession::loadSample(MessageId id)
+{
+    m_isLoadingSample = true;
+    invalidate(0);
+    whenReady(this, m_previews.services().messages.loadMessage(m_channelId, id),
+              [this, id, round = ++m_sampleRound](const Result<Message> &message) {
+                  if (round != m_sampleRound)
+                      return;
+                  m_isLoadingSample = false;
+                  const ConnectorMessage *source = message
+                      ? findConnector(*message, sourceMetaDataId)
+                      : nullptr;
+                  if (source && source->raw && source->damage.isEmpty()) {
+                      setSample({.kind = PreviewSample::Kind::Stored, .message = *message});
+                      return;
+                  }
+                  const QString reason = !message    ? message.error().message
+                      : !message->damage().isEmpty() ? message->damage()
+                                                     : tr("Its Raw content is not stored.");
+                  fail(tr("Message %1 can't be used as the sample. %2").arg(grouped(id), reason));
+              });
+}
+
+ReplyChoice PreviewSession::reply(const ConnectorConfig &destination) const
+{
+    const auto chosen = m_replies.find(destination.metaDataId);
+    return resolvedReply(chosen == m_replies.end() ? ReplyChoice() : chosen->second, destination,
+                         m_sample);
+}
+
+void PreviewSession::setReply(MetaDataId destination, ReplyChoice reply)
+{
+    m_replies[destination] = std::move(reply);
+    invalidate(0);
+}
+
+void PreviewSession::setAllowed(SideEffects effects)
+{
+    m_allowed = effects;
+    m_blocked.clear();
+    invalidate(0);
+}
+
+void PreviewSession::trust()
+{
+    if (const Result<ChannelConfig> saved = m_previews.services().channels.channelConfig(
+            m_channelId))
+        m_trusted = saved->document;
+    run();
+}
+
+bool PreviewSession::runsAutomatically() const
+{
+    return !m_allowed && m_previews.isOn(Previews::Option::AutoRun);
+}
+
+// Asks the service, because the notification about an import may still be on its way.
+bool PreviewSession::needsConsent()
+{
+    const ChannelService &channels = m_previews.services().channels;
+    const std::vector<ChannelSnapshot> all = channels.snapshots();
+    const auto snapshot = std::ranges::find(all, m_channelId, &ChannelSnapshot::id);
+    if (snapshot != all.end() && !snapshot->needsReview)
+        return false;
+    const Result<ChannelConfig> saved = channels.channelConfig(m_channelId);
+    const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channelId);
+    if (m_trusted && saved && (saved->document == *m_trusted || (document && document->isSaving())))
+        return false;
+    m_trusted.reset();
+    m_allowed = {};
+    return true;
+}
+
+// Runs
+
+std::optional<PreviewRequest> PreviewSession::prepare()
+{
+    m_isTyping = false;
+    if (const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channelId))
+        document->flush();
+    invalidate(0);
+    m_timer.stop();
+    PreviewSetup setup = m_previews.editedSetup(m_channelId);
+    m_attempted = setup.channel.document;
+    const std::optional<PreviewInput> in = previewInput(setup.channel, m_sample, m_connector);
+    if (const bool isUntrusted = needsConsent(); isUntrusted || !in) {
+        m_lastRun.reset();
+        m_blocked.clear();
+        finish(isUntrusted ? Obstacle::Untrusted : Obstacle::NoSample);
+        return std::nullopt;
+    }
+    for (const ConnectorConfig &destination : setup.channel.destinations)
+        setup.replies[destination.metaDataId] = simulated(reply(destination));
+    setup.allowed = m_allowed;
+    return previewRequest(std::move(setup), *in, m_connector);
+}
+
+void PreviewSession::run()
+{
+    const std::optional<PreviewRequest> request = prepare();
+    if (!request)
+        return;
+    m_state = State::Running;
+    m_running = m_previews.services().preview.preview(*request);
+    whenReady(this, m_running,
+              [this, request, round = m_round](const Result<PreviewResult> &result) {
+                  if (round != m_round)
+                      return;
+                  if (result)
+                      analyze(*request, *result);
+                  else
+                      fail(result.error().message);
+              });
+    Q_EMIT stateChanged();
+}
+
+void PreviewSession::debug(DebugStep step, const std::optional<ScriptPosition> &entry)
+{
+    if (m_state == State::Debugging) {
+        m_debugger.resume(step, m_previews.breakpoints().of(m_channelId));
+        return;
+    }
+    const std::optional<PreviewRequest> request = prepare();
+    if (!request)
+        return;
+    std::vector<Breakpoint> breakpoints = m_previews.breakpoints().of(m_channelId);
+    if (entry && (breakpoints.empty() || step != DebugStep::Continue))
+        breakpoints.push_back(*entry);
+    m_debugged = *request;
+    m_state = State::Debugging;
+    m_debugger.start(*request, breakpoints);
+}
+
+void PreviewSession::analyze(const PreviewRequest &request, const PreviewResult &result)
+{
+    if (!result.problems.empty()) {
+        m_problems = result.problems;
+        m_blocked = result.blocked;
+        finish(Obstacle::Problems);
+        return;
+    }
+    whenReady(this, QtConcurrent::run([request, result] {
+                  return shareWithAsyncDelete(PreviewRun::of(request, result));
+              }),
+              [this, round = m_round](const std::shared_ptr<const PreviewRun> &run) {
+                  if (round != m_round)
+                      return;
+                  m_lastRun = run;
+                  m_blocked = run->result.blocked;
+                  finish(Obstacle::None);
+              });
+}
+
+void PreviewSession::fail(const QString &reason)
+{
+    invalidate(0);
+    m_timer.stop();
+    m_failure = reason;
+    finish(Obstacle::Failure);
+}
+
+void PreviewSession::finish(Obstacle obstacle)
+{
+    m_obstacle = obstacle;
+    if (obstacle != Obstacle::Problems)
+        m_problems.clear();
+    if (m_state != State::Debugging)
+        m_state = State::Current;
+    Q_EMIT stateChanged();
+    Q_EMIT resultChanged();
+}
+
+bool PreviewSession::isFresh() const
+{
+    return m_obstacle == Obstacle::None
+        && (m_state == State::Current || m_state == State::Debugging);
+}
+
+} // namespace millrace::ui
+
+#include "moc_preview_session.cpp"

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/preview/debugger.h"
+#include "ui/preview/preview_input.h"
+#include "ui/preview/preview_run.h"
+
+#include <QTimer>
+
+namespace millrace::ui {
+
+class ChannelDocument;
+class Previews;
+
+/// The live preview of one channel: its sample, what it may do, and its latest result. All editors
+/// of the channel share it. See docs/preview.md.
+///
+/// While a view is shown, the channel runs shortly after each change. A change cancels the run or
+/// debugger session in progress, and late results are dropped. An imported channel does not run
+/// before trust() is called. UI thread only.
+class PreviewSession : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The milliseconds between the last change and an automatic run.
+    static constexpr int typingPause = 300;
+
+    /// How lastRun() relates to the code and the sample as they are now.
+    enum class State {
+        Outdated,
+        Running,
+        Current,
+        Debugging, ///< It covers what has happened up to the last pause.
+    };
+    /// What kept the latest attempt from running.
+    enum class Obstacle {
+        None,
+        Untrusted,
+        NoSample,
+        Problems, ///< See problems().
+        Failure, ///< See failure().
+    };
+
+    /// `previews` must outlive the session.
+    PreviewSession(Previews &previews, const ChannelId &channel);
+    ~PreviewSession() override;
+
+    const ChannelId &channelId() const { return m_channelId; }
+    /// Follows the edits of the channel's document.
+    void watch(ChannelDocument &document);
+    /// Each call must be paired with a call of removeView().
+    void addView();
+    void removeView();
+    /// Sets the connector that is being edited; see previewInput().
+    void setConnector(MetaDataId connector);
+    MetaDataId connector() const { return m_connector; }
+    /// Reports a keystroke that may not have reached the document yet.
+    void noteTyping();
+
+    const PreviewSample &sample() const { return m_sample; }
+    void setSample(PreviewSample sample);
+    /// Loads a message of the channel as the sample, or sets failure().
+    void loadSample(MessageId message);
+    /// Returns the errors that a stored sample had, until the code is changed.
+    const std::vector<PreviewScriptError> &storedErrors() const { return m_storedErrors; }
+    /// Returns the resolvedReply() of a destination.
+    ReplyChoice reply(const ConnectorConfig &destination) const;
+    void setReply(MetaDataId destination, ReplyChoice reply);
+    SideEffects allowed() const { return m_allowed; }
+    void setAllowed(SideEffects effects);
+    /// Lets the imported channel run, until another import replaces it.
+    void trust();
+    /// Returns false if the user has turned that off or has allowed side effects.
+    bool runsAutomatically() const;
+
+    void run();
+    /// Starts or resumes the debugger. A new session pauses at the breakpoints, and also at `entry`
+    /// if there are none or `step` is not Continue.
+    void debug(DebugStep step, const std::optional<ScriptPosition> &entry);
+    Debugger &debugger() { return m_debugger; }
+
+    State state() const { return m_state; }
+    Obstacle obstacle() const { return m_obstacle; }
+    /// Returns whether lastRun() shows what the code does now.
+    bool isFresh() const;
+    /// Returns the last run that met no obstacle, or null.
+    const std::shared_ptr<const PreviewRun> &lastRun() const { return m_lastRun; }
+    /// Returns the errors that kept the channel from running.
+    const std::vector<ChannelProblem> &problems() const { return m_problems; }
+    const QString &failure() const { return m_failure; }
+    /// Shows `reason` until the next run.
+    void fail(const QString &reason);
+    /// Returns the calls that the latest attempt was not allowed to make.
+    const std::vector<BlockedCall> &blocked() const { return m_blocked; }
+
+Q_SIGNALS:
+    /// Emitted when state(), obstacle(), the sample or a choice has changed.
+    void stateChanged();
+    /// Emitted after stateChanged() when an attempt has ended or the debugger has paused.
+    void resultChanged();
+
+private:
+    void codeChanged();
+    void compareChannel();
+    void invalidate(int delay);
+    void schedule(int delay);
+    bool needsConsent();
+    std::optional<PreviewRequest> prepare();
+    void analyze(const PreviewRequest &request, const PreviewResult &result);
+    void finish(Obstacle obstacle);
+    void connectDebugger();
+
+    Previews &m_previews;
+    const ChannelId m_channelId;
+    Debugger m_debugger;
+    MetaDataId m_connector = sourceMetaDataId;
+    PreviewSample m_sample;
+    bool m_isLoadingSample = false;
+    int m_sampleRound = 0; ///< Identifies a stored message that is no longer wanted.
+    std::vector<PreviewScriptError> m_storedErrors;
+    std::map<MetaDataId, ReplyChoice> m_replies;
+    SideEffects m_allowed;
+    std::optional<PropertyTree> m_trusted; ///< The saved version that the user has agreed to run.
+
+    int m_views = 0;
+    QTimer m_timer{this};
+    bool m_isTyping = false;
+    int m_round = 0; ///< Identifies late results.
+    QFuture<Result<PreviewResult>> m_running;
+    PropertyTree m_attempted; ///< The channel at the latest attempt.
+    PreviewRequest m_debugged;
+
+    State m_state = State::Outdated;
+    Obstacle m_obstacle = Obstacle::None;
+    std::shared_ptr<const PreviewRun> m_lastRun;
+    std::vector<ChannelProblem> m_problems;
+    std::vector<BlockedCall> m_blocked;
+    QString m_failure;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/script_marks.h"
+
+#include "ui/core/script_target.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/script_texts.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+struct ScriptMarks
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::ScriptMarks)
+};
+
+constexpr qsizetype maxNoteLength = 300;
+
+bool concerns(const ProblemLocation &place, const ChannelConfig &channel,
+              const ScriptPosition &script)
+{
+    const SourceLocation &location = script.location;
+    if (place.part == ProblemPart::Scripts) {
+        const NavigationTarget target = scriptTarget(channel, {}, script.connector, location);
+        return target.subpath.value(0) == u"scripts"
+            && target.subpath.value(1).compare(place.item, Qt::CaseInsensitive) == 0;
+    }
+    if (place.connector != script.connector)
+        return false;
+    const std::vector<ScriptElement> *elements = elementsAt(channel, script.connector, location);
+    if (!elements)
+        return place.part == ProblemPart::Properties
+            && location.context == CodeContext::DestinationDispatcher;
+    const ProblemPart part = location.kind == SourceLocation::Kind::Rule ? ProblemPart::Filter
+        : location.context == CodeContext::ResponseTransformer ? ProblemPart::ResponseTransformer
+                                                               : ProblemPart::Transformer;
+    return place.part == part && size_t(location.index) < elements->size()
+        && (*elements)[size_t(location.index)].sequenceNumber == place.item;
+}
+
+QString valuesText(const LineValues &line, const PreviewMask &mask, QStringView separator)
+{
+    static const QStringList keywords{u"if"_s, u"while"_s, u"switch"_s, u"return"_s, u"throw"_s};
+    QStringList values;
+    for (const QString &value : line.values)
+        values << mask.value(value);
+    if (line.count > line.values.size())
+        values << ScriptMarks::tr("… %1 times").arg(grouped(line.count));
+    const QString text = values.join(separator);
+    return line.name.isEmpty()
+        ? text
+        : line.name + (keywords.contains(line.name) ? u" "_s : u" = "_s) + text;
+}
+
+} // namespace
+
+int EditedScript::lineOf(const ScriptPosition &other) const
+{
+    return isSameScript(position, other) ? other.location.line - linesBefore : 0;
+}
+
+ScriptPosition EditedScript::positionOf(int line) const
+{
+    ScriptPosition at = position;
+    at.location.line = line + linesBefore;
+    return at;
+}
+
+QString PreviewMask::sentence(const QString &text) const
+{
+    return !m_isOn ? text : m_known ? m_known->hidden(text) : masked(text);
+}
+
+QString PreviewMask::value(const QString &text) const
+{
+    static const QStringList harmless{u"true"_s, u"false"_s, u"null"_s, u"undefined"_s};
+    return !m_isOn || harmless.contains(text) ? text : masked(text);
+}
+
+QString blockedText(const BlockedCall &call, const PreviewMask &mask)
+{
+    const QString target = mask.sentence(call.target);
+    switch (call.kind) {
+    case SideEffect::Files: return ScriptMarks::tr("Blocked file access: %1").arg(target);
+    case SideEffect::Network: return ScriptMarks::tr("Blocked network access: %1").arg(target);
+    case SideEffect::Processes: return ScriptMarks::tr("Blocked program: %1").arg(target);
+    case SideEffect::Channels:
+        return ScriptMarks::tr("Simulated call to a channel: %1").arg(target);
+    case SideEffect::Jvm: return ScriptMarks::tr("The channel needs the JVM: %1").arg(call.target);
+    }
+    return {};
+}
+
+std::vector<CodeProblem> runProblems(const PreviewSession &session, const EditedScript &script,
+                                     const PreviewMask &mask)
+{
+    std::vector<CodeProblem> problems;
+    const auto add = [&](const ScriptPosition &at, const QString &text,
+                         CodeProblem::Severity severity) {
+        const int line = script.lineOf(at);
+        if (line > 0 && std::ranges::count(problems, line, &CodeProblem::line) == 0)
+            problems.push_back({line, 0, text.left(maxNoteLength), severity});
+    };
+    if (session.isFresh() && session.lastRun()) {
+        // A blocked call explains the error that it causes.
+        for (const BlockedCall &call : session.blocked())
+            add(call.position, blockedText(call, mask), CodeProblem::Severity::Warning);
+        for (const PreviewScriptError &error : session.lastRun()->errorFrames)
+            add(error.position, mask.sentence(error.text), CodeProblem::Severity::Error);
+    }
+    for (const PreviewScriptError &error : session.storedErrors())
+        add(error.position,
+            ScriptMarks::tr("Message %1 failed here: %2")
+                .arg(grouped(session.sample().message.messageId), mask.sentence(error.text)),
+            CodeProblem::Severity::Error);
+    return problems;
+}
+
+std::vector<CodeProblem> nameWarnings(const std::vector<ChannelProblem> &problems,
+                                      const ChannelConfig &channel, const EditedScript &script)
+{
+    std::vector<CodeProblem> warnings;
+    for (const ChannelProblem &problem : problems) {
+        const bool isAboutName = problem.kind == ProblemKind::Word
+            || problem.kind == ProblemKind::Function || problem.kind == ProblemKind::Variable
+            || problem.kind == ProblemKind::Destination;
+        const int line = problem.location.line - script.linesBefore;
+        if (isAboutName && line > 0 && problem.location.field.isEmpty()
+            && concerns(problem.location, channel, script.position))
+            warnings.push_back({line, 0, problem.text, CodeProblem::Severity::Warning});
+    }
+    return warnings;
+}
+
+LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
+                     const PreviewMask &mask)
+{
+    LineNotes notes;
+    const auto add = [&notes](int line, const QString &text, const QString &details) {
+        LineNote &note = notes[line];
+        if (note.text.size() < maxNoteLength)
+            note.text += (note.text.isEmpty() ? QString() : u" · "_s) + text.left(maxNoteLength);
+        if (note.details.size() < 10 * maxNoteLength)
+            note.details += (note.details.isEmpty() ? QString() : u"\n"_s) + details;
+    };
+    for (const LineValues &values : result.lines) {
+        if (const int line = script.lineOf(values.position); line > 0)
+            add(line, valuesText(values, mask, u", "), valuesText(values, mask, u"\n    "));
+    }
+    for (const PreviewLogEntry &entry : result.log) {
+        if (const int line = script.lineOf(entry.position); line > 0) {
+            const QString text = mask.sentence(entry.text).left(maxNoteLength);
+            add(line, ScriptMarks::tr("Log: %1").arg(text.simplified()), text);
+        }
+    }
+    return notes;
+}
+
+OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &mask)
+{
+    const ElementOutcome &outcome = run.result.elements[index];
+    switch (outcome.verdict) {
+    case ElementOutcome::Verdict::Accepted:
+        return {u"check"_s, Token::Good, ScriptMarks::tr("Accepted")};
+    case ElementOutcome::Verdict::Rejected:
+        return {u"filter"_s, Token::Warning, ScriptMarks::tr("Rejected")};
+    case ElementOutcome::Verdict::Failed: {
+        const auto error = std::ranges::find_if(
+            run.errorFrames, [&](const PreviewScriptError &one) {
+                return isSameScript(one.position, outcome.position);
+            });
+        return {u"error"_s, Token::Error,
+                error == run.errorFrames.end() ? ScriptMarks::tr("Failed")
+                                               : mask.sentence(error->text)};
+    }
+    case ElementOutcome::Verdict::Completed: break;
+    }
+    QString text;
+    const auto add = [&](const QString &name, const QString &value) {
+        if (text.size() >= maxNoteLength)
+            return;
+        const QString shown = value.isEmpty() ? u"''"_s
+                                              : mask.value(value.left(maxNoteLength).simplified());
+        text += (text.isEmpty() ? QString() : u", "_s)
+            + (name.isEmpty() ? shown : name + u" = "_s + shown);
+    };
+    for (const ContentChange &change : run.changes[index])
+        add(change.name, change.after);
+    for (const MapChange &change : outcome.mapChanges)
+        add(mask.sentence(change.key), change.value.value_or(u"null"_s));
+    return {u"check"_s, Token::Good, text};
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,390 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/script_workbench.h"
+
+#include "ui/code/reference_list.h"
+#include "ui/code/script_editor.h"
+#include "ui/document/channel_document.h"
+#include "ui/preview/preview_footer.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
+#include "ui/problems/problem_list.h"
+#include "ui/theme/fonts.h"
+
+#include <QKeyEvent>
+#include <QSettings>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+namespace millrace::ui {
+
+namespace {
+
+const QString workbenchRowsKey = u"preview/rows"_s;
+
+} // namespace
+
+ScriptWorkbench::ScriptWorkbench(Previews &previews, const ChannelId &channel, QWidget *content)
+    : m_previews(previews), m_channel(channel), m_commands(this), m_columns(new QSplitter(this)),
+      m_pane(new PreviewPane(previews, m_commands, this))
+{
+    auto *outer = static_cast<QSplitter *>(content->parentWidget());
+    const int place = outer->indexOf(content);
+    outer->replaceWidget(place, this);
+    outer->setStretchFactor(place, 1);
+    auto *rows = new QSplitter(Qt::Vertical, this);
+    rows->setChildrenCollapsible(false);
+    rows->addWidget(m_columns);
+    rows->addWidget(m_pane);
+    rows->setStretchFactor(0, 3);
+    rows->setStretchFactor(1, 2);
+    rows->setSizes({scaled(280, this), scaled(215, this)});
+    rows->restoreState(QSettings().value(workbenchRowsKey).toByteArray());
+    m_columns->setChildrenCollapsible(false);
+    m_columns->addWidget(content);
+    m_columns->setStretchFactor(0, 1);
+    content->show();
+    m_pane->hide();
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(rows);
+
+    connect(rows, &QSplitter::splitterMoved, this,
+            [rows] { QSettings().setValue(workbenchRowsKey, rows->saveState()); });
+    connect(&previews, &Previews::optionsChanged, this, &ScriptWorkbench::showMarks);
+    connect(&previews, &Previews::sharedCodeChanged, this, &ScriptWorkbench::updateReference);
+    // Queued, because after an undo the editor may get its text later than the breakpoints move.
+    connect(&previews.breakpoints(), &Breakpoints::changed, this, &ScriptWorkbench::showBreakpoints,
+            Qt::QueuedConnection);
+    connect(&previews.problems(), &ProblemList::changed, this, [this](const QString &id) {
+        if (id == m_channel && m_previews.problems().isCurrent(id))
+            showProblems();
+    });
+    if (channel.isEmpty()) {
+        setChannelFilter([](const ChannelId &) { return true; });
+        connect(&previews, &Previews::currentChannelChanged, this, &ScriptWorkbench::chooseSession);
+        connect(&previews.services().channels, &ChannelService::channelListChanged, this,
+                &ScriptWorkbench::chooseSession);
+    }
+    connectCommands();
+    updateCommands();
+    show(); // The splitter hides a replacement if it is not yet visible itself.
+}
+
+ScriptWorkbench::~ScriptWorkbench()
+{
+    setViewing(nullptr);
+    if (m_editor) // It is destroyed later, and may emit signals until then.
+        m_editor->disconnect(this);
+}
+
+void ScriptWorkbench::connectCommands()
+{
+    const auto on = [this](QAction *action, auto run) {
+        connect(action, &QAction::triggered, this, run);
+    };
+    on(m_commands.run, [this] { m_session->run(); });
+    on(m_commands.debug, [this] { debug(DebugStep::Continue); });
+    on(m_commands.stepOver, [this] { debug(DebugStep::Over); });
+    on(m_commands.stepInto, [this] { debug(DebugStep::Into); });
+    on(m_commands.stepOut, [this] { debug(DebugStep::Out); });
+    on(m_commands.stop, [this] { m_session->debugger().stop(); });
+    on(m_commands.breakpoint, [this] { toggleBreakpoint(m_editor->line()); });
+    on(m_commands.clearBreakpoints, [this] { m_previews.breakpoints().clear(); });
+    on(m_commands.reference, [this] { showReference(); });
+    using enum Previews::Option;
+    for (const auto &[action, option] :
+         {std::pair(m_commands.autoRun, AutoRun), std::pair(m_commands.values, Values),
+          std::pair(m_commands.mask, Mask), std::pair(m_commands.pane, Pane)})
+        on(action, [this, option = option](bool isOn) { m_previews.setOn(option, isOn); });
+}
+
+void ScriptWorkbench::updateCommands()
+{
+    const bool isShown = isVisible() && m_script;
+    const bool canRun = isShown && m_session;
+    const Debugger::State state = canRun ? m_session->debugger().state()
+                                         : Debugger::State::Inactive;
+    for (QAction *action : {m_commands.run, m_commands.olderMessage, m_commands.newerMessage})
+        action->setEnabled(canRun);
+    for (QAction *action : {m_commands.debug, m_commands.stepOver, m_commands.stepInto})
+        action->setEnabled(canRun);
+    m_commands.stepOut->setEnabled(state != Debugger::State::Inactive);
+    m_commands.stop->setEnabled(state != Debugger::State::Inactive);
+    m_commands.breakpoint->setEnabled(isShown && m_editor);
+    m_commands.clearBreakpoints->setEnabled(isShown && !m_previews.breakpoints().isEmpty());
+    for (QAction *action :
+         {m_commands.autoRun, m_commands.values, m_commands.pane, m_commands.reference})
+        action->setEnabled(isShown);
+    m_commands.mask->setEnabled(isShown && !m_previews.isWindowMasked());
+    m_commands.mask->setChecked(m_previews.isMasked());
+    m_commands.autoRun->setChecked(m_previews.isOn(Previews::Option::AutoRun));
+    m_commands.values->setChecked(m_previews.isOn(Previews::Option::Values));
+    m_commands.pane->setChecked(m_previews.isOn(Previews::Option::Pane));
+}
+
+// Script and session
+
+void ScriptWorkbench::setScript(const EditedScript &script, ScriptEditor *editor)
+{
+    const bool isSame = m_script && isSameScript(m_script->position, script.position)
+        && m_script->linesBefore == script.linesBefore && editor == m_editor;
+    m_script = script;
+    if (isSame)
+        return;
+    setEditor(editor);
+    m_pane->show();
+    chooseSession();
+    showBreakpoints();
+    updateReference();
+}
+
+void ScriptWorkbench::reloadMarks()
+{
+    showBreakpoints();
+    showMarks();
+}
+
+void ScriptWorkbench::clearScript()
+{
+    m_script.reset();
+    setEditor(nullptr);
+    m_pane->hide();
+    chooseSession();
+}
+
+void ScriptWorkbench::setChannelFilter(std::function<bool(const ChannelId &)> accepts)
+{
+    m_accepts = std::move(accepts);
+    m_pane->footer()->offerChannels(m_accepts);
+}
+
+void ScriptWorkbench::setEditor(ScriptEditor *editor)
+{
+    if (m_editor) {
+        m_editor->disconnect(this);
+        m_editor->overlay()->disconnect(this);
+        m_editor->overlay()->setNotes({});
+        m_editor->overlay()->setBreakpoints({});
+        m_editor->overlay()->setPausedLine(0);
+        m_editor->setProblems({});
+    }
+    m_editor = editor;
+    if (!editor)
+        return;
+    connect(editor, &ScriptEditor::textEdited, this, [this] {
+        if (m_session)
+            m_session->noteTyping();
+    });
+    connect(editor->overlay(), &LineOverlay::marginClicked, this,
+            &ScriptWorkbench::toggleBreakpoint);
+}
+
+// Prefers the channel that was previewed last.
+ChannelId ScriptWorkbench::sharedChannel() const
+{
+    ChannelId first;
+    for (const ChannelSnapshot &channel : m_previews.services().channels.snapshots()) {
+        if (!m_accepts(channel.id))
+            continue;
+        if (channel.id == m_previews.currentChannel())
+            return channel.id;
+        if (first.isEmpty())
+            first = channel.id;
+    }
+    return first;
+}
+
+void ScriptWorkbench::chooseSession()
+{
+    const ChannelId id = !m_script ? ChannelId()
+        : m_channel.isEmpty()      ? sharedChannel()
+                                   : m_channel;
+    PreviewSession *session = id.isEmpty() ? nullptr : &m_previews.session(id);
+    if (session != m_session) {
+        if (m_session) {
+            m_session->disconnect(this);
+            m_session->debugger().disconnect(this);
+        }
+        m_session = session;
+        if (m_editor)
+            m_editor->overlay()->setNotes({});
+        if (session) {
+            connect(session, &PreviewSession::stateChanged, this, &ScriptWorkbench::showState);
+            connect(session, &PreviewSession::resultChanged, this, &ScriptWorkbench::reloadMarks);
+            connect(&session->debugger(), &Debugger::frameSelected, this,
+                    &ScriptWorkbench::showState);
+        }
+    }
+    if (session && isVisible() && !m_channel.isEmpty()) {
+        session->setConnector(m_script->position.connector);
+        m_previews.setCurrentChannel(m_channel);
+    }
+    setViewing(isVisible() ? session : nullptr);
+    m_pane->setSession(session, m_script ? m_script->position : ScriptPosition());
+    showMarks();
+}
+
+void ScriptWorkbench::setViewing(PreviewSession *session)
+{
+    if (session == m_viewed)
+        return;
+    if (m_viewed)
+        m_viewed->removeView();
+    m_viewed = session;
+    if (session)
+        session->addView();
+}
+
+// The page may use these keys for its list, but in here they belong to the focused widget.
+bool ScriptWorkbench::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto *key = static_cast<QKeyEvent *>(event);
+        if (key->matches(QKeySequence::Copy) || key->matches(QKeySequence::Cut)
+            || key->matches(QKeySequence::Paste) || key->matches(QKeySequence::Delete)) {
+            event->accept();
+            return true;
+        }
+    }
+    return QWidget::event(event);
+}
+
+void ScriptWorkbench::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    chooseSession();
+}
+
+void ScriptWorkbench::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    setViewing(nullptr);
+    updateCommands();
+}
+
+// Debugging
+
+void ScriptWorkbench::debug(DebugStep step)
+{
+    m_previews.setOn(Previews::Option::Pane, true);
+    m_session->debug(step, m_script->positionOf(1));
+}
+
+void ScriptWorkbench::toggleBreakpoint(int line)
+{
+    if (const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channel))
+        document->flush();
+    m_previews.breakpoints().toggle(m_script->positionOf(line), m_previews.editedSetup(m_channel));
+}
+
+void ScriptWorkbench::showBreakpoints()
+{
+    updateCommands();
+    if (!m_editor)
+        return;
+    std::set<int> lines;
+    for (const Breakpoint &breakpoint : m_previews.breakpoints().of(m_channel)) {
+        if (const int line = m_script->lineOf(breakpoint); line > 0)
+            lines.insert(line);
+    }
+    m_editor->overlay()->setBreakpoints(std::move(lines));
+}
+
+// Results
+
+void ScriptWorkbench::showState()
+{
+    updateCommands();
+    if (!m_editor)
+        return;
+    const DebugFrame *frame = m_session ? m_session->debugger().frame() : nullptr;
+    m_editor->overlay()->setPausedLine(frame ? std::max(0, m_script->lineOf(frame->position)) : 0);
+    const bool isCurrent = m_session && (m_session->isFresh() || !m_session->lastRun());
+    m_editor->overlay()->setFreshness(isCurrent ? Freshness::Current : Freshness::Outdated);
+}
+
+// The lines of an outdated result may have moved, so its notes are kept but never placed anew.
+void ScriptWorkbench::showMarks()
+{
+    showState();
+    showProblems();
+    if (!m_editor)
+        return;
+    const bool showsValues = m_session && m_previews.isOn(Previews::Option::Values);
+    m_editor->overlay()->setColumn(showsValues ? LineOverlay::Column::Reserved
+                                               : LineOverlay::Column::None);
+    const PreviewRun *run = showsValues ? m_session->lastRun().get() : nullptr;
+    const PreviewMask mask(m_previews.isMasked(), run);
+    if (run && !m_session->isFresh() && !mask.isOn())
+        return;
+    LineNotes notes;
+    if (run && m_session->isFresh())
+        notes = valueNotes(run->result, *m_script, mask);
+    if (showsValues) {
+        for (const CodeProblem &problem : runProblems(*m_session, *m_script, mask)) {
+            const bool isError = problem.severity == CodeProblem::Severity::Error;
+            notes[problem.line] = {isError ? LineNote::Kind::Error : LineNote::Kind::Warning,
+                                   problem.text};
+        }
+    }
+    m_editor->overlay()->setNotes(std::move(notes));
+}
+
+void ScriptWorkbench::showProblems()
+{
+    if (!m_editor)
+        return;
+    std::vector<CodeProblem> problems;
+    if (m_session)
+        problems = runProblems(*m_session, *m_script,
+                               {m_previews.isMasked(), m_session->lastRun().get()});
+    const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channel);
+    if (document && m_previews.problems().isCurrent(m_channel)) {
+        std::ranges::copy(nameWarnings(m_previews.problems().problemsOf(m_channel),
+                                       document->channel(), *m_script),
+                          std::back_inserter(problems));
+    }
+    // The script of an Iterator continues below that of a step in it.
+    const int lines = int(m_editor->text().count(u'\n')) + 1;
+    std::erase_if(problems, [lines](const CodeProblem &problem) { return problem.line > lines; });
+    m_editor->setProblems(std::move(problems));
+}
+
+// Reference
+
+void ScriptWorkbench::showReference()
+{
+    if (!m_reference) {
+        m_reference = new ReferenceList(ReferenceList::Width::Narrow, m_columns);
+        m_reference->setMinimumWidth(scaled(180, this));
+        const int width = scaled(260, this);
+        m_columns->setSizes({m_columns->width() - width, width});
+        connect(m_reference, &ReferenceList::chosen, this, [this](const QString &code) {
+            if (!m_editor)
+                return;
+            m_editor->insertAtCaret(code);
+            m_editor->setFocus();
+        });
+    }
+    m_reference->setVisible(m_commands.reference->isChecked());
+    updateReference();
+    if (m_commands.reference->isChecked())
+        m_reference->setFocus();
+    else if (m_editor)
+        m_editor->setFocus();
+}
+
+void ScriptWorkbench::updateReference()
+{
+    if (!m_commands.reference->isChecked() || !m_reference || !m_script)
+        return;
+    std::vector<CodeTemplateLibrary> libraries = m_previews.libraries();
+    std::erase_if(libraries, [this](const CodeTemplateLibrary &library) {
+        return !m_channel.isEmpty() && !library.isEnabledFor(m_channel);
+    });
+    m_reference->setScope(m_script->position.location.context, std::move(libraries));
+}
+
+} // namespace millrace::ui
+
+#include "moc_script_workbench.cpp"

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/preview/preview_commands.h"
+#include "ui/preview/preview_pane.h"
+#include "ui/preview/script_marks.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QSplitter;
+
+namespace millrace::ui {
+
+class ReferenceList;
+class ScriptEditor;
+
+/// Surrounds the editing area of a page with a PreviewPane and the script reference, and shows the
+/// values, errors and breakpoints of the current script in its editor.
+///
+/// The page must add commands() to its own. They are disabled while the workbench is hidden. Errors
+/// appear in the pane. UI thread only.
+class ScriptWorkbench : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// Takes the place of `content` in its parent, which must be a QSplitter, and takes ownership
+    /// of it. `channel` is empty for code that channels share. `previews` must outlive the
+    /// workbench.
+    ScriptWorkbench(Previews &previews, const ChannelId &channel, QWidget *content);
+    ~ScriptWorkbench() override;
+
+    /// Sets the script that is being edited. `editor` is null if the user sees a form instead.
+    void setScript(const EditedScript &script, ScriptEditor *editor);
+    /// Places breakpoints and results anew, after the editor has been given another text.
+    void reloadMarks();
+    /// Hides the preview until the next setScript().
+    void clearScript();
+    /// Restricts the channels on which shared code can run.
+    void setChannelFilter(std::function<bool(const ChannelId &)> accepts);
+
+    QList<QAction *> commands() const { return m_commands.all(); }
+    PreviewPane *pane() const { return m_pane; }
+
+protected:
+    bool event(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void connectCommands();
+    void updateCommands();
+    void chooseSession();
+    ChannelId sharedChannel() const;
+    void setViewing(PreviewSession *session);
+    void setEditor(ScriptEditor *editor);
+    void debug(DebugStep step);
+    void toggleBreakpoint(int line);
+    void showState();
+    void showMarks();
+    void showProblems();
+    void showBreakpoints();
+    void showReference();
+    void updateReference();
+
+    Previews &m_previews;
+    const ChannelId m_channel;
+    std::function<bool(const ChannelId &)> m_accepts;
+    const PreviewCommands m_commands;
+    std::optional<EditedScript> m_script;
+    QPointer<ScriptEditor> m_editor;
+    PreviewSession *m_session = nullptr;
+    PreviewSession *m_viewed = nullptr; ///< The session that counts this workbench as a view.
+    QSplitter *m_columns;
+    PreviewPane *m_pane;
+    ReferenceList *m_reference = nullptr; ///< Created when it is first shown.
+};
+
+} // namespace millrace::ui

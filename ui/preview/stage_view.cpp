@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/preview/stage_view.h"
+
+#include "ui/core/inline_or_async.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/sent_properties.h"
+#include "ui/preview/content_changes.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/status_chip.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/text.h"
+
+#include <QScrollBar>
+#include <QVBoxLayout>
+
+namespace millrace::ui {
+
+namespace {
+
+constexpr qsizetype maxStageBytes = 256 << 10;
+
+struct PreparedStage
+{
+    QStringList caption;
+    QString notice; ///< If set, there is no text.
+    PreparedText text;
+    std::vector<TextRange> changes;
+};
+
+PreparedStage prepareStage(Content content, ContentType type, const std::optional<Content> &input,
+                           const PatientMask *mask)
+{
+    PreparedStage stage;
+    if (const auto sent = type == ContentType::Sent ? readSentProperties(content.data)
+                                                    : std::nullopt) {
+        for (const SentProperty &address : sent->addresses)
+            stage.caption << address.value;
+        if (!sent->payloadName.isEmpty())
+            content.data = sent->payload;
+    }
+    const qsizetype size = content.data.size();
+    content.data = startOfText(content.data, maxStageBytes).toByteArray();
+    if (size == 0)
+        stage.notice = StageView::tr("The content is empty.");
+    else if (!isReadableText(content.data))
+        stage.notice = StageView::tr("Binary content, %1.").arg(byteCount(size));
+    if (!stage.notice.isEmpty())
+        return stage;
+    stage.text = preparedContent(content);
+    if (size > maxStageBytes) {
+        stage.caption
+            << StageView::tr("First %1 of %2 shown").arg(byteSize(maxStageBytes), byteSize(size));
+    } else if (input && input->data.size() <= maxStageBytes) {
+        for (const ContentChange &change : contentChanges(preparedContent(*input), stage.text)) {
+            if (change.range)
+                stage.changes.push_back(*change.range);
+        }
+    }
+    if (mask)
+        mask->hide(stage.text.text, stage.text.format.kind);
+    return stage;
+}
+
+} // namespace
+
+StageView::StageView(QWidget *parent)
+    : QWidget(parent), m_caption(new ElidedLabel(this)), m_text(new ContentText(this)),
+      m_notice(new QLabel(this))
+{
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_caption->setObjectName(u"previewCaption"_s);
+    m_caption->setForegroundRole(QPalette::PlaceholderText);
+    m_caption->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this), 0);
+    m_text->setObjectName(u"previewText"_s);
+    m_text->setAccessibleName(tr("Content in the preview"));
+    m_notice->setObjectName(u"previewNotice"_s);
+    m_notice->setTextFormat(Qt::PlainText);
+    m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_notice->setWordWrap(true);
+    m_notice->setMargin(scaled(12, this));
+    m_notice->setForegroundRole(QPalette::PlaceholderText);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_caption);
+    layout->addWidget(m_text, 1);
+    layout->addWidget(m_notice, 1);
+    setNotice({});
+}
+
+void StageView::setNotice(const QString &text)
+{
+    ++m_round;
+    m_caption->hide();
+    m_text->hide();
+    m_text->setEmpty();
+    m_notice->setText(text);
+    m_notice->show();
+}
+
+void StageView::setStage(const StageContent &stage, ContentType type,
+                         const std::optional<Content> &input,
+                         const std::shared_ptr<const PatientMask> &mask)
+{
+    const auto hidden = [mask](const QString &text) { return mask ? mask->hidden(text) : text; };
+    if (!stage.content) {
+        setNotice(hidden(stage.reason));
+        return;
+    }
+    QStringList status;
+    if (stage.response)
+        status << messageStatusLabel(stage.response->status) << stage.response->statusMessage;
+    const auto present = [=, this, round = ++m_round](const PreparedStage &prepared) {
+        if (round != m_round)
+            return;
+        if (prepared.notice.isEmpty()) {
+            const int x = m_text->horizontalScrollBar()->value();
+            const int y = m_text->verticalScrollBar()->value();
+            m_notice->hide();
+            m_text->show();
+            m_text->setContent(prepared.text);
+            m_text->setDifferences(prepared.changes);
+            m_text->horizontalScrollBar()->setValue(x);
+            m_text->verticalScrollBar()->setValue(y);
+        } else {
+            setNotice(prepared.notice);
+        }
+        QStringList parts = status + prepared.caption;
+        parts.removeAll(QString());
+        m_caption->setText(hidden(parts.join(u" · "_s)).simplified());
+        m_caption->setVisible(!parts.isEmpty());
+    };
+    runInlineOrAsync(
+        this, stage.content->data.size() + (input ? input->data.size() : 0),
+        [content = *stage.content, type, input, mask] {
+            return prepareStage(content, type, input, mask.get());
+        },
+        present);
+}
+
+} // namespace millrace::ui
+
+#include "moc_stage_view.cpp"

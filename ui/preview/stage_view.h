@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/messages/viewer/stage_content.h"
+
+#include <QWidget>
+
+#include <memory>
+
+class QLabel;
+
+namespace millrace::ui {
+
+class ContentText;
+class PatientMask;
+
+/// Shows one stage of a preview's message as text, with the fields underlined that differ from the
+/// input. It keeps its scroll position from run to run.
+///
+/// Large content is prepared in the background and cut off. Missing and binary content is replaced
+/// by an explanation. UI thread only.
+class StageView : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit StageView(QWidget *parent = nullptr);
+
+    /// Shows `stage`, compared with `input` if that is set. Patient data is hidden if `mask` is not
+    /// null.
+    void setStage(const StageContent &stage, ContentType type, const std::optional<Content> &input,
+                  const std::shared_ptr<const PatientMask> &mask);
+    /// Shows `text` instead of content.
+    void setNotice(const QString &text);
+
+private:
+    int m_round = 0; ///< Identifies stale background results.
+    QLabel *m_caption;
+    ContentText *m_text;
+    QLabel *m_notice;
+};
+
+} // namespace millrace::ui
