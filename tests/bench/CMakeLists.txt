@@ -12,3 +12,6 @@ millrace_add_test_tool(bench_window
     DEPENDS millrace_ui_shell millrace_services
     SOURCES bench_window.cpp stall_meter.cpp)
 target_link_options(bench_window PRIVATE -rdynamic) # for function names in stack traces
+millrace_add_test_tool(bench_preview
+    DEPENDS millrace_ui_shell millrace_services
+    SOURCES bench_preview.cpp stall_meter.cpp)

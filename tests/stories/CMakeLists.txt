@@ -14,8 +14,10 @@ set_tests_properties(
     tst_crash_recovery
     tst_find_a_failure
     tst_first_channel
+    tst_fix_in_preview
     tst_forty_edits
     tst_test_a_channel
+    tst_live_preview
     PROPERTIES TIMEOUT 300)
 set_tests_properties(
     tst_monkey

@@ -248,9 +248,10 @@ void Monkey::typeText()
 
 void Monkey::goSomewhere()
 {
-    static const QStringList ofAll{u"dashboard"_s,     u"start"_s,         u"keys"_s,
-                                   u"globalScripts"_s, u"codeTemplates"_s, u"configurationMap"_s,
-                                   u"certificates"_s,  u"resources"_s,     u"settings"_s};
+    static const QStringList ofAll{u"dashboard"_s,      u"start"_s,         u"keys"_s,
+                                   u"globalScripts"_s,  u"codeTemplates"_s, u"configurationMap"_s,
+                                   u"certificates"_s,   u"resources"_s,     u"settings"_s,
+                                   u"scriptReference"_s};
     static const QList<NavigationTarget> ofChannels{
         {u"messages"_s, {}, {}},
         {u"messages"_s, {}, {}},
@@ -262,6 +263,7 @@ void Monkey::goSomewhere()
         {u"steps"_s, {}, {u"0"_s, u"filter"_s}},
         {u"tests"_s, {}, {u"saved"_s}},
         {u"tests"_s, {}, {u"history"_s, u"check"_s}},
+        {u"connectorText"_s, {}, {u"1"_s}},
         {u"steps"_s, {}, {u"1"_s, u"response"_s}}};
     const auto channels = m_workspace.engine().channels().snapshots();
     NavigationTarget place{anyOf(ofAll), {}, {}};

@@ -361,6 +361,8 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"transformer", {stepsPage, channel, {u"0"_s, u"transformer"_s, u"0"_s}}},
         {"tests", {u"tests"_s, channel, {u"saved"_s}}},
         {"history-check", {u"tests"_s, channel, {u"history"_s, u"check"_s}}},
+        {"connector-script", {u"connectorText"_s, channel, {u"1"_s}}},
+        {"script-reference", {u"scriptReference"_s, {}, {}}},
         {"code-templates", {u"codeTemplates"_s, {}, {}}},
         {"global-scripts", {u"globalScripts"_s, {}, {u"deploy"_s}}},
         {"configuration-map", {u"configurationMap"_s, {}, {}}},

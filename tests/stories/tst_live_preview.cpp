@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Uses the preview, completion and the reference in each kind of editor, with the real engine.
+#include "tests/stories/preview_user.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/cut_texts.h"
+#include "ui/code/completion_popup.h"
+#include "ui/core/command_registry.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/shell/page_area.h"
+#include "ui/steps/step_list_model.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QInputDialog>
+
+namespace tst_live_preview {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+namespace {
+
+const QByteArray capitals = "var name = msg['PID']['PID.5']['PID.5.1'].toString();\n"
+                            "msg['PID']['PID.5']['PID.5.1'] = name.toUpperCase();\n"
+                            "logger.info('Admitted ' + name);\n"
+                            "channelMap.put('short', name.substring(0, 5));\n";
+
+} // namespace
+
+class tst_LivePreview : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<PreviewUser> m_person;
+    ChannelId m_channel;
+
+    Engine &engine() { return m_workspace->engine(); }
+    void start(const PropertyTree &document)
+    {
+        m_channel = savePreviewChannel(engine(), document);
+        m_person = std::make_unique<PreviewUser>(engine());
+    }
+    void go(const QString &page, const QString &path)
+    {
+        const bool isShared = page == u"codeTemplates" || page == u"globalScripts";
+        m_person->window()->navigateTo({page, isShared ? QString() : m_channel, path.split(u'/')});
+        QVERIFY(waitForIdle());
+    }
+    void run(const char *command) { m_person->window()->registry()->run(QLatin1String(command)); }
+    QString outcome(int row)
+    {
+        return m_person->see<QTreeView>("stepTree")
+            ->model()
+            ->index(row, 0)
+            .data(OutcomeRole)
+            .toString();
+    }
+    QString barText()
+    {
+        const auto *bar = m_person->see<MessageBar>("previewBar");
+        return bar ? bar->text() : QString();
+    }
+    void sendFailing(const QByteArray &content)
+    {
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+        RawMessage message;
+        message.content = content;
+        QCOMPARE(await(engine().messages().send(m_channel, message))->status, MessageStatus::Error);
+    }
+
+private Q_SLOTS:
+    void init() { m_workspace = std::make_unique<Workspace>(); }
+    void cleanup()
+    {
+        m_person.reset();
+        m_workspace.reset();
+    }
+
+    void showsValuesChangesMapsAndLog()
+    {
+        start(previewChannel({scriptStep("Capitals", capitals),
+                              scriptStep("Contacts",
+                                         "var count = 0;\nfor each (var kin in msg['NK1'])\n"
+                                         "    count = count + 1;\n$gc('contacts', count);")}));
+        go(u"steps"_s, u"0/transformer/0"_s);
+        VERIFY_CONTAINS(m_person->note(1), QRegularExpression(u"^name = .Sampleson.$"_s));
+        VERIFY_CONTAINS(m_person->note(3), u"Admitted Sampleson"_s);
+        QCOMPARE(outcome(0), u"PID-5.1 = SAMPLESON, short = Sampl"_s);
+        QCOMPARE(m_person->changedFields(), QStringList{u"SAMPLESON"_s});
+        QCOMPARE(cutTexts(*m_person->window()), QStringList());
+        m_person->keepScreen("preview-values");
+        QVERIFY(m_person->clickTab("previewTabs", u"Changes"_s));
+        VERIFY_CONTAINS(m_person->rows("previewChanges"),
+                        u"PID-5.1 Family Name|SAMPLESON|Sampleson"_s);
+        m_person->keepScreen("preview-changes");
+        auto *changes = m_person->see<QTreeWidget>("previewChanges");
+        QVERIFY(m_person->clickItem(changes, changes->model()->index(0, 0)));
+        m_person->press(Qt::Key_Delete); // Must not delete the step.
+        QVERIFY(!m_person->page()->isModified());
+        QVERIFY(m_person->clickTab("previewTabs", u"Maps"_s));
+        VERIFY_CONTAINS(m_person->rows("maps"),
+                        QRegularExpression(u"Global channel map.*\ncontacts.*2"_s));
+        QVERIFY(m_person->clickTab("previewTabs", u"Log 1"_s));
+        VERIFY_CONTAINS(m_person->rows("previewLog"),
+                        u"Admitted Sampleson|Source, step 1 'Capitals', line 3"_s);
+
+        go(u"steps"_s, u"0/transformer/1/1"_s);
+        QCOMPARE(m_person->note(3), u"count = 1, 2"_s);
+        // A syntax error keeps the last values, on their lines.
+        m_person->type(u"var = ;\n"_s);
+        VERIFY_CONTAINS(m_person->status(), u"Not run"_s);
+        QCOMPARE(m_person->note(4), u"count = 1, 2"_s);
+    }
+
+    void maskHidesEverything()
+    {
+        start(previewChannel({scriptStep("Capitals", capitals)}));
+        go(u"steps"_s, u"0/transformer/0"_s);
+        run("preview.mask");
+        QString shown = m_person->content() + outcome(0);
+        for (int line = 1; line <= 4; ++line)
+            shown += m_person->note(line);
+        QVERIFY(m_person->clickTab("previewTabs", u"Changes"_s));
+        shown += m_person->rows("previewChanges");
+        QVERIFY(m_person->clickTab("previewTabs", u"Log 1"_s));
+        shown += m_person->rows("previewLog");
+        m_person->editor()->goTo(3);
+        m_person->press(Qt::Key_F8);
+        m_person->press(Qt::Key_F5);
+        shown += m_person->rows("debuggerValues");
+        VERIFY_CONTAINS(shown, u"\nname|string|•"_s);
+        QVERIFY2(!shown.contains(u"sampl"_s, Qt::CaseInsensitive), qPrintable(shown));
+    }
+
+    void runsByHandWhenAsked()
+    {
+        start(previewChannel({scriptStep("Sum", "var sum = 1 + 1;")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        run("preview.autoRun");
+        m_person->replaceLine(u"var sum = 2 + 3;"_s);
+        QCOMPARE(m_person->note(1), u"sum = 2"_s);
+        m_person->press(Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(m_person->note(1), u"sum = 5"_s);
+        QCOMPARE(m_person->editor()->text(), u"var sum = 2 + 3;"_s);
+    }
+
+    void blockedCallCanBeAllowed()
+    {
+        const QString file = m_workspace->file(u"out.txt"_s, {});
+        start(previewChannel(
+            {scriptStep("Write", "FileUtil.write('" + file.toUtf8() + "', true, 'x');")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(barText(), u"Blocked file access"_s);
+        VERIFY_CONTAINS(m_person->note(1), u"Blocked file access"_s);
+        m_person->keepScreen("preview-blocked");
+        QCOMPARE(QFileInfo(file).size(), 0);
+        QVERIFY(m_person->clickLink(u"Allow and run"_s));
+        VERIFY_CONTAINS(barText(), u"Allowed: Files."_s);
+        QCOMPARE(QFileInfo(file).size(), 1);
+        m_person->editor()->goTo(1);
+        m_person->type(u"  "_s);
+        QVERIFY(waitForIdle());
+        QCOMPARE(QFileInfo(file).size(), 1);
+    }
+
+    void importedChannelAsksFirst()
+    {
+        const auto imported = await(engine().channels().importUntrusted(
+            writeProperties(previewChannel({scriptStep("Capitals", capitals)})), {}));
+        m_channel = imported->channels.front();
+        m_person = std::make_unique<PreviewUser>(engine());
+        go(u"steps"_s, u"0/transformer/0"_s);
+        VERIFY_CONTAINS(barText(), u"This channel was imported."_s);
+        QCOMPARE(m_person->note(1), QString());
+        m_person->keepScreen("preview-imported");
+        QVERIFY(m_person->clickLink(u"Run its scripts"_s));
+        VERIFY_CONTAINS(m_person->note(1), u"Sampleson"_s);
+    }
+
+    void destinationShowsVerdictsSentAndItsOwnTemplate()
+    {
+        PropertyTree document = previewChannel({scriptStep("Capitals", capitals)});
+        insertSteps(document, {2, StepPart::Filter}, {0},
+                    {scriptStep("All", "return true;", StepPart::Filter),
+                     scriptStep("Not Kay", "return msg['PID']['PID.5']['PID.5.1'] != 'KAY';",
+                                StepPart::Filter)});
+        setMessageTemplate(document, {2}, TemplateSide::Inbound, admission("Direct"));
+        connectorElement(document, 2)->set("enabled", "false");
+        start(document);
+        go(u"steps"_s, u"2/filter"_s);
+        QCOMPARE(outcome(1), u"Accepted"_s);
+        QVERIFY(m_person->clickTab("previewTabs", u"Sent"_s));
+        VERIFY_CONTAINS(m_person->content(), u"|SAMPLESON^"_s);
+        QVERIFY(m_person->chooseFromMenu(
+            "previewSample", {u"The inbound template of the destination, skipping the source"_s}));
+        VERIFY_CONTAINS(m_person->content(), u"|Direct^"_s);
+
+        QVERIFY(m_person->chooseFromMenu("previewSample", {u"Typed text…"_s}));
+        auto *dialog = m_person->see<QInputDialog>("previewTextDialog");
+        dialog->setTextValue(dialog->textValue().replace(u"Sampleson"_s, u"Kay"_s));
+        dialog->accept();
+        QCOMPARE(outcome(0), u"Accepted"_s);
+        QCOMPARE(outcome(1), u"Rejected"_s);
+        m_person->keepScreen("preview-filter");
+    }
+
+    void replyCanBeChosen()
+    {
+        PropertyTree document = previewChannel({});
+        const StepList response{1, StepPart::ResponseTransformer};
+        connectorElement(document, 1)
+            ->set("properties/destinationConnectorProperties/validateResponse", "true");
+        insertSteps(document, response, {0},
+                    {scriptStep("Code", "var code = msg['MSA']['MSA.1']['MSA.1.1'].toString();")});
+        setMessageTemplate(document, response, TemplateSide::Inbound,
+                           "MSH|^~\\&|A|B|C|D|20260102||ACK|1|P|2.5\rMSA|CA|N1\r");
+        start(document);
+        go(u"steps"_s, u"1/response/0"_s);
+        VERIFY_CONTAINS(m_person->note(1), u"AA"_s); // From the destination's script.
+        QVERIFY(m_person->chooseFromMenu("previewReply", {u"Reply: inbound template"_s}));
+        VERIFY_CONTAINS(m_person->note(1), u"CA"_s);
+        QVERIFY(m_person->chooseFromMenu("previewReply", {u"Reply: NACK"_s}));
+        VERIFY_CONTAINS(m_person->note(1), QRegularExpression(u"A[ER]"_s));
+        m_person->keepScreen("preview-response");
+    }
+
+    void stepInsideIteratorHasItsOwnLines()
+    {
+        PropertyTree iterator = newStep(StepKind::Iterator, StepPart::Transformer);
+        iterator.set("properties/target", "msg['NK1']");
+        iterator.find("properties/children")->children = {
+            scriptStep("First", "var one = 1;\nvar two = 2;"), scriptStep("Second", "var at = i;")};
+        start(previewChannel({iterator}));
+        go(u"steps"_s, u"0/transformer/0-1/1"_s);
+        QCOMPARE(m_person->note(1), u"at = 0, 1"_s);
+        m_person->press(Qt::Key_F8);
+        go(u"steps"_s, u"0/transformer/0-0/1"_s);
+        m_person->press(Qt::Key_F5);
+        QCOMPARE(m_person->editor()->text(), u"var at = i;"_s);
+        QCOMPARE(m_person->editor()->overlay()->pausedLine(), 1);
+    }
+
+    void unsavedSharedCodeCounts()
+    {
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        start(previewChannel(
+            {scriptStep("Use", "var iso = toIso('19440211');\nvar mark = $('mark');")}));
+        go(u"codeTemplates"_s, u"t1/4"_s);
+        Page *templates = m_person->page();
+        m_person->replaceLine(u"return month + '/' + year;"_s);
+        VERIFY_CONTAINS(m_person->note(4), u"02/1944"_s);
+        QCOMPARE(cutTexts(*m_person->window()), QStringList());
+        m_person->keepScreen("preview-code-template");
+        go(u"globalScripts"_s, u"deploy/1"_s);
+        m_person->press(Qt::Key_A, Qt::ControlModifier);
+        m_person->type(u"$g('mark', 'set');"_s);
+        go(u"steps"_s, u"0/transformer/0"_s);
+        VERIFY_CONTAINS(m_person->note(1), u"02/1944"_s);
+        QCOMPARE(m_person->note(2), u"mark = \"set\""_s);
+
+        m_person->window()->pages()->close({templates});
+        QVERIFY(m_person->clickLink(u"Discard"_s));
+        go(u"steps"_s, u"0/transformer/0"_s);
+        VERIFY_CONTAINS(m_person->note(1), u"1944-02"_s);
+    }
+
+    void servesChannelScriptsAndConnectors()
+    {
+        start(previewChannel({}));
+        go(u"channel"_s, u"scripts/preprocessor/1"_s);
+        m_person->replaceLine(u"return message.replace('Robin', 'Robyn');"_s);
+        QCOMPARE(m_person->changedFields(), QStringList{u"Robyn"_s});
+        m_person->keepScreen("preview-scripts");
+
+        go(u"channel"_s, u"destinations/1"_s);
+        QVERIFY(m_person->click("open.script"));
+        QVERIFY(m_person->editor()->width() > m_person->page()->width() * 0.9);
+        m_person->press(Qt::Key_Home, Qt::ControlModifier);
+        m_person->type(u"var size = 40 + 2;\n"_s);
+        QCOMPARE(m_person->note(1), u"size = 42"_s);
+        VERIFY_CONTAINS(m_person->content(), u"MSA|AA"_s);
+        m_person->keepScreen("preview-writer");
+
+        go(u"connectorText"_s, u"2/channelTemplate"_s);
+        m_person->type(u"Before "_s);
+        VERIFY_CONTAINS(
+            m_person->content(),
+            QRegularExpression(u"Before.*Robyn"_s, QRegularExpression::DotMatchesEverythingOption));
+        m_person->keepScreen("preview-template");
+    }
+
+    void everyStackFrameIsALinkThatShowsTheError()
+    {
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        start(previewChannel({scriptStep("Use", "var none = null;\ntoIso(none);")}));
+        sendFailing(admission("First"));
+        m_person->window()->previews().setOn(Previews::Option::AutoRun, false);
+        m_person->window()->navigateTo(targetForMessage(m_channel, 1));
+        QVERIFY(waitForIdle());
+        QVERIFY(m_person->clickInErrors(u"step 1 'Use', line 2"_s));
+        QCOMPARE(m_person->page()->location().page, u"steps"_s);
+        VERIFY_CONTAINS(m_person->note(2), u"Message 1 failed here: TypeError"_s);
+        QCOMPARE(m_person->editor()->problems().size(), 1u);
+    }
+
+    void storedMessagesOpenInPreview()
+    {
+        start(previewChannel(
+            {scriptStep("Fail", "throw msg['PID']['PID.5']['PID.5.1'].toString();")}));
+        sendFailing(admission("First"));
+        sendFailing(admission("Second"));
+        m_person->window()->navigateTo(targetForMessage(m_channel, 1));
+        QVERIFY(waitForIdle());
+        run("messages.preview");
+        VERIFY_CONTAINS(m_person->note(1), u"First"_s);
+        m_person->press(Qt::Key_PageDown, Qt::AltModifier);
+        VERIFY_CONTAINS(m_person->note(1), u"Second"_s);
+        m_person->press(Qt::Key_PageUp, Qt::AltModifier);
+        VERIFY_CONTAINS(m_person->note(1), u"First"_s);
+    }
+
+    void completesFieldsAndWarnsOfUndeclaredNames()
+    {
+        start(previewChannel({scriptStep("A", "var iso = 1;"), scriptStep("B", "")}));
+        go(u"steps"_s, u"0/transformer/1/1"_s);
+        m_person->type(u"msg['PID']['"_s);
+        const auto *popup = m_person->editor()->findChild<CompletionPopup *>();
+        QVERIFY(popup->isVisible());
+        QCOMPARE(popup->current()->text, u"PID.1"_s);
+        m_person->type(u"birth"_s); // By its HL7 name.
+        QCOMPARE(popup->current()->detail, u"19440211"_s);
+        m_person->type(u"\n['\n;\nfor each (var kin in msg['NK1']) kin['NK1.2']['\n;"_s);
+        QCOMPARE(m_person->editor()->text(),
+                 u"msg['PID']['PID.7']['PID.7.1'];\n"
+                 "for each (var kin in msg['NK1']) kin['NK1.2']['NK1.2.1'];"_s);
+        m_person->type(u"\nif (false) $c('a', iso + isoo);"_s);
+        const std::vector<CodeProblem> problems = m_person->editor()->problems();
+        QCOMPARE(problems.size(), 1u);
+        QCOMPARE(problems.front().line, 3);
+        VERIFY_CONTAINS(problems.front().text, u"isoo is not declared"_s);
+
+        QVERIFY(m_person->clickSegment("stepsPart", u"Filter"_s));
+        QVERIFY(m_person->clickSegment("stepsPart", u"Transformer"_s));
+        QCOMPARE(m_person->page()->location().subpath.last(), u"1"_s);
+    }
+
+    void referenceInsertsAndSettingsApply()
+    {
+        QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
+        start(previewChannel({scriptStep("Empty", "")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        QVERIFY(m_person->click("preview.reference.tool"));
+        QVERIFY(m_person->write("referenceFilter", u"toiso"_s));
+        auto *tree = m_person->see<QTreeWidget>("referenceTree");
+        const QModelIndex entry = SimulatedUser::row(tree, u"toIso(date)"_s);
+        QVERIFY(m_person->clickItem(tree, entry));
+        QTest::mouseDClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(entry).center());
+        QCOMPARE(m_person->editor()->text(), u"toIso(date)"_s);
+        QVERIFY(m_person->write("referenceFilter", u"date"_s));
+        QVERIFY(m_person->drag(
+            tree, SimulatedUser::row(tree, u"DateUtil.getCurrentDate"_s, Qt::MatchStartsWith),
+            m_person->area()->viewport(), QPoint(250, 100)));
+        VERIFY_CONTAINS(m_person->editor()->text(), u"DateUtil.getCurrentDate("_s);
+        m_person->keepScreen("preview-reference");
+
+        const CodeArea *area = m_person->area();
+        run("help.scriptReference");
+        VERIFY_CONTAINS(m_person->rows("referenceTree"), u"toIso(date)"_s);
+        m_person->keepScreen("preview-reference-page");
+        run("tools.settings");
+        QVERIFY(m_person->click("editorWrap"));
+        QVERIFY(m_person->click("editorWhitespace"));
+        QVERIFY(m_person->write("editorTabWidth", u"2"_s));
+        m_person->keepScreen("preview-settings");
+        QCOMPARE(area->wrapMode(), CodeArea::WrapWord);
+        QCOMPARE(area->whitespaceVisibility(), CodeArea::WsVisible);
+        QCOMPARE(area->tabWidth(), 2);
+    }
+};
+
+MILLRACE_GUI_TEST(tst_LivePreview)
+
+} // namespace tst_live_preview
+
+#include "tst_live_preview.moc"
