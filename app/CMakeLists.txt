@@ -34,6 +34,7 @@ millrace_add_module(millrace_app AUTOMOC
         commands/storage.cpp
         commands/test_report.cpp
         commands/testing.cpp
+        commands/test_peer.cpp
         commands/workspace.cpp
         control_protocol.cpp
         control_request.cpp
@@ -41,6 +42,7 @@ millrace_add_module(millrace_app AUTOMOC
         desktop_keyring.cpp
         engine_process.cpp
         message_selection.cpp
+        monitor_json.cpp
         workspace_actions.cpp
 )
 

@@ -177,6 +177,7 @@ private:
     void addWorkspaceCommands();
     void addCertificateCommands();
     void addJavaCommands();
+    void addTestPeerCommands();
     QString selectedCommand() const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
@@ -203,6 +204,7 @@ CommandParser::CommandParser()
     addWorkspaceCommands();
     addCertificateCommands();
     addJavaCommands();
+    addTestPeerCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
 
@@ -251,6 +253,10 @@ void CommandParser::addChannelCommands()
         .channel()
         .option("--connector", "N", "The connector; the source is 0 (required)")
         .flag("--save", "Save the settings that the action fills in");
+    add("queues", "Print the queues with their last errors and next attempts");
+    add("retry", "Make a destination's queue try again now")
+        .channel()
+        .option("--destination", "N", "The destination (required)");
     add("readdress", "List the queues that still use a former address")
         .channel()
         .option("--destination", "N", "Send this destination's queue to its current address");
@@ -291,6 +297,9 @@ void CommandParser::addMessageCommands()
         .option("--id", "N", "Only the message with this ID")
         .option("--since", "N", "Start at this ID")
         .exclusive("--id", "--since");
+    add("trace", "Print the path of a message through all channels")
+        .channel()
+        .option("--id", "N", "The message ID (required)");
     add("attachment", "Write an attachment to standard output")
         .channel()
         .option("--id", "N", "The message ID (required)")
@@ -334,11 +343,19 @@ void CommandParser::addWorkspaceCommands()
         .exclusive("--event-days", "--keep-events");
     add("events", "Print the event log, one JSON object per line")
         .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
-        .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z");
+        .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z")
+        .option("--before", "TIME", "Only events before this time")
+        .option("--outcome", "OUTCOME", "SUCCESS or FAILURE")
+        .option("--text", "TEXT", "Only events whose name or attributes contain this text")
+        .option("--export", "FILE", "Write the events to this CSV file instead");
     add("alerts", "Print or change alerts")
+        .option("--export", "NAME", "Print this alert as XML")
         .option("--enable", "NAME", "Enable this alert (repeatable)")
         .option("--disable", "NAME", "Disable this alert (repeatable)")
-        .option("--remove", "NAME", "Remove this alert (repeatable)");
+        .option("--remove", "NAME", "Remove this alert (repeatable)")
+        .exclusive("--export", "--enable")
+        .exclusive("--export", "--disable")
+        .exclusive("--export", "--remove");
     add("settings", "Print or change the workspace settings")
         .option("--set", "NAME=VALUE", "Change a setting (repeatable)")
         .flag("--send-test-email", "Send an email to smtpFrom with the saved settings");
@@ -377,6 +394,25 @@ void CommandParser::addJavaCommands()
         .option("--mode", "MODE", "automatic, built-in or jvm")
         .option("--add-resource", "NAME", "Use this resource (repeatable)")
         .option("--remove-resource", "NAME", "Stop using this resource (repeatable)");
+}
+
+void CommandParser::addTestPeerCommands()
+{
+    add("test-send", "Send a file to any MLLP or HTTP server and print the reply",
+        {" [FILE|-]", 0, 1})
+        .option("--to", "ADDRESS", "HOST:PORT for MLLP, or a URL (required)")
+        .option("--method", "METHOD", "The HTTP method instead of POST")
+        .option("--header", "'NAME: VALUE'", "Add an HTTP header (repeatable)")
+        .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default");
+    add("test-listen", "Receive MLLP or HTTP messages and print them, one JSON object per line")
+        .option("--port", "N", "The port (required)")
+        .option("--host", "ADDRESS", "The local address instead of 127.0.0.1")
+        .flag("--http", "Accept HTTP instead of MLLP")
+        .option("--reply", "KIND", "ack (the default), nack, reject, none or drop")
+        .option("--reply-file", "FILE", "Reply with the content of this file")
+        .option("--delay", "MS", "Wait before replying or dropping the connection")
+        .option("--count", "N", "Exit after this many messages")
+        .exclusive("--reply", "--reply-file");
 }
 
 QString CommandParser::selectedCommand() const
@@ -452,6 +488,23 @@ QStringList CommandLine::values(const QString &option) const
 {
     const auto found = options.find(option);
     return found == options.end() ? QStringList() : found->second;
+}
+
+Result<qint64> CommandLine::number(const QString &option, std::optional<qint64> defaultValue,
+                                   qint64 lowest, qint64 highest) const
+{
+    if (!has(option) && defaultValue)
+        return *defaultValue;
+    if (!has(option))
+        return usageError(u"%1 needs %2 N"_s.arg(command, option));
+    bool isNumber = false;
+    const qint64 given = value(option).toLongLong(&isNumber);
+    if (isNumber && given >= lowest && given <= highest)
+        return given;
+    const QString range = highest == std::numeric_limits<qint64>::max()
+        ? u"of at least %1"_s.arg(lowest)
+        : u"from %1 to %2"_s.arg(lowest).arg(highest);
+    return usageError(u"%1 takes a number %2, not \"%3\""_s.arg(option, range, value(option)));
 }
 
 Result<CommandLine> parseCommandLine(const QStringList &arguments)

@@ -6,6 +6,7 @@
 #include <QStringList>
 
 #include <map>
+#include <optional>
 
 namespace millrace {
 
@@ -25,6 +26,10 @@ struct CommandLine
     QString value(const QString &option) const;
     /// Returns all values of `option`, in order.
     QStringList values(const QString &option) const;
+    /// Returns the value of `option` as a number, or `defaultValue` if it was not given. Fails with
+    /// Invalid if there is neither, or if the number is not in [`lowest`, `highest`].
+    Result<qint64> number(const QString &option, std::optional<qint64> defaultValue, qint64 lowest,
+                          qint64 highest) const;
 };
 
 /// Parses the arguments that follow the program name. `COMMAND --help` is returned as

@@ -103,12 +103,13 @@ std::map<QString, RequestMembers> membersByCommand()
     const auto add = [&table](const char *command, RequestMembers members) {
         table[QString::fromLatin1(command)] = std::move(members);
     };
-    for (const char *command : {"status", "threads", "redeploy", "prune", "halt-pruner"})
+    for (const char *command : {"status", "threads", "queues", "redeploy", "prune", "halt-pruner"})
         add(command, {});
     for (const char *command : {"deploy", "undeploy", "pause", "halt"})
         add(command, {channel});
     for (const char *command : {"start", "stop", "readdress"})
         add(command, {channel, {"destination", int32}});
+    add("retry", {channel, {"destination", int32, required}});
     add("connector-action",
         {channel,
          {"connector", int32, required},

@@ -5,6 +5,7 @@
 #include "app/control_protocol.h"
 #include "app/control_request.h"
 #include "app/message_selection.h"
+#include "app/monitor_json.h"
 #include "app/workspace_actions.h"
 #include "engine/base/actor.h"
 #include "engine/base/folder_lock.h"
@@ -45,8 +46,9 @@ QJsonObject outdatedQueuesJson(const std::vector<OutdatedQueue> &queues)
 
 bool isMessageJob(const QString &command)
 {
-    static const QStringList names{u"reprocess"_s, u"delete-messages"_s, u"import-messages"_s,
-                                   u"clear-statistics"_s, u"readdress"_s};
+    static const QStringList names{u"reprocess"_s,       u"delete-messages"_s,
+                                   u"import-messages"_s, u"clear-statistics"_s,
+                                   u"readdress"_s,       u"retry"_s};
     return names.contains(command);
 }
 
@@ -109,6 +111,8 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
                         {u"connectors"_s, connectors}};
         if (!channel.storageProblem.isEmpty())
             row.insert(u"storageProblem"_s, channel.storageProblem);
+        if (!channel.waitingFor.empty())
+            row.insert(u"waitingFor"_s, waitingForJson(channel));
         rows.append(row);
     }
     return {{u"channels"_s, rows}};
@@ -184,6 +188,11 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
             for (const QString &name : *threads)
                 names.append(name);
             reply(successResponse(QJsonObject{{u"threads"_s, names}}));
+        });
+    } else if (command == QLatin1String("queues")) {
+        whenReady(this, m_services.monitor.queues(), [this, reply](const auto &queues) {
+            reply(queues ? successResponse(queuesJson(*queues, m_services.channels.snapshots()))
+                         : errorResponse(queues.error()));
         });
     } else if (command == QLatin1String("connector-action")) {
         answerActionRequest(this, m_services.channels, request,
@@ -292,6 +301,10 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         else
             whenReady(this, m_services.messages.readdressQueue(id, destination.toInt()),
                       answerTo(jobJson));
+    } else if (command == QLatin1String("retry")) {
+        replyWhenDone(m_services.deployment.retryQueue(
+                          id, request.value(QLatin1String("destination")).toInt()),
+                      reply);
     } else if (command == QLatin1String("import-messages")) {
         QStringList files;
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())

@@ -2,12 +2,16 @@
 // Commands that control the channels of a running engine.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/control_protocol.h"
 #include "app/message_selection.h"
 #include "engine/base/literals.h"
+#include "engine/base/stoppable_sleep.h"
 
 #include <QJsonArray>
 
+#include <limits>
 #include <optional>
+#include <thread>
 
 namespace millrace::commands {
 
@@ -26,6 +30,22 @@ std::optional<QJsonArray> destinations(const CommandLine &line)
         }
     }
     return numbers;
+}
+
+// Until `stop` is requested, tells the user whenever the channel waits for something else.
+void reportWaiting(const CommandLine &line, const std::stop_token &stop)
+{
+    for (QString reported; sleepUnlessStopped(std::chrono::seconds(2), stop);) {
+        const auto status = sendControlRequest(line.dataDir, {{u"command"_s, u"status"_s}});
+        if (!status || !*status)
+            return;
+        for (const QJsonValue &channel : (**status)[u"channels"_s].toArray()) {
+            const QString work = channel[u"waitingFor"_s].toVariant().toStringList().join(u"; "_s);
+            if (channel[u"name"_s].toString() == line.value(u"--channel"_s) && !work.isEmpty()
+                && std::exchange(reported, work) != work)
+                printError(u"waiting for %1; \"millrace halt\" interrupts it"_s.arg(work));
+        }
+    }
 }
 
 } // namespace
@@ -73,7 +93,28 @@ ExitCode lifecycle(const CommandLine &line)
             return ExitCode::Usage;
         request.insert(u"destination"_s, numbers->last());
     }
+    std::jthread reporter;
+    if (line.command != u"halt"_s)
+        reporter = std::jthread(
+            [&line](const std::stop_token &stop) { reportWaiting(line, stop); });
     return requestAndPrint(line, request);
+}
+
+ExitCode queues(const CommandLine &line)
+{
+    return requestAndPrint(line, {{u"command"_s, u"queues"_s}});
+}
+
+ExitCode retry(const CommandLine &line)
+{
+    const auto destination = line.number(u"--destination"_s, std::nullopt, 1,
+                                         std::numeric_limits<MetaDataId>::max());
+    if (!destination)
+        return misused(destination.error());
+    return requestAndPrint(line,
+                           {{u"command"_s, u"retry"_s},
+                            {u"channel"_s, line.value(u"--channel"_s)},
+                            {u"destination"_s, *destination}});
 }
 
 } // namespace millrace::commands

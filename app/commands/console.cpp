@@ -55,6 +55,12 @@ ExitCode failed(const Error &error)
     return ExitCode::Failed;
 }
 
+ExitCode misused(const Error &error)
+{
+    printError(error.message);
+    return ExitCode::Usage;
+}
+
 ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
 {
     const auto asked = sendControlRequest(line.dataDir, request);

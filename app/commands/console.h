@@ -21,6 +21,8 @@ Result<void> writeOut(const QByteArray &bytes);
 void printError(const QString &text);
 /// Prints the error and returns ExitCode::Failed.
 ExitCode failed(const Error &error);
+/// Prints the error and returns ExitCode::Usage.
+ExitCode misused(const Error &error);
 
 /// Sends `request` to the running engine and prints the result, if any, as JSON. On failure, prints
 /// the error and returns NoEngine or Failed.

@@ -8,6 +8,7 @@
 #include "engine/base/literals.h"
 
 #include <QDateTime>
+#include <QFileInfo>
 #include <QJsonDocument>
 
 namespace millrace::commands {
@@ -19,41 +20,81 @@ void printJson(const QJsonObject &object)
     printOut(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
+Result<EventQuery> readEventQuery(const CommandLine &line)
+{
+    const auto refuse = [&line](const QString &option, const QString &expected) {
+        return Error{ErrorCode::Invalid,
+                     u"%1 takes %2, not \"%3\""_s.arg(option, expected, line.value(option))};
+    };
+    EventQuery query;
+    if (line.has(u"--level"_s)) {
+        const auto level = eventLevelFromName(line.value(u"--level"_s).toUpper());
+        if (!level)
+            return refuse(u"--level"_s, u"INFORMATION, WARNING or ERROR"_s);
+        query.level = *level;
+    }
+    for (const EventOutcome outcome : {EventOutcome::Success, EventOutcome::Failure}) {
+        if (line.value(u"--outcome"_s).toUpper() == eventOutcomeName(outcome))
+            query.outcome = outcome;
+    }
+    if (line.has(u"--outcome"_s) && !query.outcome)
+        return refuse(u"--outcome"_s, u"SUCCESS or FAILURE"_s);
+    for (const QString &option : {u"--since"_s, u"--before"_s}) {
+        if (!line.has(option))
+            continue;
+        const QDateTime time = QDateTime::fromString(line.value(option), Qt::ISODate);
+        if (!time.isValid())
+            return refuse(option, u"a time such as 2026-11-30T08:00:00Z"_s);
+        if (option == u"--since"_s)
+            query.since = time.toMSecsSinceEpoch();
+        else
+            query.until = time.toMSecsSinceEpoch();
+    }
+    query.text = line.value(u"--text"_s);
+    return query;
+}
+
+ExitCode printAlert(ConfigurationService &configuration, const QString &name)
+{
+    for (const Alert &alert : configuration.alerts()) {
+        if (alert.name != name)
+            continue;
+        const Result<QByteArray> xml = configuration.exportAlert(alert.id).result();
+        if (!xml)
+            return failed(xml.error());
+        printOut(*xml);
+        return ExitCode::Done;
+    }
+    return failed({ErrorCode::NotFound, u"there is no alert named \"%1\""_s.arg(name)});
+}
+
 } // namespace
 
 ExitCode events(const CommandLine &line)
 {
-    EventQuery query;
-    if (line.has(u"--level"_s)) {
-        const auto level = eventLevelFromName(line.value(u"--level"_s).toUpper());
-        if (!level) {
-            printError(u"--level takes INFORMATION, WARNING or ERROR, not \"%1\""_s.arg(
-                line.value(u"--level"_s)));
-            return ExitCode::Usage;
-        }
-        query.level = *level;
-    }
-    if (line.has(u"--since"_s)) {
-        const QDateTime since = QDateTime::fromString(line.value(u"--since"_s), Qt::ISODate);
-        if (!since.isValid()) {
-            printError(u"--since takes a time such as 2026-11-30T08:00:00Z, not \"%1\""_s.arg(
-                line.value(u"--since"_s)));
-            return ExitCode::Usage;
-        }
-        query.since = since.toMSecsSinceEpoch();
-    }
+    Result<EventQuery> query = readEventQuery(line);
+    if (!query)
+        return misused(query.error());
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
+    if (line.has(u"--export"_s)) {
+        const QString path = QFileInfo(line.value(u"--export"_s)).absoluteFilePath();
+        const Result<qint64> count = (*engine)->monitor().exportEvents(*query, path).result();
+        if (!count)
+            return failed(count.error());
+        printJson({{u"done"_s, *count}});
+        return ExitCode::Done;
+    }
     for (;;) {
-        const auto page = (*engine)->monitor().serverEvents(query).result();
+        const auto page = (*engine)->monitor().serverEvents(*query).result();
         if (!page)
             return failed(page.error());
         if (page->empty())
             return ExitCode::Done;
         for (const ServerEvent &event : *page)
             printJson(serverEventJson(event));
-        query.after = page->back().id;
+        query->after = page->back().id;
     }
 }
 
@@ -77,6 +118,8 @@ ExitCode alerts(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
+    if (line.has(u"--export"_s))
+        return printAlert((*engine)->configuration(), line.value(u"--export"_s));
     for (const Alert &alert : (*engine)->configuration().alerts())
         printJson(alertJson(alert));
     return ExitCode::Done;

@@ -3,9 +3,12 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/monitor_json.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
 #include "engine/services/engine.h"
+
+#include <limits>
 
 namespace millrace::commands {
 
@@ -78,6 +81,24 @@ ExitCode messages(const CommandLine &line)
     const auto printed = line.has(u"--id"_s) ? printMessage(**engine, *channel, *id)
                                              : printMessages(**engine, *channel, *since);
     return printed ? ExitCode::Done : failed(printed.error());
+}
+
+ExitCode trace(const CommandLine &line)
+{
+    const auto id = line.number(u"--id"_s, std::nullopt, 1, std::numeric_limits<MessageId>::max());
+    if (!id)
+        return misused(id.error());
+    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    if (!engine)
+        return failed(engine.error());
+    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
+    if (!channel)
+        return failed(channel.error());
+    const Result<MessageTrace> traced = (*engine)->monitor().trace(*channel, *id).result();
+    if (!traced)
+        return failed(traced.error());
+    printJsonLine(traceJson(*traced));
+    return ExitCode::Done;
 }
 
 ExitCode attachment(const CommandLine &line)

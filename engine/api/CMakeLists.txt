@@ -12,4 +12,5 @@ millrace_add_module(millrace_api AUTOMOC
         monitor_service.h
         storage_service.h
         test_service.h
+        test_peer_service.h
 )

@@ -61,6 +61,9 @@ public:
 
     /// Returns all alerts, sorted by name.
     virtual std::vector<Alert> alerts() const = 0;
+    /// Adds or replaces the alert that `alert.document` describes. Fails with Invalid if its name
+    /// is empty or taken, its regular expression is invalid or an action has no recipient.
+    virtual QFuture<Result<void>> saveAlert(const Alert &alert) = 0;
     virtual QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) = 0;
     virtual QFuture<Result<void>> removeAlert(const QString &id) = 0;
     /// Returns an alert as XML.

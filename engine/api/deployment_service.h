@@ -42,6 +42,10 @@ public:
     /// Stops one connector. Stopping the source pauses the channel. Fails like apply(), and for a
     /// destination without a queue.
     virtual QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) = 0;
+    /// Makes a destination's queue try its failed messages without waiting for the retry interval.
+    /// Finishes at once, before the attempts. Fails like stopConnector(), and with Invalid if the
+    /// destination is stopped.
+    virtual QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) = 0;
 
     /// Deploys each group as a set, one after another. Then, if the workspace settings ask for it,
     /// restores the other enabled channels that were deployed when the engine last ran, each in its

@@ -8,6 +8,7 @@
 #include "engine/api/monitor_service.h"
 #include "engine/api/preview_service.h"
 #include "engine/api/storage_service.h"
+#include "engine/api/test_peer_service.h"
 #include "engine/api/test_service.h"
 #include "engine/base/secret_key.h"
 
@@ -36,6 +37,7 @@ struct EngineServices
     StorageService &storage;
     PreviewService &preview;
     TestService &tests;
+    TestPeerService &testPeer;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

@@ -6,12 +6,15 @@
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/event.h"
+#include "engine/model/message_trace.h"
 
 #include <QFuture>
 
+#include <map>
+
 namespace millrace {
 
-/// Inspects a running engine: its queues, shared maps, logs and threads.
+/// Inspects a running engine: its queues, shared maps, logs, threads and the paths of messages.
 ///
 /// Methods are thread-safe, do not block and can fail with Io; see EngineServices. There are no
 /// signals, so clients poll for the data that they display.
@@ -27,9 +30,17 @@ public:
     virtual QFuture<Result<std::vector<SharedMapState>>> sharedMaps() = 0;
     /// Returns the sorted names of the engine's threads.
     virtual QFuture<Result<std::vector<QString>>> threadNames() = 0;
+    /// Returns, by alert ID, how often each alert has fired since the engine started.
+    virtual QFuture<Result<std::map<QString, qint64>>> alertCounts() = 0;
+    /// Follows a stored message to the channels that it came from and went to. Fails with NotFound.
+    virtual QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) = 0;
 
-    /// Returns the matching entries of the persistent event log, oldest first.
+    /// Returns the matching entries of the persistent event log.
     virtual QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) = 0;
+    /// Writes all matching events, regardless of the query's limit and order, to a CSV file on the
+    /// engine's machine and returns their number. Canceling the future leaves the file unchanged.
+    /// Fails with Invalid for one of the workspace's own files.
+    virtual QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) = 0;
     /// Stores an event for a client that has read the workspace directly. The engine supplies the
     /// time and the user. The attribute `error` marks a failure.
     virtual QFuture<Result<void>> recordEvent(const QString &name,

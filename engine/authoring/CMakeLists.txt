@@ -9,6 +9,7 @@ millrace_add_module(millrace_authoring
         millrace_script
         millrace_connectors
     SOURCES
+        alerts.cpp
         channel_parts.cpp
         connector_forms.cpp
         connector_types.cpp

@@ -70,4 +70,5 @@ millrace_add_module(millrace_channel
         validation/setting_check.cpp
         validation/variable_uses.cpp
         wait_graph.cpp
+        work_list.cpp
 )

@@ -169,6 +169,7 @@ Result<void> Channel::runDeployScript()
         m_parts.globalChannelMap->clear();
     if (!m_parts.deployScript.valid())
         return {};
+    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::DeployScript});
     ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
     if (auto outcome = m_parts.scripts->runLifecycle(m_parts.deployScript, context);
         outcome.failure) {
@@ -183,6 +184,7 @@ void Channel::runUndeployScript()
 {
     if (!m_parts.undeployScript.valid())
         return;
+    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::UndeployScript});
     ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
     context.loggerName = "undeploy";
     if (auto outcome = m_parts.scripts->runLifecycle(m_parts.undeployScript, context);
@@ -302,7 +304,7 @@ Result<void> Channel::start()
         return started;
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
-    if (auto started = m_source.start(); !started) {
+    if (auto started = startSource(); !started) {
         stop();
         return Error{
             started.error().code,
@@ -319,13 +321,25 @@ Result<void> Channel::startPaused()
     return {};
 }
 
+Result<void> Channel::startSource()
+{
+    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::SourceConnector});
+    return m_source.start();
+}
+
+void Channel::stopSource()
+{
+    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::SourceConnector});
+    m_source.stop();
+}
+
 void Channel::drain()
 {
     if (m_state == ChannelState::Stopped || m_state == ChannelState::Stopping)
         return;
     m_admitsAwaited = m_state == ChannelState::Started;
     m_state = ChannelState::Stopping;
-    m_source.stop();
+    stopSource();
     waitUntilEmpty();
     if (m_sourceQueue)
         m_sourceQueue->stop();
@@ -403,7 +417,7 @@ Result<void> Channel::pause()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Pausing;
-    m_source.stop();
+    stopSource();
     m_state = ChannelState::Paused;
     return {};
 }
@@ -414,7 +428,7 @@ Result<void> Channel::resume()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not paused"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Started;
-    auto started = m_source.start();
+    auto started = startSource();
     if (!started)
         m_state = ChannelState::Paused;
     return started;
@@ -464,6 +478,20 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
                          (*destination)->config().name)};
     }
     (*destination)->stop();
+    return {};
+}
+
+Result<void> Channel::retryQueue(MetaDataId metaDataId) const
+{
+    const auto destination = destinationToSwitch(metaDataId);
+    if (!destination)
+        return destination.error();
+    const QString &name = (*destination)->config().name;
+    if (!(*destination)->queue())
+        return Error{ErrorCode::Invalid, u"Destination \"%1\" has no queue"_s.arg(name)};
+    if (!(*destination)->isStarted())
+        return Error{ErrorCode::Invalid, u"Destination \"%1\" is stopped"_s.arg(name)};
+    (*destination)->queue()->retryNow();
     return {};
 }
 

@@ -65,6 +65,9 @@ public:
     /// Stops one connector; for the source this is pause(). Fails like startConnector(), and with
     /// Invalid for a destination that has no queue to hold its messages.
     Result<void> stopConnector(MetaDataId metaDataId);
+    /// Calls DestinationQueue::retryNow(). Fails like stopConnector(), and with Invalid if the
+    /// destination is stopped. Thread-safe.
+    Result<void> retryQueue(MetaDataId metaDataId) const;
     /// Runs the deploy script. Fails with Script if it throws or is interrupted.
     Result<void> runDeployScript();
     /// Runs the undeploy script. A failure is logged and published as an error event.
@@ -119,6 +122,8 @@ public:
 private:
     explicit Channel(CompiledChannel parts);
     Result<void> startPipeline();
+    Result<void> startSource();
+    void stopSource();
     Result<void> recover();
     void warnOfBacklog() const;
     Error abandonStart(Error error);

@@ -193,6 +193,8 @@ ScriptMaps ChannelConnectorContext::sharedMaps() const
 Result<std::optional<Response>> ChannelConnectorContext::routeMessage(const ChannelId &target,
                                                                       RawMessage message)
 {
+    if (message.origin && !channel().parts().storage.enabled)
+        message.origin->messageId = 0;
     return channel().parts().host->routeMessage(target, std::move(message));
 }
 

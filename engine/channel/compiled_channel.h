@@ -9,6 +9,7 @@
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/wait_graph.h"
+#include "engine/channel/work_list.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/java_settings.h"
@@ -104,6 +105,7 @@ struct CompiledChannel
     ConnectorHost *host = nullptr;
     MessageStore *store = nullptr;
     StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
+    std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;

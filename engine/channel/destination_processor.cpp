@@ -58,6 +58,12 @@ qint64 inputBytesOf(const ConnectorMessage &message)
     return bytes;
 }
 
+WorkList::Scope trackWork(const CompiledChannel &parts, ChannelWork::Kind kind,
+                          const ConnectorMessage &message)
+{
+    return {*parts.work, {kind, message.messageId, message.metaDataId}};
+}
+
 QString missingContentError(const QString &content)
 {
     return u"The message cannot be sent: its %1 content is missing from the database."_s.arg(
@@ -202,7 +208,11 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return endRefused(properties.error().message);
 
     const ThreadName name(m_destination.threadName());
-    Response response = attempt(*properties);
+    Response response;
+    {
+        const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
+        response = attempt(*properties);
+    }
     if (response.status != MessageStatus::Sent && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
@@ -210,6 +220,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
 
 FilterTransformer::Verdict DestinationProcessor::transform()
 {
+    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Transformer, m_message);
     ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
     const auto verdict = m_destination.filterTransformer().run(m_message, context);
     fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
@@ -245,6 +256,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 // Sends from a chain, retrying up to the destination's Retry Count.
 Response DestinationProcessor::send(const PropertyTree &properties)
 {
+    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(properties);
@@ -498,6 +510,8 @@ void DestinationProcessor::logOutcome(const Response &response) const
 
 FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &response)
 {
+    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::ResponseTransformer,
+                                              m_message);
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
     ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
     if (m_destination.responseTransformer().runOnResponse(m_message, response, context)

@@ -127,6 +127,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (!id)
         return id.error();
     m_reprocessing = raw.reprocessing;
+    m_origin = raw.origin;
     m_duringOutage = raw.duringOutage;
     m_chosenDestinations = raw.destinationIds;
 
@@ -188,9 +189,9 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
         batch.reopenMessage(m_source.messageId, m_chosenDestinations);
     else
-        batch.insertMessage(m_source.messageId, m_source.receivedDate,
-                            m_reprocessing ? std::optional(m_reprocessing->messageId)
-                                           : std::nullopt);
+        batch.insertMessage(
+            m_source.messageId, m_source.receivedDate,
+            m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
     batch.insertConnectorMessage(m_source);
     batch.storeSourceMap(m_source);
     for (Attachment &attachment : m_attachments)
@@ -233,6 +234,7 @@ Result<void> MessageProcessor::processToTheEnd()
 // The remainder becomes the Raw content. On failure nothing is stored.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
+    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::AttachmentHandler});
     ScriptContext context = scriptContext(m_parts, m_processing.trail);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
@@ -294,6 +296,8 @@ bool MessageProcessor::runPreprocessor()
 {
     if (!m_parts.preprocessor.valid() && !m_parts.globalPreprocessor.valid())
         return true;
+    const WorkList::Scope running(*m_parts.work,
+                                  {ChannelWork::Kind::Preprocessor, m_processing.messageId});
     const ConnectorMessage before = m_source;
     ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
@@ -331,6 +335,8 @@ void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
 // T2: filter and transformer, and the first connector message of each chain.
 void MessageProcessor::processSource()
 {
+    const WorkList::Scope running(*m_parts.work,
+                                  {ChannelWork::Kind::Transformer, m_processing.messageId});
     ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     switch (m_parts.sourceFilterTransformer->run(m_source, context)) {
@@ -471,6 +477,8 @@ void MessageProcessor::finish()
     ConnectorMessage merged = mergedMessage();
     const bool isIntact = m_source.damage.isEmpty();
     if (isIntact && (m_parts.postprocessor.valid() || m_parts.globalPostprocessor.valid())) {
+        const WorkList::Scope running(*m_parts.work,
+                                      {ChannelWork::Kind::Postprocessor, m_processing.messageId});
         const Message whole = wholeMessage();
         ScriptContext context = scriptContext(m_parts, merged, m_processing, m_pending);
         context.maps.connector = nullptr;

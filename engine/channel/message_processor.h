@@ -90,6 +90,7 @@ private:
     std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.
     QString m_extractionError; ///< Set if extracting the attachments exceeded the budget.
     std::optional<Reprocessing> m_reprocessing;
+    std::optional<MessageOrigin> m_origin;
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;

@@ -68,6 +68,8 @@ ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
                                                         RawMessage message) {
         message.outputDurability = Durability::Durable; // The script may delete its input next.
         message.trail = sender;
+        if (!sender->channelId.isEmpty())
+            message.origin = MessageOrigin{sender->channelId};
         return route(*host, scripts, target, byId, std::move(message));
     };
 }
@@ -100,7 +102,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
         work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
-    context.router = [&parts, &pending, &processing,
+    context.router = [&parts, &pending, &processing, connector = message.metaDataId,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
@@ -108,6 +110,8 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
             return routingFailed(*parts.scripts, processing.stop, settled.error());
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
+        raw.origin = MessageOrigin{parts.config.id,
+                                   parts.storage.enabled ? processing.messageId : 0, connector};
         return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
     };
     return context;

@@ -65,6 +65,107 @@ AlertTrigger readTrigger(const PropertyTree &tree)
     return trigger;
 }
 
+// Leaves an element missing if its value is empty, and keeps the white space around an equal value.
+void updateAlertName(PropertyTree &tree, QByteArrayView path, const QString &text)
+{
+    if (tree.trimmed(path) != text)
+        tree.set(path, text.toUtf8());
+}
+
+void updateAlertText(PropertyTree &tree, QByteArrayView path, const QString &text)
+{
+    if (tree.string(path) != text)
+        tree.set(path, text.toUtf8());
+}
+
+// Returns the list at `path` without its items.
+std::vector<PropertyTree> &emptiedList(PropertyTree &tree, QByteArrayView path)
+{
+    PropertyTree &list = ensureElement(tree, path);
+    list.text.clear();
+    list.children.clear();
+    return list.children;
+}
+
+void writeAlertConnectors(PropertyTree &tree, const AlertConnectors &connectors)
+{
+    const auto write = [&tree](const char *path, const std::set<MetaDataId> &ids, bool hasNull) {
+        std::vector<PropertyTree> &list = emptiedList(tree, path);
+        for (const MetaDataId id : ids)
+            list.push_back(element("int", QByteArray::number(id)));
+        if (hasNull)
+            list.push_back(element("null"));
+    };
+    write("enabledConnectors", connectors.enabled, connectors.newDestinations);
+    write("disabledConnectors", connectors.disabled, !connectors.newDestinations);
+}
+
+void writeAlertChannels(PropertyTree &tree, const AlertChannels &channels)
+{
+    tree.set("newChannelSource", flagText(channels.newChannelSource));
+    tree.set("newChannelDestination", flagText(channels.newChannelDestination));
+    for (const auto &[path, ids] : {std::pair("enabledChannels", &channels.enabled),
+                                    std::pair("disabledChannels", &channels.disabled)}) {
+        std::vector<PropertyTree> &list = emptiedList(tree, path);
+        for (const ChannelId &id : *ids)
+            list.push_back(element("string", id.toUtf8()));
+    }
+    const std::vector<PropertyTree> oldEntries = childrenOf(tree, "partialChannels");
+    std::vector<PropertyTree> &entries = emptiedList(tree, "partialChannels");
+    for (const auto &[id, connectors] : channels.partial) {
+        PropertyTree entry{
+            "entry", {}, {}, {element("string", id.toUtf8()), element("alertConnectors")}};
+        for (const PropertyTree &old : oldEntries) {
+            if (old.children.size() == 2 && trimmedText(old.children[0]) == id)
+                entry = old;
+        }
+        writeAlertConnectors(entry.children[1], connectors);
+        entries.push_back(std::move(entry));
+    }
+}
+
+void updateAlertTrigger(PropertyTree &tree, const AlertTrigger &trigger)
+{
+    const AlertTrigger old = readTrigger(tree);
+    if (old.channels != trigger.channels)
+        writeAlertChannels(ensureElement(tree, "alertChannels"), trigger.channels);
+    if (old.types != trigger.types) {
+        std::vector<PropertyTree> &types = ensureElement(tree, "errorEventTypes").children;
+        std::erase_if(types, [&trigger](const PropertyTree &type) {
+            const auto known = errorEventTypeFromName(trimmedText(type));
+            return known && !trigger.types.contains(*known);
+        });
+        for (const ErrorEventType type : trigger.types) {
+            if (!old.types.contains(type))
+                types.push_back(element("errorEventType", errorEventTypeName(type).toUtf8()));
+        }
+    }
+    updateAlertText(tree, "regex", trigger.regex);
+}
+
+// Returns the item at `index` of the list at `path`, adding items as necessary.
+PropertyTree &ensureListItem(PropertyTree &tree, QByteArrayView path, size_t index,
+                             const PropertyTree &newItem)
+{
+    std::vector<PropertyTree> &items = ensureElement(tree, path).children;
+    if (items.size() <= index)
+        items.resize(index + 1, newItem);
+    return items[index];
+}
+
+void updateAlertGroup(PropertyTree &tree, const AlertActionGroup &group)
+{
+    const PropertyTree newAction{
+        "alertAction", {}, {}, {element("protocol"), element("recipient")}};
+    for (size_t at = 0; at < group.actions.size(); ++at) {
+        PropertyTree &action = ensureListItem(tree, "actions", at, newAction);
+        updateAlertName(action, "protocol", group.actions[at].protocol);
+        updateAlertName(action, "recipient", group.actions[at].recipient);
+    }
+    updateAlertText(tree, "subject", group.subject);
+    updateAlertText(tree, "template", group.bodyTemplate);
+}
+
 } // namespace
 
 Result<Alert> readAlert(PropertyTree document)
@@ -104,6 +205,37 @@ void setEnabled(Alert &alert, bool enabled)
 {
     alert.enabled = enabled;
     alert.document.set("enabled", enabled ? "true" : "false");
+}
+
+void updateDocument(Alert &alert)
+{
+    PropertyTree &document = alert.document;
+    updateAlertName(document, "id", alert.id);
+    updateAlertName(document, "name", alert.name);
+    if (document.flag("enabled", false) != alert.enabled)
+        setEnabled(alert, alert.enabled);
+    if (alert.trigger.isSupported) {
+        PropertyTree trigger = document.child("trigger")
+            ? *document.child("trigger")
+            : PropertyTree{"trigger", {{"class", "defaultTrigger"}}, {}, {}};
+        updateAlertTrigger(trigger, alert.trigger);
+        if (!trigger.children.empty())
+            ensureElement(document, "trigger") = std::move(trigger);
+    }
+    const PropertyTree newGroup{
+        "alertActionGroup", {}, {}, {element("actions"), element("subject"), element("template")}};
+    for (size_t at = 0; at < alert.actionGroups.size(); ++at)
+        updateAlertGroup(ensureListItem(document, "actionGroups", at, newGroup),
+                         alert.actionGroups[at]);
+}
+
+void removeAction(Alert &alert, size_t group, size_t action)
+{
+    std::vector<AlertAction> &actions = alert.actionGroups[group].actions;
+    actions.erase(actions.begin() + std::ptrdiff_t(action));
+    std::vector<PropertyTree> &elements =
+        alert.document.child("actionGroups")->children[group].child("actions")->children;
+    elements.erase(elements.begin() + std::ptrdiff_t(action));
 }
 
 std::optional<ChannelScripts> readGlobalScripts(const PropertyTree &map)

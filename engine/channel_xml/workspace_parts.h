@@ -21,6 +21,12 @@ Result<Alert> readStoredAlert(const QByteArray &xml);
 QByteArray writeAlert(const Alert &alert);
 /// Updates both the field and the alert's XML document.
 void setEnabled(Alert &alert, bool enabled);
+/// Writes the members of `alert` that differ from its document into that document, and leaves all
+/// other elements as they are. Groups and actions correspond to their elements by position, so
+/// they may be added at the end, but must be removed with removeAction().
+void updateDocument(Alert &alert);
+/// Removes an action, which must exist, from the alert and from its up-to-date document.
+void removeAction(Alert &alert, size_t group, size_t action);
 
 /// Reads a map from Deploy, Undeploy, Preprocessor and Postprocessor to script text. The element's
 /// name is ignored. Returns nullopt if `map` has another shape.

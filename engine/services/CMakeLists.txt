@@ -29,6 +29,7 @@ millrace_add_module(millrace_services
         destination_check.cpp
         disk_monitor.cpp
         engine.cpp
+        event_export.cpp
         event_log.cpp
         global_scripts.cpp
         import_screen.cpp
@@ -39,11 +40,13 @@ millrace_add_module(millrace_services
         local_monitor_service.cpp
         local_preview_service.cpp
         local_storage_service.cpp
+        local_test_peer_service.cpp
         local_test_service.cpp
         message_audit.cpp
         message_files.cpp
         message_jobs.cpp
         message_router.cpp
+        message_tracer.cpp
         portability_check.cpp
         preview_runner.cpp
         prune_scheduler.cpp
@@ -53,6 +56,10 @@ millrace_add_module(millrace_services
         shared_code.cpp
         status_reporter.cpp
         test_repository.cpp
+        test_peer/exchange_log.cpp
+        test_peer/test_listener.cpp
+        test_peer/test_messages.cpp
+        test_peer/test_sender.cpp
         workspace_files.cpp
         workspace_keys.cpp
         workspace_mailer.cpp

@@ -8,6 +8,7 @@
 #include "engine/services/event_log.h"
 #include "engine/services/message_router.h"
 #include "engine/services/workspace_mailer.h"
+#include "engine/text/java_regex.h"
 
 #include <QDateTime>
 
@@ -156,6 +157,33 @@ Result<void> AlertManager::save(Alert alert)
     return store(std::move(alert));
 }
 
+Result<void> AlertManager::saveEdited(const PropertyTree &document)
+{
+    if (document.trimmed("name").isEmpty())
+        return Error{ErrorCode::Invalid, u"An alert needs a name"_s};
+    Result<Alert> alert = readAlert(document);
+    if (!alert)
+        return alert.error();
+    const auto refuse = [&alert](const QString &reason) {
+        return Error{ErrorCode::Invalid, u"Alert \"%1\": %2"_s.arg(alert->name, reason)};
+    };
+    if (const Result<JavaRegex> pattern = JavaRegex::compile(alert->trigger.regex); !pattern)
+        return refuse(u"the regular expression is invalid: "_s + pattern.error().message);
+    for (const AlertActionGroup &group : alert->actionGroups) {
+        for (const AlertAction &action : group.actions) {
+            if (action.recipient.isEmpty())
+                return refuse(u"the action %1 has no recipient"_s.arg(action.protocol));
+        }
+    }
+    return save(std::move(*alert));
+}
+
+std::map<QString, qint64> AlertManager::counts() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_counts;
+}
+
 Result<void> AlertManager::setEnabled(const QString &id, bool enabled)
 {
     const std::lock_guard saving(m_saveMutex);
@@ -178,6 +206,7 @@ Result<void> AlertManager::remove(const QString &id)
         return removed;
     std::erase_if(alerts, [&id](const Alert &alert) { return alert.id == id; });
     const std::lock_guard lock(m_mutex);
+    m_counts.erase(id);
     m_alerts = std::make_shared<const Alerts>(std::move(alerts));
     ++m_version;
     return {};
@@ -185,6 +214,10 @@ Result<void> AlertManager::remove(const QString &id)
 
 void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
 {
+    {
+        const std::lock_guard lock(m_mutex);
+        ++m_counts[alert.id];
+    }
     const ConnectorMessage scope = variables(alert, error, m_serverId);
     for (const AlertActionGroup &group : alert.actionGroups) {
         // The event gets the subject as written, because its variables may quote the message.

@@ -6,6 +6,7 @@
 #include "engine/store/configuration_store.h"
 
 #include <atomic>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <vector>
@@ -39,6 +40,11 @@ public:
     int version() const { return m_version; }
     /// Adds or replaces an alert. Fails with Invalid if another alert has the same name.
     Result<void> save(Alert alert);
+    /// Like save(), for the document of an edited alert. Also fails with Invalid if it has no name,
+    /// an invalid regular expression or an action without a recipient.
+    Result<void> saveEdited(const PropertyTree &document);
+    /// Returns, by ID, how often each alert has fired since the engine started.
+    std::map<QString, qint64> counts() const;
     /// Enables or disables an alert. Fails with NotFound.
     Result<void> setEnabled(const QString &id, bool enabled);
     /// Deletes an alert. Fails with NotFound.
@@ -63,6 +69,7 @@ private:
     /// Sorted by name and copied on write. Guarded by m_mutex.
     std::shared_ptr<const Alerts> m_alerts = std::make_shared<const Alerts>();
     std::atomic<int> m_version = 0;
+    std::map<QString, qint64> m_counts; ///< Guarded by m_mutex.
     std::unique_ptr<EventListener> m_listener;
 };
 

@@ -420,6 +420,14 @@ void ChannelDeployer::interrupt(const std::vector<ChannelId> &ids)
     }
 }
 
+Result<void> ChannelDeployer::retryQueue(const ChannelId &id, MetaDataId destination) const
+{
+    if (const auto channel = m_deployments.channel(id))
+        return channel->retryQueue(destination);
+    const auto config = m_repository.find(id);
+    return config ? notDeployed(config->name) : noSuchChannel(id);
+}
+
 void ChannelDeployer::interruptAll()
 {
     interrupt(m_repository.ids());

@@ -79,6 +79,8 @@ public:
     void interrupt(const std::vector<ChannelId> &ids);
     /// Interrupts message processing and running scripts in all channels.
     void interruptAll();
+    /// Implements DeploymentService::retryQueue(), without waiting for the channel's tasks.
+    Result<void> retryQueue(const ChannelId &id, MetaDataId destination) const;
 
     /// Records and returns the error for a task that is skipped because the channel `cause` failed.
     Error skip(const ChannelId &id, Task task, const ChannelId &cause);

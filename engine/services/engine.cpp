@@ -29,10 +29,12 @@
 #include "engine/services/local_monitor_service.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/local_storage_service.h"
+#include "engine/services/local_test_peer_service.h"
 #include "engine/services/local_test_service.h"
 #include "engine/services/message_audit.h"
 #include "engine/services/message_files.h"
 #include "engine/services/message_router.h"
+#include "engine/services/message_tracer.h"
 #include "engine/services/preview_runner.h"
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/reader_thread.h"
@@ -223,6 +225,7 @@ struct Engine::Components
     MessageJobs jobs{repository, deployer, router, *store};
     MessageFiles messageFiles{repository, deployments, *store, archiveKey, reservedFiles};
     MessageAudit audit{events};
+    const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
@@ -235,15 +238,17 @@ struct Engine::Components
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
                                                    mailer, certificates, workspaceFiles, compiler};
     LocalMonitorService monitorService{
-        runner, reader, status, deployer, globalMap, connections, store->eventStore()};
+        runner, reader, status,       deployer, globalMap, connections, store->eventStore(),
+        alerts, tracer, reservedFiles};
     LocalStorageService storageService{runner, *store, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,
                                  testRepository, previews, *store};
+    LocalTestPeerService testPeerService{runner};
     const EngineServices services{channelService,  deploymentService,
                                   messageService,  configurationService,
                                   monitorService,  storageService,
-                                  previewService,  testService,
+                                  previewService, testService, testPeerService,
                                   options.dataDir, store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] {
@@ -307,6 +312,20 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
 Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)
 {
     return restoreBackup(backup, options.dataDir, options.database, [] { return Result<void>(); });
+}
+
+std::shared_ptr<TestPeerService> Engine::createTestPeer()
+{
+    struct Standalone
+    {
+        ~Standalone() { runner.shutDown(); }
+
+        EventBus events;
+        RequestRunner runner{events, [] {}};
+        LocalTestPeerService service{runner};
+    };
+    const auto standalone = std::make_shared<Standalone>();
+    return {standalone, &standalone->service};
 }
 
 Engine::Engine(std::unique_ptr<Components> components) : d(std::move(components)) {}

@@ -164,6 +164,17 @@ std::vector<Alert> LocalConfigurationService::alerts() const
     return m_alerts.alerts();
 }
 
+QFuture<Result<void>> LocalConfigurationService::saveAlert(const Alert &alert)
+{
+    return m_runner.change(
+        u"alert "_s + alert.id,
+        {u"Save alert"_s,
+         {{u"alertId"_s, alert.id},
+          {u"alertName"_s, alert.name},
+          {u"enabled"_s, alert.enabled ? u"true"_s : u"false"_s}}},
+        [this, document = alert.document] { return m_alerts.saveEdited(document); });
+}
+
 QFuture<Result<void>> LocalConfigurationService::setAlertEnabled(const QString &id, bool enabled)
 {
     const QString name = enabled ? u"Enable alert"_s : u"Disable alert"_s;

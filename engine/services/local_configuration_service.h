@@ -45,6 +45,7 @@ public:
                                             const QStringList &hosts) override;
     QFuture<Result<void>> removeCertificate(const QString &alias) override;
     std::vector<Alert> alerts() const override;
+    QFuture<Result<void>> saveAlert(const Alert &alert) override;
     QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override;
     QFuture<Result<void>> removeAlert(const QString &id) override;
     QFuture<Result<QByteArray>> exportAlert(const QString &id) override;

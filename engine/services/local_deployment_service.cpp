@@ -63,6 +63,14 @@ QFuture<Result<void>> LocalDeploymentService::stopConnector(const ChannelId &id,
     return postTask(m_deployer, id, ChannelDeployer::Task::StopConnector, connector);
 }
 
+QFuture<Result<void>> LocalDeploymentService::retryQueue(const ChannelId &id,
+                                                         MetaDataId destination)
+{
+    return m_runner.runAudited(
+        {u"Retry queue"_s, {{u"channelId"_s, id}, {u"connector"_s, QString::number(destination)}}},
+        [this, id, destination] { return m_deployer.retryQueue(id, destination); });
+}
+
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
     const std::vector<std::vector<ChannelId>> &groups)
 {

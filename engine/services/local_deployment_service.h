@@ -29,6 +29,7 @@ public:
                                                     const std::vector<ChannelId> &ids) override;
     QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override;
     QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override;
+    QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) override;
     QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) override;
     QFuture<std::vector<ChannelFailure>> deployAll() override;

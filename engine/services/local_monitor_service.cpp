@@ -2,20 +2,39 @@
 #include "engine/services/local_monitor_service.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "engine/script/script_context.h"
+#include "engine/services/alert_manager.h"
 #include "engine/services/channel_deployer.h"
 #include "engine/services/connection_log.h"
+#include "engine/services/event_export.h"
 #include "engine/services/event_log.h"
+#include "engine/services/message_tracer.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
+#include "engine/services/reserved_files.h"
 #include "engine/services/status_reporter.h"
+
+#include <QFile>
 
 namespace millrace {
 
 namespace {
 
+// A script can queue a message without an error, and give only a status message.
+QString reasonForRetry(const ConnectorMessage &message)
+{
+    for (const QString &error : {message.responseError, message.processingError}) {
+        if (!error.isEmpty())
+            return errorSummary(error);
+    }
+    const auto &response = message.processedResponse ? message.processedResponse : message.response;
+    return response ? errorSummary(response->statusMessage) : QString();
+}
+
 Result<std::vector<QueueState>> readQueues(MessageReader &reader,
-                                           const std::vector<ChannelSnapshot> &channels)
+                                           const std::vector<ChannelSnapshot> &channels,
+                                           const StatusReporter &status)
 {
     std::vector<QueueState> queues;
     for (const ChannelSnapshot &channel : channels) {
@@ -38,7 +57,12 @@ Result<std::vector<QueueState>> readQueues(MessageReader &reader,
             if (head && !head->empty()) {
                 queue.oldest = head->front().messageId;
                 queue.received = head->front().receivedDate;
+                if (connector.metaDataId != sourceMetaDataId) {
+                    queue.attempts = head->front().sendAttempts;
+                    queue.lastError = reasonForRetry(head->front());
+                }
             }
+            queue.nextAttempt = status.nextAttempt(channel.id, connector.metaDataId);
             queues.push_back(queue);
         }
     }
@@ -75,16 +99,20 @@ LocalMonitorService::LocalMonitorService(RequestRunner &runner, ReaderThread &re
                                          const StatusReporter &status,
                                          const ChannelDeployer &deployer,
                                          const SharedMap &globalMap,
-                                         const ConnectionLog &connections, EventStore &events)
+                                         const ConnectionLog &connections, EventStore &events,
+                                         const AlertManager &alerts, const MessageTracer &tracer,
+                                         const ReservedFiles &reserved)
     : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
-      m_globalMap(globalMap), m_connections(connections), m_events(events)
+      m_globalMap(globalMap), m_connections(connections), m_events(events), m_alerts(alerts),
+      m_tracer(tracer), m_reserved(reserved)
 {}
 
 QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
 {
-    return m_reader.read([channels = m_status.snapshots()](MessageReader &reader) {
-        return readQueues(reader, channels);
-    });
+    return m_reader.read(
+        [channels = m_status.snapshots(), &status = m_status](MessageReader &reader) {
+            return readQueues(reader, channels, status);
+        });
 }
 
 QFuture<Result<std::vector<SharedMapState>>> LocalMonitorService::sharedMaps()
@@ -105,9 +133,30 @@ QFuture<Result<std::vector<QString>>> LocalMonitorService::threadNames()
     return readyFuture(Result(ThreadName::all()));
 }
 
+QFuture<Result<std::map<QString, qint64>>> LocalMonitorService::alertCounts()
+{
+    return readyFuture(Result(m_alerts.counts()));
+}
+
+QFuture<Result<MessageTrace>> LocalMonitorService::trace(const ChannelId &id, MessageId messageId)
+{
+    return m_runner.run([this, id, messageId] { return m_tracer.trace(id, messageId); });
+}
+
 QFuture<Result<std::vector<ServerEvent>>> LocalMonitorService::serverEvents(const EventQuery &query)
 {
     return m_runner.run([this, query] { return m_events.events(query); });
+}
+
+QFuture<Result<qint64>> LocalMonitorService::exportEvents(const EventQuery &query,
+                                                          const QString &path)
+{
+    const auto work = [this, query, path](const JobControl &control) -> Result<qint64> {
+        if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
+            return allowed.error();
+        return writeEventFile(m_events, query, path, control);
+    };
+    return m_runner.job(u"Event Export Thread"_s, {u"Export events"_s, {{u"path"_s, path}}}, work);
 }
 
 QFuture<Result<void>> LocalMonitorService::recordEvent(const QString &name,

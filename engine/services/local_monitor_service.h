@@ -5,11 +5,14 @@
 
 namespace millrace {
 
+class AlertManager;
 class ChannelDeployer;
 class ConnectionLog;
 class EventStore;
+class MessageTracer;
 class ReaderThread;
 class RequestRunner;
+class ReservedFiles;
 class SharedMap;
 class StatusReporter;
 
@@ -22,12 +25,17 @@ public:
     /// The arguments must outlive this object.
     LocalMonitorService(RequestRunner &runner, ReaderThread &reader, const StatusReporter &status,
                         const ChannelDeployer &deployer, const SharedMap &globalMap,
-                        const ConnectionLog &connections, EventStore &events);
+                        const ConnectionLog &connections, EventStore &events,
+                        const AlertManager &alerts, const MessageTracer &tracer,
+                        const ReservedFiles &reserved);
 
     QFuture<Result<std::vector<QueueState>>> queues() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
+    QFuture<Result<std::map<QString, qint64>>> alertCounts() override;
+    QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override;
+    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) override;
     QFuture<Result<void>> recordEvent(const QString &name,
                                       const QMap<QString, QString> &attributes) override;
     QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override;
@@ -42,6 +50,9 @@ private:
     const SharedMap &m_globalMap;
     const ConnectionLog &m_connections;
     EventStore &m_events;
+    const AlertManager &m_alerts;
+    const MessageTracer &m_tracer;
+    const ReservedFiles &m_reserved;
 };
 
 } // namespace millrace

@@ -14,6 +14,33 @@ namespace millrace {
 
 namespace {
 
+// Returns the work that delays a start or stop of the channel, or the stop of a destination.
+std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Channel &channel,
+                                     bool isRunning)
+{
+    // Briefer work is not worth reporting, and would change each snapshot of a busy channel.
+    constexpr std::chrono::seconds noticeable{1};
+    std::vector<ChannelWork> work = channel.parts().work->runningFor(noticeable);
+    if (isRunning) {
+        std::erase_if(work, [&snapshot](const ChannelWork &each) {
+            const auto connector = std::ranges::find(snapshot.connectors, each.metaDataId,
+                                                     &ConnectorSnapshot::metaDataId);
+            return each.kind != ChannelWork::Kind::Sending
+                || connector->state != ChannelState::Stopped;
+        });
+    }
+    if (work.size() > 1) { // The source is then only waiting for its messages.
+        std::erase_if(work, [](const ChannelWork &each) {
+            return each.kind == ChannelWork::Kind::SourceConnector;
+        });
+    }
+    if (!channel.parts().storage.enabled) {
+        for (ChannelWork &each : work)
+            each.messageId = 0;
+    }
+    return work;
+}
+
 // Adds the details that only a deployed channel knows.
 void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
 {
@@ -44,7 +71,9 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
         if (isRunning)
             connector->state = destination->isStarted() ? ChannelState::Started
                                                         : ChannelState::Stopped;
+        connector->isRetrying = destination->queue() && destination->queue()->retries().isRetrying;
     }
+    snapshot.waitingFor = awaitedWork(snapshot, channel, isRunning);
 }
 
 } // namespace
@@ -98,6 +127,17 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     if (channel)
         addRuntimeState(result, *channel);
     return result;
+}
+
+Timestamp StatusReporter::nextAttempt(const ChannelId &id, MetaDataId destination) const
+{
+    if (const auto channel = m_deployments.channel(id)) {
+        for (const auto &each : channel->parts().destinations) {
+            if (each->position().metaDataId == destination && each->queue())
+                return each->queue()->retries().next;
+        }
+    }
+    return 0;
 }
 
 std::vector<ChannelSnapshot> StatusReporter::snapshots() const

@@ -27,6 +27,8 @@ public:
 
     /// Returns a snapshot of each channel, sorted by name.
     std::vector<ChannelSnapshot> snapshots() const;
+    /// Returns when a destination's queue will next retry a message, or zero if it is not waiting.
+    Timestamp nextAttempt(const ChannelId &id, MetaDataId destination) const;
 
 private:
     ChannelSnapshot snapshot(const ChannelConfig &saved) const;

@@ -39,10 +39,10 @@ public:
         if (state)
             state = transaction.begin();
         if (state)
-            state = requireVersion(m_source, Schema::currentVersion,
+            state = requireVersion(m_source, oldestCopiedVersion, Schema::currentVersion,
                                    u"has another schema version"_s);
         if (state)
-            state = requireVersion(m_target, 0, u"is not empty"_s);
+            state = requireVersion(m_target, 0, 0, u"is not empty"_s);
         if (state)
             state = copyWorkspace();
         if (state)
@@ -51,13 +51,16 @@ public:
     }
 
 private:
-    static Result<void> requireVersion(SqlConnection &connection, int wanted,
+    // Later versions have only added optional columns, which a copy leaves empty.
+    static constexpr int oldestCopiedVersion = 2;
+
+    static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
                                        const QString &problem)
     {
         const Result<int> version = Schema::storedVersion(connection);
         if (!version)
             return version.error();
-        if (*version != wanted)
+        if (*version < lowest || *version > highest)
             return Error{ErrorCode::Invalid, u"%1 %2"_s.arg(connection.name(), problem)};
         return {};
     }
@@ -76,6 +79,9 @@ private:
             if (state)
                 state = copyChannel(id, local);
         }
+        if (state)
+            state = m_target.execute("UPDATE schema_version SET version = "
+                                     + QByteArray::number(Schema::currentVersion));
         return state ? clearEngineRun(m_target) : state;
     }
 
@@ -97,11 +103,9 @@ private:
         return state;
     }
 
-    // The query must be gone before any row is posted: on PostgreSQL, ~QSqlQuery would wait for the
-    // results of the unflushed pipeline.
     Result<QByteArrayList> quotedColumnNames(const QString &table)
     {
-        Result<QSqlQuery> columns = m_target.query(m_target.dialect().columnsOf.arg(table));
+        Result<QSqlQuery> columns = m_source.query(m_source.dialect().columnsOf.arg(table));
         if (!columns)
             return columns.error();
         QByteArrayList names;
@@ -123,8 +127,9 @@ private:
         if (const Result<void> cleared = m_target.execute("DELETE FROM " + table.toUtf8());
             !cleared)
             return cleared;
-        const auto insert = m_target.prepare("INSERT INTO " + table.toUtf8() + " VALUES ("
-                                             + parameters.join(',') + ')');
+        const auto insert = m_target.prepare("INSERT INTO " + table.toUtf8() + " ("
+                                             + names.join(',') + ") VALUES (" + parameters.join(',')
+                                             + ')');
         if (!insert)
             return insert.error();
         const int rowsPerFetch = names.contains("\"content\"") ? 16 : 1000; // Content can be large.

@@ -126,6 +126,11 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
         ? QByteArray()
         : operation.importChannelId.toUtf8();
     (*sql)->bindText(7, importChannel);
+    const std::optional<MessageOrigin> &origin = operation.origin;
+    const QByteArray originChannel = origin ? origin->channelId.toUtf8() : QByteArray();
+    (*sql)->bindText(8, originChannel);
+    bindOptional(**sql, 9, origin ? std::optional(origin->messageId) : std::nullopt);
+    bindOptional(**sql, 10, origin ? std::optional<qint64>(origin->metaDataId) : std::nullopt);
     return (*sql)->post();
 }
 
@@ -475,8 +480,8 @@ QByteArray BatchApplier::templateText(Sql which) const
     switch (which) {
     case Sql::InsertMessage:
         return "INSERT INTO d_m@ (id, server_id, received_date, processed, original_id, import_id, "
-               "import_channel_id)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+               "import_channel_id, origin_channel_id, origin_message_id, origin_metadata_id)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
     case Sql::InsertConnectorMessage:
         return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, "
                "connector_name, chain_id, order_id)"

@@ -19,7 +19,7 @@ public:
 
     /// Appends the events in one transaction, assigning each the next ID and this server's ID.
     virtual Result<void> appendEvents(const std::vector<ServerEvent> &events) = 0;
-    /// Returns the matching events in ascending order of ID.
+    /// Returns the matching events by ID, in the order that the query asks for.
     virtual Result<std::vector<ServerEvent>> events(const EventQuery &query) = 0;
     /// Deletes events older than `before` and returns their number. The newest event is always
     /// kept, so that IDs are never reused.

@@ -215,8 +215,9 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     Summaries rows;
     {
         Result<QSqlQuery> messages = channel.connection.query(
-            u"SELECT id, processed, received_date FROM d_m%1 WHERE id IN (%2)"_s.arg(
-                QString::number(channel.local), ids));
+            u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
+            " origin_metadata_id FROM d_m%1 WHERE id IN (%2)"_s.arg(QString::number(channel.local),
+                                                                    ids));
         if (!messages)
             return messages.error();
         while (messages->next()) {
@@ -224,6 +225,10 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
             row.messageId = messages->value(0).toLongLong();
             row.processed = messages->value(1).toBool();
             row.receivedDate = messages->value(2).toLongLong();
+            if (!messages->isNull(4))
+                row.origin = MessageOrigin{messages->value(3).toString(),
+                                           messages->value(4).toLongLong(),
+                                           messages->value(5).toInt()};
         }
     }
     if (const Result<void> added = addConnectors(channel, ids, rows); !added)

@@ -42,7 +42,8 @@ MetaDataColumnType columnType(const QByteArray &sql, const SqlDialect &dialect)
 // completed messages cost nothing; SQLite uses one only if the query repeats its condition.
 constexpr const char *channelTables = R"sql(
 CREATE TABLE IF NOT EXISTS d_m@ (id KEY PRIMARY KEY, server_id VARCHAR(36) NOT NULL, received_date BIGINT NOT NULL,
-    processed BOOLEAN NOT NULL DEFAULT FALSE, original_id BIGINT, import_id BIGINT, import_channel_id VARCHAR(36));
+    processed BOOLEAN NOT NULL DEFAULT FALSE, original_id BIGINT, import_id BIGINT, import_channel_id VARCHAR(36),
+    origin_channel_id TEXT, origin_message_id BIGINT, origin_metadata_id INT);
 CREATE INDEX IF NOT EXISTS d_m@_date ON d_m@ (received_date);
 CREATE INDEX IF NOT EXISTS d_m@_open ON d_m@ (processed) WHERE processed = FALSE;
 CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, server_id VARCHAR(36) NOT NULL,
@@ -67,6 +68,11 @@ CREATE TABLE IF NOT EXISTS d_ms@ (metadata_id INT, server_id VARCHAR(36) NOT NUL
 CREATE UNIQUE INDEX IF NOT EXISTS d_ms@_key ON d_ms@ (coalesce(metadata_id, -1), server_id);
 CREATE TABLE IF NOT EXISTS d_msq@ (id BIGINT NOT NULL);
 INSERT INTO d_msq@ (id) SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM d_msq@);
+)sql";
+
+// Separate from channelTables, which alterToVersion2() runs before these columns exist.
+constexpr const char *originIndex = R"sql(
+CREATE INDEX IF NOT EXISTS d_m@_origin ON d_m@ (origin_message_id, origin_channel_id) WHERE origin_message_id IS NOT NULL;
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
@@ -98,6 +104,13 @@ ALTER TABLE d_mc@ DROP COLUMN is_compressed;
 ALTER TABLE d_mc@ DROP COLUMN is_encrypted;
 ALTER TABLE d_ma@ DROP COLUMN encryption_header;
 ALTER TABLE d_mcm@ ADD COLUMN millrace_encrypted BYTES;
+)sql";
+
+// The changes from version 2 to version 3.
+constexpr const char *channelChanges3 = R"sql(
+ALTER TABLE d_m@ ADD COLUMN origin_channel_id TEXT;
+ALTER TABLE d_m@ ADD COLUMN origin_message_id BIGINT;
+ALTER TABLE d_m@ ADD COLUMN origin_metadata_id INT;
 )sql";
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -212,6 +225,18 @@ Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
     return updated ? Result<void>() : updated.error();
 }
 
+Result<void> alterToVersion3(SqlConnection &connection)
+{
+    const auto channels = localChannelIds(connection);
+    if (!channels)
+        return channels.error();
+    QByteArray sql;
+    for (const auto &[id, local] : *channels)
+        sql +=
+            QByteArray(channelChanges3).append(originIndex).replace('@', QByteArray::number(local));
+    return connection.execute(sql + "UPDATE schema_version SET version = 3;");
+}
+
 Result<QString> storedKeyId(SqlConnection &connection)
 {
     Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
@@ -269,7 +294,7 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         if (!inserted)
             return inserted.error();
     }
-    QByteArray sql = withTypes(channelTables, connection.dialect());
+    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing->has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

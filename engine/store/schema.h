@@ -31,7 +31,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 2;
+inline constexpr int currentVersion = 3;
 
 /// Returns the schema version, or 0 for an empty database. Fails with Corrupt if this is not a
 /// Millrace database, and with Newer if its schema is too new. Writes nothing.
@@ -40,6 +40,8 @@ Result<int> storedVersion(SqlConnection &connection);
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId);
 /// Changes the tables of version 1 into those of version 2. upgradeDatabase() converts the rows.
 Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId);
+/// Changes the tables of version 2 into those of version 3, which adds only optional columns.
+Result<void> alterToVersion3(SqlConnection &connection);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 

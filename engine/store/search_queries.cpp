@@ -71,6 +71,10 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     }
     addRange(clauses, values, u"m.original_id"_s, query.originalId);
     addRange(clauses, values, u"m.import_id"_s, query.importId);
+    if (query.routedFrom) {
+        clauses += u"m.origin_message_id = ? AND m.origin_channel_id = ?"_s;
+        values << query.routedFrom->messageId << query.routedFrom->channelId;
+    }
     if (query.isProcessed)
         clauses += *query.isProcessed ? u"m.processed = TRUE"_s : u"m.processed = FALSE"_s;
     const auto add = [&](const char *table, const QString &where, bool exists) {

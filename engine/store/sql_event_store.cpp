@@ -4,8 +4,11 @@
 
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
+#include "engine/store/message_matcher.h"
+#include "engine/store/message_store.h"
 #include "engine/store/sql_configuration_store.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -103,6 +106,46 @@ QString levelsFrom(EventLevel minValue)
     return names.join(u", "_s);
 }
 
+// Returns `text` as attributesToText() writes it.
+QString storedEventText(const QString &text)
+{
+    const QByteArray list = QJsonDocument(QJsonArray{text}).toJson(QJsonDocument::Compact);
+    return QString::fromUtf8(list.sliced(2).chopped(2));
+}
+
+Result<void> addMatchingEvents(SqlConnection &connection, const EventQuery &wanted,
+                               const IdRange &ids, std::vector<ServerEvent> &found)
+{
+    // The unary + keeps the database from using the date index instead of the ID range.
+    QString sql = u"SELECT id, date_created, name, event_level, outcome, attributes, user_id, "
+                  "ip_address, server_id FROM event WHERE id >= ? AND id <= ?"
+                  " AND +date_created >= ? AND event_level IN (%1)"_s.arg(levelsFrom(wanted.level));
+    QVariantList values{ids.lowest, ids.highest, wanted.since};
+    if (wanted.until) {
+        sql += u" AND +date_created < ?"_s;
+        values << *wanted.until;
+    }
+    if (wanted.outcome) {
+        sql += u" AND outcome = ?"_s;
+        values << eventOutcomeName(*wanted.outcome);
+    }
+    if (!wanted.text.isEmpty()) {
+        sql += u" AND (lower(name) LIKE lower(?) ESCAPE '\\'"
+               " OR lower(attributes) LIKE lower(?) ESCAPE '\\')"_s;
+        for (const QString &text : {wanted.text, storedEventText(wanted.text)})
+            values << likePattern(u"*%1*"_s.arg(text));
+    }
+    sql += wanted.order == EventQuery::Order::OldestFirst ? u" ORDER BY id LIMIT ?"_s
+                                                          : u" ORDER BY id DESC LIMIT ?"_s;
+    values << qint64(wanted.limit - std::ssize(found));
+    Result<QSqlQuery> rows = connection.query(sql, values);
+    if (!rows)
+        return rows.error();
+    while (rows->next())
+        found.push_back(eventFromRow(*rows));
+    return {};
+}
+
 } // namespace
 
 Result<void> SqlEventStore::appendEvents(const std::vector<ServerEvent> &events)
@@ -112,26 +155,39 @@ Result<void> SqlEventStore::appendEvents(const std::vector<ServerEvent> &events)
     });
 }
 
+// A read pauses the writing of messages, so a search goes through the log in short slices.
 Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
 {
+    constexpr qint64 sliceSize = 2000;
+    IdRange left;
+    Result<void> state = m_writers.read([&left](SqlConnection &connection) -> Result<void> {
+        Result<QSqlQuery> row = connection.query(
+            u"SELECT (SELECT min(id) FROM event), (SELECT max(id) FROM event)"_s);
+        if (!row)
+            return row.error();
+        row->next();
+        left = {row->value(0).toLongLong(), row->value(1).toLongLong()};
+        return {};
+    });
+    left.lowest = std::max(left.lowest, wanted.after + 1);
+    if (wanted.before)
+        left.highest = std::min(left.highest, *wanted.before - 1);
     std::vector<ServerEvent> found;
-    const Result<void> read = m_writers.read(
-        [&wanted, &found](SqlConnection &connection) -> Result<void> {
-            Result<QSqlQuery> query = connection.query(
-                u"SELECT id, date_created, name, event_level, outcome, attributes, user_id, "
-                "ip_address, server_id FROM event"
-                " WHERE id > ? AND date_created >= ? AND event_level IN (%1) ORDER BY id LIMIT %2"_s
-                    .arg(levelsFrom(wanted.level))
-                    .arg(wanted.limit),
-                {wanted.after, wanted.since});
-            if (!query)
-                return query.error();
-            while (query->next())
-                found.push_back(eventFromRow(*query));
-            return {};
+    while (state && left.lowest <= left.highest && std::ssize(found) < wanted.limit) {
+        IdRange slice = left;
+        if (wanted.order == EventQuery::Order::OldestFirst) {
+            slice.highest = std::min(left.highest, left.lowest + sliceSize - 1);
+            left.lowest = slice.highest + 1;
+        } else {
+            slice.lowest = std::max(left.lowest, left.highest - sliceSize + 1);
+            left.highest = slice.lowest - 1;
+        }
+        state = m_writers.read([&](SqlConnection &connection) {
+            return addMatchingEvents(connection, wanted, slice, found);
         });
-    if (!read)
-        return read.error();
+    }
+    if (!state)
+        return state.error();
     return found;
 }
 

@@ -39,19 +39,23 @@ Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreO
     const Result<int> version = Schema::storedVersion(connection);
     if (!version)
         return version.error();
-    if (*version == Schema::currentVersion) {
+    const auto existingKey = [&] {
         const Result<QString> keyId = Schema::storedKeyId(connection);
         return keyId ? location.find(*keyId) : Result<SecretKey>(keyId.error());
-    }
+    };
+    if (*version == Schema::currentVersion)
+        return existingKey();
     if (options.access == DatabaseAccess::ReadOnly) {
         return *version == 0
             ? Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())}
             : Error{ErrorCode::Invalid,
                     u"%1 must be upgraded before it can be read"_s.arg(connection.name())};
     }
-    if (const auto intact = *version > 0 ? checkBeforeUpgrade(connection) : Result<void>(); !intact)
+    // Only version 1 has no key, and has all of its rows rewritten.
+    if (const auto intact = *version == 1 ? checkBeforeUpgrade(connection) : Result<void>();
+        !intact)
         return intact.error();
-    const Result<SecretKey> key = location.findOrCreate();
+    const Result<SecretKey> key = *version > 1 ? existingKey() : location.findOrCreate();
     if (!key)
         return key;
     const Result<void> upgraded = upgradeDatabase(connection, *version, ContentCodec(*key));

@@ -180,6 +180,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::createWorkspaceTables(connection, codec.key().id());
     if (state && version == 1)
         state = convertToVersion2(connection, codec);
+    if (state && (version == 1 || version == 2))
+        state = Schema::alterToVersion3(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

@@ -140,6 +140,10 @@ struct QueueHarness : PipelineHarness
         return store().statistics(config.id).connectors[md].lifetime.queued;
     }
     bool isEmpty() { return channel().parts().destinations[0]->queue()->isEmpty(); }
+    DestinationQueue::Retries retries()
+    {
+        return channel().parts().destinations[0]->queue()->retries();
+    }
     WatchedStore &watch()
     {
         useStore([this](MessageStore &real) {
@@ -184,6 +188,13 @@ private Q_SLOTS:
     void rotationSkipsFailuresAndWaitsAfterEachPass();
     void messageBeyondTheBufferIsSent();
     void stopWakesAThreadThatWaits();
+    void retryNowSendsEachMessageOnceAndInOrder();
+    void retryNowDuringAnAttemptIsNotLost_data();
+    void retryNowDuringAnAttemptIsNotLost();
+    void retryNowEndsOnlyOneInterval();
+    void retryNowWakesEveryThread();
+    void retryNowNeedsARunningQueue();
+    void listsTheSendInProgress();
     void haltCutsASendAndLeavesItQueued();
     void keepsSendingWhilePaused();
     void restartResumesInOrder();
@@ -680,6 +691,141 @@ void TestDestinationQueue::messageBeyondTheBufferIsSent()
     QVERIFY(h.waitForQueues());
     QCOMPARE(h.queued(), 0);
     QCOMPARE(peer.got(), all);
+}
+
+void TestDestinationQueue::retryNowSendsEachMessageOnceAndInOrder()
+{
+    Peer peer;
+    QueueHarness h;
+    peer.isUp = false;
+    h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
+    QVERIFY(h.deploy());
+    std::vector<QByteArray> contents;
+    for (int number = 1; number <= 30; ++number)
+        h.process(contents.emplace_back(QByteArray::number(number)));
+    QVERIFY(h.waitForSends(1));
+    peer.isUp = true;
+    {
+        std::vector<std::jthread> users;
+        for (int user = 0; user < 3; ++user) {
+            users.emplace_back([&h](const std::stop_token &stop) {
+                while (!stop.stop_requested() && h.channel().retryQueue(1))
+                    std::this_thread::yield();
+            });
+        }
+        QVERIFY(h.waitForQueues());
+    }
+    QCOMPARE(peer.got(), contents);
+    QCOMPARE(peer.attempts().size(), contents.size() + 1);
+    QVERIFY(!h.retries().isRetrying);
+}
+
+void TestDestinationQueue::retryNowDuringAnAttemptIsNotLost_data()
+{
+    QTest::addColumn<QByteArray>("rotates");
+    QTest::addColumn<std::vector<MessageId>>("attempts");
+    QTest::newRow("strict") << QByteArray("false") << std::vector<MessageId>{1, 1, 2};
+    QTest::newRow("rotating") << QByteArray("true") << std::vector<MessageId>{1, 2, 1};
+}
+
+void TestDestinationQueue::retryNowDuringAnAttemptIsNotLost()
+{
+    QFETCH(QByteArray, rotates);
+    Peer peer;
+    QueueHarness h;
+    Waitable<bool> goOn = false;
+    peer.answer = [&](const OutgoingMessage &, std::stop_token stop) {
+        goOn.waitFor(true, stop);
+        return peer.attemptCount.load() == 1 ? Peer::down() : PipelineHarness::sent();
+    };
+    h.addQueue(peer, {{"rotate", rotates}, {"retryIntervalMillis", "3600000"}});
+    QVERIFY(h.deploy());
+    h.process("1");
+    h.process("2");
+    QVERIFY(peer.attemptCount.waitFor(1));
+    QVERIFY(h.channel().retryQueue(1));
+    QCOMPARE(peer.attemptCount.load(), 1); // Nothing is sent beside the attempt in progress.
+    goOn = true;
+    QVERIFY(h.waitForQueues());
+    QTEST(peer.attempts(), "attempts");
+}
+
+void TestDestinationQueue::retryNowEndsOnlyOneInterval()
+{
+    Peer peer;
+    QueueHarness h;
+    peer.isUp = false;
+    h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
+    QVERIFY(h.deploy());
+    QVERIFY(h.channel().retryQueue(1)); // It does not apply to later failures.
+    const Timestamp began = QDateTime::currentMSecsSinceEpoch();
+    h.process("1");
+    for (int attempts = 1; attempts <= 3; ++attempts) {
+        QVERIFY(h.waitForSends(attempts));
+        QTRY_VERIFY_WITH_TIMEOUT(h.retries().next >= began + 3'600'000, pollTimeoutMs);
+        QVERIFY(h.retries().isRetrying);
+        QCOMPARE(peer.attemptCount.load(), attempts);
+        if (attempts < 3)
+            QVERIFY(h.channel().retryQueue(1));
+    }
+    h.channel().stop();
+    QCOMPARE(peer.attemptCount.load(), 3);
+    QCOMPARE(h.retries().next, 0);
+    QVERIFY(!h.retries().isRetrying);
+}
+
+void TestDestinationQueue::retryNowWakesEveryThread()
+{
+    Peer peer;
+    QueueHarness h;
+    peer.isUp = false;
+    h.addQueue(peer, {{"threadCount", "3"}, {"retryIntervalMillis", "3600000"}});
+    QVERIFY(h.deploy());
+    for (const char *text : {"1", "2", "3"})
+        h.process(text);
+    QVERIFY(h.waitForSends(3));
+    peer.isUp = true;
+    QVERIFY(h.channel().retryQueue(1));
+    QVERIFY(h.waitForQueues());
+    std::vector<QByteArray> got = peer.got();
+    std::ranges::sort(got);
+    QCOMPARE(got, (std::vector<QByteArray>{"1", "2", "3"}));
+}
+
+void TestDestinationQueue::retryNowNeedsARunningQueue()
+{
+    Peer peer;
+    QueueHarness h;
+    h.addQueue(peer);
+    h.addDestination(u"direct"_s, peer.send());
+    QVERIFY(h.deploy());
+    QCOMPARE(h.channel().retryQueue(2).error().message, u"Destination \"direct\" has no queue"_s);
+    QCOMPARE(h.channel().retryQueue(3).error().code, ErrorCode::NotFound);
+    QVERIFY(h.channel().stopConnector(1));
+    QCOMPARE(h.channel().retryQueue(1).error().message, u"Destination \"queue1\" is stopped"_s);
+    h.channel().stop();
+    QCOMPARE(h.channel().retryQueue(1).error().code, ErrorCode::Invalid);
+}
+
+void TestDestinationQueue::listsTheSendInProgress()
+{
+    Peer peer;
+    QueueHarness h;
+    Waitable<bool> goOn = false;
+    peer.answer = [&goOn](const OutgoingMessage &, std::stop_token stop) {
+        goOn.waitFor(true, stop);
+        return PipelineHarness::sent();
+    };
+    h.addQueue(peer);
+    QVERIFY(h.deploy());
+    h.process("1");
+    QVERIFY(peer.attemptCount.waitFor(1));
+    const WorkList &work = *h.channel().parts().work;
+    QVERIFY(work.runningFor({}) == (std::vector<ChannelWork>{{ChannelWork::Kind::Sending, 1, 1}}));
+    QVERIFY(work.runningFor(std::chrono::hours(1)).empty());
+    goOn = true;
+    QVERIFY(h.waitForQueues());
+    QVERIFY(work.runningFor({}).empty());
 }
 
 void TestDestinationQueue::stopWakesAThreadThatWaits()

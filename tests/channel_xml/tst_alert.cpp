@@ -124,6 +124,49 @@ private Q_SLOTS:
         QVERIFY(!alert.trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"1\rx"_s)));
     }
 
+    void editsKeepUnknownElements()
+    {
+        const QByteArray xml =
+            QByteArray(alertFile)
+                .replace("<properties/>", "<properties><plugin a=\"1\">p</plugin></properties>")
+                .replace("<errorEventType>FILTER",
+                         "<errorEventType>NEW</errorEventType><errorEventType>FILTER")
+                .replace("<protocol>Email", "<priority>2</priority><protocol>Email")
+                .replace("<alertConnectors>", "<alertConnectors><note>n</note>");
+        Alert alert = alertFrom(xml);
+        updateDocument(alert);
+        QVERIFY(alert.document == alertFrom(xml).document);
+
+        alert.name = u"Renamed"_s;
+        alert.enabled = false;
+        alert.trigger.types = {ErrorEventType::Filter, ErrorEventType::DeployScript};
+        alert.trigger.regex = u" a<b"_s;
+        alert.trigger.channels.enabled = {u"never"_s};
+        alert.trigger.channels.disabled.clear();
+        alert.trigger.channels.partial[u"part"_s] = {{0}, {1, 2}, true};
+        alert.trigger.channels.partial[u"whole"_s] = {{1}, {0}, false};
+        alert.actionGroups[0].actions.push_back({u"Email"_s, u"c@d.test"_s});
+        alert.actionGroups[0].bodyTemplate = u"two\nlines"_s;
+        updateDocument(alert);
+        removeAction(alert, 0, 0);
+
+        const Alert read = alertFrom(writeAlert(alert));
+        QCOMPARE(read.name, alert.name);
+        QVERIFY(!read.enabled);
+        QCOMPARE(read.trigger.types, alert.trigger.types);
+        QCOMPARE(read.trigger.regex, alert.trigger.regex);
+        QVERIFY(read.trigger.channels == alert.trigger.channels);
+        QCOMPARE(read.actionGroups[0].bodyTemplate, u"two\nlines"_s);
+        QCOMPARE(read.actionGroups[0].actions.size(), size_t(2));
+        QCOMPARE(read.actionGroups[0].actions[1].recipient, u"c@d.test"_s);
+        const PropertyTree *first = read.document.find(
+            "actionGroups/alertActionGroup/actions/alertAction");
+        QCOMPARE(first->value("recipient") + first->value("priority"), "a@b.test2");
+        QCOMPARE(read.document.find("properties/plugin")->attribute("a"), "1");
+        QCOMPARE(writeAlert(read).count(">NEW<"), 1);
+        QCOMPARE(writeAlert(read).count("<note>n</note>"), 3);
+    }
+
     void readsAlertFile()
     {
         const Alert alert = alertFrom(alertFile);

@@ -57,6 +57,10 @@ private Q_SLOTS:
         QTest::newRow("errors") << EventQuery{.level = EventLevel::Error} << QList<qint64>{3};
         QTest::newRow("since") << EventQuery{.since = 3000} << QList<qint64>{3, 4};
         QTest::newRow("a page") << EventQuery{.after = 1, .limit = 2} << QList<qint64>{2, 3};
+        QTest::newRow("until") << EventQuery{.until = 3000} << QList<qint64>{1, 2};
+        QTest::newRow("an older page")
+            << EventQuery{.limit = 2, .before = 4, .order = EventQuery::Order::NewestFirst}
+            << QList<qint64>{3, 2};
     }
     void queries()
     {
@@ -69,6 +73,33 @@ private Q_SLOTS:
         for (const ServerEvent &event : *events)
             ids << event.id;
         QTEST(ids, "ids");
+    }
+
+    void searchesALongLog()
+    {
+        std::vector<ServerEvent> events(4500, at(1000));
+        events[0].name = u"Deploy channel"_s;
+        events[1999].attributes = {{u"path"_s, u"C:\\in \"100%\""_s}};
+        events[2000].attributes = {{u"channel"_s, u"Redeployed"_s}};
+        events[4499].name = u"Undeploy channel"_s;
+        events[4499].outcome = EventOutcome::Failure;
+        QVERIFY(m_store->eventStore().appendEvents(events));
+        const auto ids = [this](const EventQuery &query) {
+            QList<qint64> found;
+            const auto page = m_store->eventStore().events(query);
+            for (const ServerEvent &event : *page)
+                found << event.id;
+            return found;
+        };
+        constexpr auto newestFirst = EventQuery::Order::NewestFirst;
+        QCOMPARE(ids({.text = u"DEPLOY"_s}), (QList<qint64>{1, 2001, 4500}));
+        QCOMPARE(ids({.text = u"deploy"_s, .order = newestFirst}), (QList<qint64>{4500, 2001, 1}));
+        QCOMPARE(ids({.limit = 2, .text = u"deploy"_s}), (QList<qint64>{1, 2001}));
+        QCOMPARE(ids({.text = u"c:\\in \"100%"_s}), QList<qint64>{2000});
+        QCOMPARE(ids({.text = u"%"_s}), QList<qint64>{2000});
+        QCOMPARE(ids({.outcome = EventOutcome::Failure}), QList<qint64>{4500});
+        QCOMPARE(ids({.limit = 5000}).size(), 4500);
+        QCOMPARE(ids({.limit = 5000, .order = newestFirst}).size(), 4500);
     }
 
     void pruningKeepsNewestToPreserveIds()

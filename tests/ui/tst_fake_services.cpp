@@ -63,6 +63,7 @@ public:
     }
     QFuture<Result<void>> removeCertificate(const QString &) override { return {}; }
     std::vector<Alert> alerts() const override { return {}; }
+    QFuture<Result<void>> saveAlert(const Alert &) override { return {}; }
     QFuture<Result<void>> setAlertEnabled(const QString &, bool) override { return {}; }
     QFuture<Result<void>> removeAlert(const QString &) override { return {}; }
     QFuture<Result<QByteArray>> exportAlert(const QString &) override { return {}; }

@@ -4,9 +4,10 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/base/stop_source.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+
+#include <QDateTime>
 
 #include <system_error>
 #include <utility>
@@ -80,6 +81,7 @@ void DestinationQueue::stop()
     const std::lock_guard lock(m_mutex);
     m_isFresh = true;
     m_tried.clear();
+    m_threadStates.clear();
 }
 
 void DestinationQueue::add(ConnectorMessage message, Origin origin)
@@ -89,9 +91,33 @@ void DestinationQueue::add(ConnectorMessage message, Origin origin)
         // which does not record the attempt (golden case resp_d2, message 10).
         const std::lock_guard lock(m_mutex);
         if (!std::exchange(m_isFresh, false) && origin == Origin::Tried)
-            m_tried.insert(message.messageId);
+            m_tried[message.messageId] = m_retry.get_token();
     }
     m_buffer.add(std::move(message));
+}
+
+void DestinationQueue::retryNow()
+{
+    std::stop_source retry = newStopSource();
+    {
+        const std::lock_guard lock(m_mutex);
+        m_retry.swap(retry);
+    }
+    retry.request_stop(); // Runs callbacks, so it must be outside the lock.
+}
+
+DestinationQueue::Retries DestinationQueue::retries() const
+{
+    Retries retries;
+    if (isEmpty()) // The failed messages may have been deleted.
+        return retries;
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[number, state] : m_threadStates) {
+        retries.isRetrying |= state.failed != 0;
+        if (state.nextAttempt != 0 && (retries.next == 0 || state.nextAttempt < retries.next))
+            retries.next = state.nextAttempt;
+    }
+    return retries;
 }
 
 void DestinationQueue::work(int number, MessageStore &store, std::stop_token stop)
@@ -110,20 +136,23 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             continue;
         ConnectorMessage &message = taken->message;
         const MessageId id = message.messageId;
-        const bool waits = mustWait(*taken, last);
-        if (waits)
-            m_buffer.waitHolding(id, stop,
-                                 std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
+        const std::optional<std::stop_token> waits = retryTokenToWaitFor(*taken, last);
+        if (waits) {
+            waitForRetry(number, id, stop, *waits);
+            last.retry.reset();
+        }
         if (stop.stop_requested())
             break;
         // Deleting a message does not reach the copy that a thread holds between attempts.
         const bool wasHeld = waits || message.sendAttempts > 0;
         if (m_buffer.isWithdrawn(id) || (wasHeld && isDeleted(id, *reader))) {
             m_buffer.finish(id);
+            clearFailed(number, id);
             taken.reset();
             continue;
         }
-        last = {id, taken->lap};
+        last = {id, taken->lap, last.retry};
+        const std::stop_token retry = retryToken();
         const auto outcome = unlessOutOfMemory([&] { return Result<Outcome>(m_attempt(message)); });
         if (!outcome) { // Only the stored row can tell whether the message is still queued.
             sleepUnlessStopped(readErrorPause, stop);
@@ -132,8 +161,15 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             m_buffer.finish(id);
             m_buffer.invalidate();
         }
+        const bool hasFailed = !outcome || *outcome == Outcome::Queued;
+        if (hasFailed) {
+            last.retry = last.retry.value_or(retry);
+            setFailed(number, id);
+        }
         if (!outcome || !hasToKeep(*outcome, message))
             taken.reset();
+        if (!hasFailed)
+            clearFailed(number, id);
     }
     if (taken)
         m_buffer.requeue(std::move(taken->message));
@@ -152,12 +188,58 @@ std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket,
     return std::nullopt;
 }
 
-bool DestinationQueue::mustWait(const QueueBuffer::Taken &taken, const Last &last)
+// Returns nothing if the message can be attempted without waiting for the retry interval.
+std::optional<std::stop_token> DestinationQueue::retryTokenToWaitFor(
+    const QueueBuffer::Taken &taken, const Last &last)
 {
     const MessageId id = taken.message.messageId;
     const bool lapIsOver = taken.lap != last.lap && id < last.messageId;
     const std::lock_guard lock(m_mutex);
-    return m_tried.erase(id) > 0 || id == last.messageId || lapIsOver;
+    if (const auto tried = m_tried.extract(id))
+        return tried.mapped();
+    if (id == last.messageId || lapIsOver)
+        return last.retry.value_or(m_retry.get_token());
+    return std::nullopt;
+}
+
+void DestinationQueue::waitForRetry(int number, MessageId id, const std::stop_token &stop,
+                                    const std::stop_token &retry)
+{
+    const std::chrono::milliseconds interval(m_options.settings.retryIntervalMillis);
+    const auto report = [&](Timestamp nextAttempt) {
+        const std::lock_guard lock(m_mutex);
+        m_threadStates[number] = {id, nextAttempt};
+    };
+    std::stop_source either = newStopSource();
+    const auto endWait = [&either] { either.request_stop(); };
+    const std::stop_callback onStop(stop, endWait);
+    const std::stop_callback onRetry(retry, endWait);
+    report(QDateTime::currentMSecsSinceEpoch() + interval.count());
+    m_buffer.waitHolding(id, either.get_token(), interval);
+    report(0);
+}
+
+std::stop_token DestinationQueue::retryToken() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_retry.get_token();
+}
+
+void DestinationQueue::setFailed(int number, MessageId id)
+{
+    const std::lock_guard lock(m_mutex);
+    m_threadStates[number].failed = id;
+}
+
+// Call after a message has left the queue.
+void DestinationQueue::clearFailed(int number, MessageId id)
+{
+    const bool isDrained = isEmpty();
+    const std::lock_guard lock(m_mutex);
+    for (auto &[thread, state] : m_threadStates) {
+        if (state.failed == id || (isDrained && thread == number))
+            state.failed = 0;
+    }
 }
 
 // Returns false if the store cannot be read.

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/stop_source.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
 #include "engine/model/channel_config.h"
 
 #include <atomic>
 #include <functional>
-#include <set>
+#include <map>
 #include <stop_token>
 #include <thread>
 #include <vector>
@@ -62,6 +63,16 @@ public:
     /// preserve commit order.
     void add(ConnectorMessage message, Origin origin);
     bool isEmpty() const { return m_buffer.isEmpty(); }
+    /// Ends the retry interval of each message that has failed, or whose attempt is in progress and
+    /// then fails. Only the queue's threads send, so the order is kept and nothing is sent twice.
+    void retryNow();
+    /// What the queue's threads are doing about failed messages.
+    struct Retries
+    {
+        bool isRetrying = false; ///< The last attempt at some message failed.
+        Timestamp next = 0; ///< When the first retry interval ends, or zero if no thread waits.
+    };
+    Retries retries() const;
     /// Gives access to the buffer for code that deletes or overwrites queued rows.
     QueueBuffer &buffer() { return m_buffer; }
 
@@ -71,11 +82,25 @@ private:
     {
         MessageId messageId = 0;
         int lap = 0;
+        /// The retry token from before the first failure since the thread last waited.
+        std::optional<std::stop_token> retry = {};
+    };
+    /// What a thread reports for retries().
+    struct ThreadState
+    {
+        MessageId failed = 0; ///< The latest message that failed and is still queued.
+        Timestamp nextAttempt = 0;
     };
     void work(int number, MessageStore &store, std::stop_token stop);
     std::optional<QueueBuffer::Taken> next(int bucket, const QueueBuffer::ReadPage &read,
                                            std::stop_token stop);
-    bool mustWait(const QueueBuffer::Taken &taken, const Last &last);
+    std::optional<std::stop_token> retryTokenToWaitFor(const QueueBuffer::Taken &taken,
+                                                       const Last &last);
+    void waitForRetry(int number, MessageId id, const std::stop_token &stop,
+                      const std::stop_token &retry);
+    std::stop_token retryToken() const;
+    void setFailed(int number, MessageId id);
+    void clearFailed(int number, MessageId id);
     bool isDeleted(MessageId id, MessageReader &reader) const;
     bool hasToKeep(Outcome outcome, ConnectorMessage &message);
 
@@ -87,9 +112,13 @@ private:
     std::optional<std::stop_callback<std::function<void()>>> m_whenHalted;
     std::vector<std::jthread> m_threads;
 
-    std::mutex m_mutex; ///< Guards the members below.
+    mutable std::mutex m_mutex; ///< Guards the members below.
     bool m_isFresh = true; ///< Nothing has been added since load().
-    std::set<MessageId> m_tried; ///< Failed in the chain and not yet retried.
+    /// Triggered and replaced by retryNow(). Its tokens tell whether that happened since a failure.
+    std::stop_source m_retry = newStopSource();
+    /// The messages that failed in the chain and were not yet retried, with their retry tokens.
+    std::map<MessageId, std::stop_token> m_tried;
+    std::map<int, ThreadState> m_threadStates; ///< By thread number.
 };
 
 } // namespace millrace

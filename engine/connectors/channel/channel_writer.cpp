@@ -136,6 +136,8 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;
+    raw.origin = MessageOrigin{context().channelId(), message.message->messageId,
+                               message.message->metaDataId};
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {
         return sendFailure(MessageStatus::Queued, u"Channel Writer"_s,

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Converts queues, traces and waits to the output of their commands. The functions cannot fail and
+/// are thread-safe.
+
+#include "engine/model/channel_state.h"
+#include "engine/model/engine_state.h"
+#include "engine/model/message_trace.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace millrace {
+
+/// Returns the output of `millrace queues`. `channels` supplies names and states.
+QJsonObject queuesJson(const std::vector<QueueState> &queues,
+                       const std::vector<ChannelSnapshot> &channels);
+/// Returns the output of `millrace trace`.
+QJsonObject traceJson(const MessageTrace &trace);
+/// Returns a phrase for each item of ChannelSnapshot::waitingFor.
+QJsonArray waitingForJson(const ChannelSnapshot &channel);
+
+} // namespace millrace

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests traces, queue details, waiting channels, alerts and the export of events in a workspace.
+#include "engine/authoring/alerts.h"
+#include "engine/services/engine.h"
+#include "tests/support/relay_channel.h"
+#include "tests/support/test_main.h"
+#include "tests/support/wait.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+namespace tst_monitoring {
+
+using namespace millrace;
+using namespace millrace::test;
+
+class tst_Monitoring : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)}).value();
+    }
+    void cleanup()
+    {
+        m_engine->deployment().interruptAll();
+        m_engine.reset();
+    }
+
+    void tracesChannelWritersAndTheRouter()
+    {
+        deploy({.name = "end", .storageMode = "METADATA"});
+        deploy({.name = "side"});
+        deploy({.name = "middle", .targets = {"none", "end"}});
+        deploy({.name = "in", .targets = {"middle"}, .step = "router.routeMessage('side', msg);"});
+        send(u"side"_s); // Makes the IDs differ.
+        send(u"in"_s);
+        send(u"in"_s);
+        const QStringList expected{u"end 2 < middle 2/2"_s, u"in 2"_s, u"middle 2 < in 2/1"_s,
+                                   u"side 3 < in 2/0"_s};
+        for (const auto &[channel, id] :
+             {std::pair(u"in"_s, 2), std::pair(u"end"_s, 2), std::pair(u"side"_s, 3)}) {
+            const MessageTrace traced = trace(channel, id);
+            QCOMPARE(links(traced), expected);
+            QCOMPARE(traced.messages[size_t(traced.requested)].channelId, channel);
+            QCOMPARE(traced.gaps.size(), size_t(1));
+            QCOMPARE(traced.gaps[0].kind, TraceGap::Kind::ScriptTargets);
+        }
+        QCOMPARE(links(trace(u"side"_s, 1)), QStringList{u"side 1"_s});
+        QCOMPARE(m_engine->monitor().trace(u"in"_s, 3).result().error().code, ErrorCode::NotFound);
+    }
+
+    void traceNamesWhatItCannotFollow()
+    {
+        using enum TraceGap::Kind;
+        deploy({.name = "end"});
+        deploy({.name = "unstored", .targets = {"end"}, .storageMode = "DISABLED"});
+        deploy({.name = "in", .targets = {"end", "unstored"}});
+        send(u"in"_s);
+        send(u"in"_s);
+        const auto hasGap = [](const MessageTrace &traced, TraceGap::Kind kind, const char *other) {
+            return std::ranges::any_of(traced.gaps, [&](const TraceGap &gap) {
+                return gap.kind == kind && gap.otherChannel == QLatin1String(other);
+            });
+        };
+        QVERIFY(hasGap(trace(u"in"_s, 1), TargetNotStored, "unstored"));
+        QVERIFY(!hasGap(trace(u"in"_s, 1), TargetMissing, "end"));
+        QVERIFY(hasGap(trace(u"end"_s, 2), SenderNotStored, "unstored"));
+        remove(u"end"_s, 1);
+        QVERIFY(hasGap(trace(u"in"_s, 1), TargetMissing, "end"));
+        remove(u"in"_s, 2);
+        QVERIFY(hasGap(trace(u"end"_s, 3), SenderRemoved, "in"));
+    }
+
+    void traceOfASplitMessageIsCutButHasTheRequestedOne()
+    {
+        deploy({.name = "parts"});
+        deploy({.name = "in",
+                .step = "for (var i = 0; i < 30; i++) router.routeMessage('parts', 'x');"});
+        send(u"in"_s);
+        const MessageTrace traced = trace(u"parts"_s, 1);
+        QCOMPARE(traced.messages.size(), size_t(22));
+        QVERIFY(links(traced).contains(u"parts 1 < in 1/0"_s));
+        QCOMPARE(traced.gaps.at(0).kind, TraceGap::Kind::TooMany);
+    }
+
+    void traceQuotesNoMessage()
+    {
+        deploy({.name = "in", .step = "throw new TypeError(msg);"});
+        send(u"in"_s);
+        QCOMPARE(trace(u"in"_s, 1).messages[0].summary.note, u"Transformer error: TypeError"_s);
+    }
+
+    void queueTellsWhyAndWhenAndCanBeRetried()
+    {
+        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"end"}.config()).result());
+        deploy({.name = "in", .targets = {"end"}, .queues = true});
+        send(u"in"_s);
+        send(u"in"_s);
+        const auto queue = [this] { return m_engine->monitor().queues().result()->at(0); };
+        QTRY_VERIFY_WITH_TIMEOUT(queue().nextAttempt > QDateTime::currentMSecsSinceEpoch(),
+                                 pollTimeoutMs);
+        QCOMPARE(queue().count, 2);
+        QCOMPARE(queue().oldest, 1);
+        QCOMPARE(queue().attempts, 1);
+        QVERIFY2(queue().lastError.contains(u"end"_s), qPrintable(queue().lastError));
+        QVERIFY(snapshot(u"in"_s).connectors[1].isRetrying);
+
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"end"_s).result());
+        QVERIFY(m_engine->deployment().retryQueue(u"in"_s, 1).result());
+        QTRY_VERIFY_WITH_TIMEOUT(m_engine->monitor().queues().result()->empty(), pollTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!snapshot(u"in"_s).connectors[1].isRetrying, pollTimeoutMs);
+        QCOMPARE(snapshot(u"end"_s).statistics.current.received, 2);
+        QCOMPARE(links(trace(u"end"_s, 2)), (QStringList{u"end 2 < in 2/1"_s, u"in 2"_s}));
+        QCOMPARE(m_engine->deployment().retryQueue(u"other"_s, 1).result().error().code,
+                 ErrorCode::NotFound);
+    }
+
+    void redeployNamesTheMessageThatItWaitsFor()
+    {
+        deploy({.name = "in",
+                .step = "globalMap.put('in', 1); while (true) java.lang.Thread.sleep(50);"});
+        RawMessage message;
+        message.content = "m";
+        const auto sent = m_engine->messages().send(u"in"_s, message);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_engine->monitor().sharedMaps().result()->at(0).values.isEmpty(),
+                                 pollTimeoutMs);
+        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"in"}.config()).result());
+        const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, u"in"_s);
+        const std::vector<ChannelWork> expected{{ChannelWork::Kind::Transformer, 1, 0}};
+        QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"in"_s).waitingFor == expected, pollTimeoutMs);
+        QVERIFY(!deployed.isFinished());
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Halt, u"in"_s).result());
+        QVERIFY(snapshot(u"in"_s).waitingFor.empty());
+    }
+
+    void deployNamesItsScript()
+    {
+        const RelayChannel channel{.name = "in",
+                                   .deployScript = "while (true) java.lang.Thread.sleep(50);"};
+        QVERIFY(m_engine->channels().saveChannel(channel.config()).result());
+        const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, u"in"_s);
+        const std::vector<ChannelWork> expected{{ChannelWork::Kind::DeployScript}};
+        QTRY_VERIFY_WITH_TIMEOUT(snapshot(u"in"_s).waitingFor == expected, pollTimeoutMs);
+    }
+
+    void savedAlertFiresWithAllItsVariablesAndIsCounted()
+    {
+        deploy({.name = "alarms"});
+        deploy({.name = "in", .step = "throw 'bad';"});
+        Alert alert = authoring::newAlert(u"Errors"_s);
+        alert.enabled = true;
+        alert.actionGroups[0].actions.push_back({u"Channel"_s, u"alarms"_s});
+        alert.actionGroups[0].bodyTemplate = u"${%1}"_s.arg(
+            authoring::alertVariables().join(u"} ${"_s));
+        QVERIFY(save(alert));
+        send(u"in"_s);
+        send(u"in"_s);
+        m_engine->flushEvents();
+        QCOMPARE(m_engine->monitor().alertCounts().result()->at(alert.id), 2);
+        const QByteArray text = m_engine->messages()
+                                    .loadMessage(u"alarms"_s, 1)
+                                    .result()
+                                    ->connectorMessages[0]
+                                    .raw->data;
+        QVERIFY2(text.contains(" Errors in in Source ") && !text.contains("${"), text);
+    }
+
+    void badAlertsAreNotSaved()
+    {
+        QVERIFY(save(authoring::newAlert(u"A"_s)));
+        QVERIFY(save(authoring::newAlert(u"A"_s)).error().message.contains(u"already"_s));
+        QCOMPARE(save(authoring::newAlert(u" "_s)).error().message, u"An alert needs a name"_s);
+        Alert alert = authoring::newAlert(u"B"_s);
+        alert.trigger.regex = u"("_s;
+        QVERIFY(save(alert).error().message.contains(u"regular expression"_s));
+        alert.trigger.regex.clear();
+        alert.actionGroups[0].actions.push_back({u"Email"_s, {}});
+        QVERIFY(save(alert).error().message.contains(u"no recipient"_s));
+        QCOMPARE(m_engine->configuration().alerts().size(), size_t(1));
+    }
+
+    void severalExportedAlertsCanBeImported()
+    {
+        const QByteArray xml = authoring::writeAlerts(
+            {authoring::newAlert(u"A"_s), authoring::newAlert(u"B"_s)});
+        QCOMPARE(m_engine->channels().importXml(xml).result()->alerts,
+                 (QStringList{u"A"_s, u"B"_s}));
+        QCOMPARE(authoring::writeAlerts(m_engine->configuration().alerts()), xml);
+    }
+
+    void exportsMatchingEvents()
+    {
+        MonitorService &monitor = m_engine->monitor();
+        for (const QString &name : {u"Found 1"_s, u"Other"_s, u"Found 2"_s})
+            QVERIFY(monitor.recordEvent(name, {{u"a"_s, u"say \"x\", y"_s}}).result());
+        QFile file(m_folder->filePath(u"events.csv"_s));
+        const EventQuery query{
+            .limit = 1, .text = u"found"_s, .order = EventQuery::Order::NewestFirst};
+        QCOMPARE(monitor.exportEvents(query, file.fileName()).result().value(), 2);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QStringList rows = QString::fromUtf8(file.readAll()).split(u"\r\n"_s);
+        QCOMPARE(rows.size(), 4);
+        QVERIFY(rows[1].contains(uR"("INFORMATION","Found 1","SUCCESS")"_s));
+        QVERIFY(rows[2].contains(u"\"a=say \"\"x\"\", y\nprocess="_s));
+        QVERIFY(!file.permissions().testFlag(QFile::ReadOther));
+        QCOMPARE(monitor.exportEvents({}, m_folder->filePath(u"data/millrace.db"_s))
+                     .result()
+                     .error()
+                     .code,
+                 ErrorCode::Invalid);
+    }
+
+private:
+    void deploy(const RelayChannel &channel)
+    {
+        Result<void> state = m_engine->channels().saveChannel(channel.config()).result();
+        if (state)
+            state =
+                m_engine->deployment().apply(ChannelAction::Deploy, channel.config().id).result();
+        QVERIFY2(state, state ? "" : qPrintable(state.error().message));
+    }
+    void send(const ChannelId &id)
+    {
+        RawMessage message;
+        message.content = "secret";
+        QVERIFY(m_engine->messages().send(id, message).result());
+    }
+    void remove(const ChannelId &id, MessageId message)
+    {
+        DeleteRequest request;
+        request.messages.query.channelId = id;
+        request.messages.ids = {message};
+        QCOMPARE(m_engine->messages().deleteMessages(request).result().value(), 1);
+    }
+    Result<void> save(const Alert &alert)
+    {
+        return m_engine->configuration().saveAlert(authoring::withUpdatedDocument(alert)).result();
+    }
+    MessageTrace trace(const ChannelId &id, MessageId message)
+    {
+        return m_engine->monitor().trace(id, message).result().value();
+    }
+    ChannelSnapshot snapshot(const ChannelId &id)
+    {
+        const std::vector<ChannelSnapshot> all = m_engine->channels().snapshots();
+        return *std::ranges::find(all, id, &ChannelSnapshot::id);
+    }
+    // Returns "channel message < sending channel message/connector" for each message, sorted.
+    static QStringList links(const MessageTrace &traced)
+    {
+        const auto name = [](const TracedMessage &message) {
+            return u"%1 %2"_s.arg(message.channelName).arg(message.summary.messageId);
+        };
+        QStringList lines;
+        for (const TracedMessage &message : traced.messages) {
+            lines << name(message);
+            if (message.sender >= 0)
+                lines.last() += u" < %1/%2"_s.arg(name(traced.messages[size_t(message.sender)]))
+                                    .arg(message.summary.origin->metaDataId);
+        }
+        lines.sort();
+        return lines;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Engine> m_engine;
+};
+
+MILLRACE_TEST(tst_Monitoring)
+
+} // namespace tst_monitoring
+
+#include "tst_monitoring.moc"
