@@ -32,9 +32,9 @@ millrace_add_module(millrace_app AUTOMOC
         commands/pruner.cpp
         commands/serve.cpp
         commands/storage.cpp
+        commands/test_peer.cpp
         commands/test_report.cpp
         commands/testing.cpp
-        commands/test_peer.cpp
         commands/workspace.cpp
         control_protocol.cpp
         control_request.cpp

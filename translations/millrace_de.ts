@@ -115,6 +115,18 @@
         <source>%1 connected</source>
         <translation>%1 verbunden</translation>
     </message>
+    <message>
+        <source>%1 failing</source>
+        <translation>%1 gestört</translation>
+    </message>
+    <message>
+        <source>%1 stopped</source>
+        <translation>%1 angehalten</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <translation>Wiederholt</translation>
+    </message>
 </context>
 <context>
     <name>ContentMenu</name>
@@ -4615,6 +4627,269 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::AlertActionList</name>
+    <message>
+        <source>Protocol of action %1</source>
+        <translation>Protokoll der Aktion %1</translation>
+    </message>
+    <message>
+        <source>Recipient of action %1</source>
+        <translation>Empfänger der Aktion %1</translation>
+    </message>
+    <message>
+        <source>Email address</source>
+        <translation>E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>Choose a channel</source>
+        <translation>Kanal wählen</translation>
+    </message>
+    <message>
+        <source>Remove action %1</source>
+        <translation>Aktion %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Email</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AlertChannelTree</name>
+    <message>
+        <source>Channels and connectors</source>
+        <translation>Kanäle und Konnektoren</translation>
+    </message>
+    <message>
+        <source>[New destinations]</source>
+        <translation>[Neue Ziele]</translation>
+    </message>
+    <message>
+        <source>[New channels]</source>
+        <translation>[Neue Kanäle]</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AlertEdits</name>
+    <message>
+        <source>Remove alert</source>
+        <translation>Alarm entfernen</translation>
+    </message>
+    <message>
+        <source>Recover edits</source>
+        <translation>Änderungen wiederherstellen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AlertForm</name>
+    <message>
+        <source>Any</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>Source connector</source>
+        <translation>Quellkonnektor</translation>
+    </message>
+    <message>
+        <source>Destination connector</source>
+        <translation>Zielkonnektor</translation>
+    </message>
+    <message>
+        <source>Serializer</source>
+        <translation>Serialisierung</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Transformer</source>
+        <translation>Transformer</translation>
+    </message>
+    <message>
+        <source>User-defined transformer</source>
+        <translation>Benutzerdefinierter Transformer</translation>
+    </message>
+    <message>
+        <source>Response validation</source>
+        <translation>Antwortprüfung</translation>
+    </message>
+    <message>
+        <source>Response transformer</source>
+        <translation>Antwort-Transformer</translation>
+    </message>
+    <message>
+        <source>Attachment handler</source>
+        <translation>Anhang-Handler</translation>
+    </message>
+    <message>
+        <source>Deploy script</source>
+        <translation>Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Preprocessor script</source>
+        <translation>Preprocessor-Skript</translation>
+    </message>
+    <message>
+        <source>Postprocessor script</source>
+        <translation>Postprocessor-Skript</translation>
+    </message>
+    <message>
+        <source>Undeploy script</source>
+        <translation>Undeploy-Skript</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>Aktiviert</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Optional. Must occur in the text of the error.</source>
+        <translation>Optional. Muss im Fehlertext vorkommen.</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
+    </message>
+    <message>
+        <source>Regular expression</source>
+        <translation>Regulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>Action group</source>
+        <translation>Aktionsgruppe</translation>
+    </message>
+    <message>
+        <source>Add action</source>
+        <translation>Aktion hinzufügen</translation>
+    </message>
+    <message>
+        <source>Used only for email</source>
+        <translation>Nur für E-Mail</translation>
+    </message>
+    <message>
+        <source>Insert variable</source>
+        <translation>Variable einfügen</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>Gruppe %1</translation>
+    </message>
+    <message>
+        <source>No type of error is selected, so the alert never fires.</source>
+        <translation>Keine Fehlerart ist gewählt, daher wird der Alarm nie ausgelöst.</translation>
+    </message>
+    <message>
+        <source>No channel is selected, so the alert never fires.</source>
+        <translation>Kein Kanal ist gewählt, daher wird der Alarm nie ausgelöst.</translation>
+    </message>
+    <message>
+        <source>The alert has no action, so it notifies nobody.</source>
+        <translation>Der Alarm hat keine Aktion und benachrichtigt daher niemanden.</translation>
+    </message>
+    <message>
+        <source>Email cannot be sent until a mail server is entered in Settings.</source>
+        <translation>E-Mails werden erst gesendet, wenn in den Einstellungen ein Mailserver eingetragen ist.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AlertsPage</name>
+    <message>
+        <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs.</source>
+        <translation>Es gibt keine Alarme. Ein Alarm sendet bei einem Fehler eine E-Mail oder eine Nachricht an einen Kanal.</translation>
+    </message>
+    <message>
+        <source>Change alert</source>
+        <translation>Alarm ändern</translation>
+    </message>
+    <message>
+        <source>The alert was not saved.</source>
+        <translation>Der Alarm wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>New alert</source>
+        <translation>Neuer Alarm</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Export all…</source>
+        <translation>Alle exportieren…</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>Fired</source>
+        <translation>Ausgelöst</translation>
+    </message>
+    <message>
+        <source>How often it fired since the engine started</source>
+        <translation>Wie oft er seit dem Start der Engine ausgelöst wurde</translation>
+    </message>
+    <message>
+        <source>New alert %1</source>
+        <translation>Neuer Alarm %1</translation>
+    </message>
+    <message>
+        <source>Export alerts</source>
+        <translation>Alarme exportieren</translation>
+    </message>
+    <message>
+        <source>XML files (*.xml)</source>
+        <translation>XML-Dateien (*.xml)</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>Es wurde nichts exportiert.</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Disabled</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::AttachmentSettings</name>
     <message>
         <source>None</source>
@@ -7100,6 +7375,207 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::EventModel</name>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+    <message>
+        <source>Success</source>
+        <translation>Erfolg</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>Fehlschlag</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EventsPage</name>
+    <message>
+        <source>Attributes of the selected event</source>
+        <translation>Attribute des gewählten Ereignisses</translation>
+    </message>
+    <message>
+        <source>Name or attribute</source>
+        <translation>Name oder Attribut</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>All levels</source>
+        <translation>Alle Stufen</translation>
+    </message>
+    <message>
+        <source>Warnings and errors</source>
+        <translation>Warnungen und Fehler</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Any outcome</source>
+        <translation>Jedes Ergebnis</translation>
+    </message>
+    <message>
+        <source>Success</source>
+        <translation>Erfolg</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>Fehlschlag</translation>
+    </message>
+    <message>
+        <source>From, such as 2h</source>
+        <translation>Ab, etwa 2h</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Export the matching events</source>
+        <translation>Passende Ereignisse exportieren</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv)</source>
+        <translation>CSV-Dateien (*.csv)</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Events: the latest %1; scroll down for more</source>
+        <translation>Ereignisse: die letzten %1; weitere durch Blättern</translation>
+    </message>
+    <message>
+        <source>Events: %1</source>
+        <translation>Ereignisse: %1</translation>
+    </message>
+    <message>
+        <source>“%1” is not a time.</source>
+        <translation>„%1“ ist keine Zeitangabe.</translation>
+    </message>
+    <message>
+        <source>The events cannot be read.</source>
+        <translation>Die Ereignisse können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>No events match the filter.</source>
+        <translation>Keine Ereignisse passen zum Filter.</translation>
+    </message>
+    <message>
+        <source>Event ID</source>
+        <translation>Ereignis-ID</translation>
+    </message>
+    <message>
+        <source>Server ID</source>
+        <translation>Server-ID</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>Wird exportiert…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>Es wurde nichts exportiert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ExchangeView</name>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Reply</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>Hex</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>Bytes</translation>
+    </message>
+    <message>
+        <source>Delayed…</source>
+        <translation>Verzögert…</translation>
+    </message>
+    <message>
+        <source>Only the start of %1 is shown.</source>
+        <translation>Nur der Anfang von %1 wird gezeigt.</translation>
+    </message>
+    <message>
+        <source>No content</source>
+        <translation>Kein Inhalt</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FieldHelp</name>
     <message>
         <source>Variables</source>
@@ -8024,6 +8500,101 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ListenerPane</name>
+    <message>
+        <source>Text of the reply</source>
+        <translation>Text der Antwort</translation>
+    </message>
+    <message>
+        <source>Start the listener and send a message to its port.</source>
+        <translation>Den Listener starten und eine Nachricht an seinen Port senden.</translation>
+    </message>
+    <message>
+        <source>Listen on</source>
+        <translation>Empfangen auf</translation>
+    </message>
+    <message>
+        <source>Local address</source>
+        <translation>Lokale Adresse</translation>
+    </message>
+    <message>
+        <source>Only this computer can reach 127.0.0.1. Use 0.0.0.0 for all interfaces.</source>
+        <translation>Nur dieser Rechner erreicht 127.0.0.1. 0.0.0.0 steht für alle Schnittstellen.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Reply</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>ACK (AA, 200)</source>
+        <translation>ACK (AA, 200)</translation>
+    </message>
+    <message>
+        <source>NACK (AE, 500)</source>
+        <translation>NACK (AE, 500)</translation>
+    </message>
+    <message>
+        <source>Reject (AR, 400)</source>
+        <translation>Ablehnen (AR, 400)</translation>
+    </message>
+    <message>
+        <source>Custom text</source>
+        <translation>Eigener Text</translation>
+    </message>
+    <message>
+        <source>No reply</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>Drop the connection</source>
+        <translation>Verbindung trennen</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Verzögerung</translation>
+    </message>
+    <message>
+        <source>Received messages</source>
+        <translation>Empfangene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>The port must be a number.</source>
+        <translation>Der Port muss eine Zahl sein.</translation>
+    </message>
+    <message>
+        <source>Start listener</source>
+        <translation>Listener starten</translation>
+    </message>
+    <message>
+        <source>Stop listener</source>
+        <translation>Listener anhalten</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::Locator</name>
     <message>
         <source>No matches found.</source>
@@ -8921,6 +9492,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Edit the channel with this message as the sample</source>
         <translation>Den Kanal mit dieser Nachricht als Beispiel bearbeiten</translation>
+    </message>
+    <message>
+        <source>Show the path of the message through all channels</source>
+        <translation>Den Weg der Nachricht durch alle Kanäle zeigen</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
@@ -10108,6 +10687,78 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Oldest message</source>
         <translation>Älteste Nachricht</translation>
     </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>In %1</source>
+        <translation>In %1</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Next attempt</source>
+        <translation>Nächster Versuch</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>Letzter Fehler</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Jetzt wiederholen</translation>
+    </message>
+    <message>
+        <source>Stop destination</source>
+        <translation>Ziel anhalten</translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten zeigen</translation>
+    </message>
+    <message>
+        <source>Remove messages…</source>
+        <translation>Nachrichten entfernen…</translation>
+    </message>
+    <message>
+        <source>Start destination</source>
+        <translation>Ziel starten</translation>
+    </message>
+    <message>
+        <source>The queue was not retried.</source>
+        <translation>Es wurde kein neuer Versuch gestartet.</translation>
+    </message>
+    <message>
+        <source>Remove the queued messages (%1) of %2 in %3?</source>
+        <translation>Die eingereihten Nachrichten (%1) von %2 in %3 entfernen?</translation>
+    </message>
+    <message>
+        <source>This destination will never send them. Other connectors keep their copies.</source>
+        <translation>Dieses Ziel wird sie nie senden. Andere Konnektoren behalten ihre Kopien.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Removing…</source>
+        <translation>Wird entfernt…</translation>
+    </message>
+    <message>
+        <source>The messages were not removed.</source>
+        <translation>Die Nachrichten wurden nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Queued messages removed: %1</source>
+        <translation>Entfernte eingereihte Nachrichten: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RawSettingsView</name>
@@ -11036,6 +11687,65 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>, with its source map</source>
         <translation>, mit ihrer Source Map</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SenderPane</name>
+    <message>
+        <source>Headers, one “Name: value” per line</source>
+        <translation>Header, je Zeile ein „Name: Wert“</translation>
+    </message>
+    <message>
+        <source>Message to send</source>
+        <translation>Zu sendende Nachricht</translation>
+    </message>
+    <message>
+        <source>The reply appears here.</source>
+        <translation>Hier erscheint die Antwort.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Zeitlimit</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>Send to</source>
+        <translation>Senden an</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Host:port</source>
+        <translation>Host:Port</translation>
+    </message>
+    <message>
+        <source>Canceled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+    <message>
+        <source>Cancel sending</source>
+        <translation>Senden abbrechen</translation>
+    </message>
+    <message>
+        <source>Send test message</source>
+        <translation>Testnachricht senden</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Senden</translation>
     </message>
 </context>
 <context>
@@ -12848,6 +13558,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::TestPeerPage</name>
+    <message>
+        <source>Test sender and listener</source>
+        <translation>Testsender und Listener</translation>
+    </message>
+    <message>
+        <source>Mask</source>
+        <translation>Maskieren</translation>
+    </message>
+    <message>
+        <source>Hide patient data in the messages and replies</source>
+        <translation>Patientendaten in Nachrichten und Antworten verbergen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::TestResultView</name>
     <message>
         <source>Differences by field</source>
@@ -12949,6 +13674,92 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::TracePage</name>
+    <message>
+        <source>Click a row to open its message. An outlined bar is time spent waiting or transforming.</source>
+        <translation>Ein Klick auf eine Zeile öffnet ihre Nachricht. Ein umrandeter Balken ist Warte- oder Transformationszeit.</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>%1 · Trace</source>
+        <translation>%1 · Verlauf</translation>
+    </message>
+    <message>
+        <source>Select a message in the Message Browser and choose Trace.</source>
+        <translation>Im Nachrichtenbrowser eine Nachricht und dann „Verlauf“ wählen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TraceView</name>
+    <message>
+        <source>another channel</source>
+        <translation>einen anderen Kanal</translation>
+    </message>
+    <message>
+        <source>Sent by %1, whose storage mode is Disabled or whose script had no message.</source>
+        <translation>Gesendet durch %1, dessen Speichermodus Disabled ist oder dessen Skript keine Nachricht hatte.</translation>
+    </message>
+    <message>
+        <source>Sent by a message of %1 that has been pruned or removed.</source>
+        <translation>Gesendet durch %1, dessen Nachricht bereinigt oder entfernt wurde.</translation>
+    </message>
+    <message>
+        <source>Sent to %1, whose storage mode is Disabled.</source>
+        <translation>Gesendet an %1, dessen Speichermodus Disabled ist.</translation>
+    </message>
+    <message>
+        <source>Sent to %1, where it has been pruned or removed, or was stored without a link.</source>
+        <translation>Gesendet an %1; dort bereinigt, entfernt oder ohne Verknüpfung gespeichert.</translation>
+    </message>
+    <message>
+        <source>Messages that scripts routed appear only while they are stored.</source>
+        <translation>Von Skripten weitergeleitete Nachrichten erscheinen nur, solange sie gespeichert sind.</translation>
+    </message>
+    <message>
+        <source>More messages are linked to this one than a trace can show.</source>
+        <translation>Mit dieser Nachricht sind mehr verknüpft, als ein Verlauf zeigen kann.</translation>
+    </message>
+    <message>
+        <source>Messages and connectors of the trace</source>
+        <translation>Nachrichten und Konnektoren des Verlaufs</translation>
+    </message>
+    <message>
+        <source>Message and connector</source>
+        <translation>Nachricht und Konnektor</translation>
+    </message>
+    <message>
+        <source>Chain</source>
+        <translation>Kette</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Timeline (%1)</source>
+        <translation>Zeitleiste (%1)</translation>
+    </message>
+    <message>
+        <source>%1 · Message %2</source>
+        <translation>%1 · Nachricht %2</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::TreePage</name>
     <message>
         <source>Field, name or value</source>
@@ -13004,6 +13815,65 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::WaitingNotice</name>
+    <message>
+        <source>message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>eine Nachricht</translation>
+    </message>
+    <message>
+        <source>Waiting for the deploy script.</source>
+        <translation>Wartet auf das Deploy-Skript.</translation>
+    </message>
+    <message>
+        <source>Waiting for the undeploy script.</source>
+        <translation>Wartet auf das Undeploy-Skript.</translation>
+    </message>
+    <message>
+        <source>Waiting for the source connector.</source>
+        <translation>Wartet auf den Quellkonnektor.</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 in the attachment handler.</source>
+        <translation>Wartet auf %1 im Anhang-Handler.</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 in the preprocessor.</source>
+        <translation>Wartet auf %1 im Preprocessor.</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 in the postprocessor.</source>
+        <translation>Wartet auf %1 im Postprocessor.</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 in the filter or transformer of %2.</source>
+        <translation>Wartet auf %1 im Filter oder Transformer von %2.</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 in the response transformer of %2.</source>
+        <translation>Wartet auf %1 im Antwort-Transformer von %2.</translation>
+    </message>
+    <message>
+        <source>Waiting for %2 to send %1.</source>
+        <translation>Wartet darauf, dass %2 %1 sendet.</translation>
+    </message>
+    <message>
+        <source>Stopping a destination</source>
+        <translation>Ein Ziel wird angehalten</translation>
+    </message>
+    <message>
+        <source>Others in progress: %1.</source>
+        <translation>Weitere in Arbeit: %1.</translation>
+    </message>
+    <message>
+        <source>Halt</source>
+        <translation>Sofort anhalten</translation>
     </message>
 </context>
 <context>
@@ -13113,6 +13983,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Tests</source>
         <translation>Tests</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
     </message>
 </context>
 <context>

@@ -245,11 +245,17 @@ struct Engine::Components
     LocalTestService testService{runner,         reader,   audit, repository,
                                  testRepository, previews, *store};
     LocalTestPeerService testPeerService{runner};
-    const EngineServices services{channelService,  deploymentService,
-                                  messageService,  configurationService,
-                                  monitorService,  storageService,
-                                  previewService, testService, testPeerService,
-                                  options.dataDir, store->key().derive("recovery")};
+    const EngineServices services{channelService,
+                                  deploymentService,
+                                  messageService,
+                                  configurationService,
+                                  monitorService,
+                                  storageService,
+                                  previewService,
+                                  testService,
+                                  testPeerService,
+                                  options.dataDir,
+                                  store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()

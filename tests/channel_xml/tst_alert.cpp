@@ -161,7 +161,8 @@ private Q_SLOTS:
         QCOMPARE(read.actionGroups[0].actions[1].recipient, u"c@d.test"_s);
         const PropertyTree *first = read.document.find(
             "actionGroups/alertActionGroup/actions/alertAction");
-        QCOMPARE(first->value("recipient") + first->value("priority"), "a@b.test2");
+        QCOMPARE(first->value("recipient"), "a@b.test");
+        QCOMPARE(first->value("priority"), "2");
         QCOMPARE(read.document.find("properties/plugin")->attribute("a"), "1");
         QCOMPARE(writeAlert(read).count(">NEW<"), 1);
         QCOMPARE(writeAlert(read).count("<note>n</note>"), 3);

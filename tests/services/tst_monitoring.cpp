@@ -166,7 +166,7 @@ private Q_SLOTS:
                                     .result()
                                     ->connectorMessages[0]
                                     .raw->data;
-        QVERIFY2(text.contains(" Errors in in Source ") && !text.contains("${"), text);
+        QVERIFY2(text.contains(" Errors in in Source ") && !text.contains("${"), text.constData());
     }
 
     void badAlertsAreNotSaved()
@@ -233,7 +233,7 @@ private:
     {
         DeleteRequest request;
         request.messages.query.channelId = id;
-        request.messages.ids = {message};
+        request.messages.ids = std::vector{message};
         QCOMPARE(m_engine->messages().deleteMessages(request).result().value(), 1);
     }
     Result<void> save(const Alert &alert)

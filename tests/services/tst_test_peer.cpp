@@ -95,7 +95,7 @@ private Q_SLOTS:
         listen(protocol, {kind, "custom"});
         const TestExchange sent = send(protocol).result().value();
         QTEST(sent.reply.summary, "summary");
-        QVERIFY2(sent.reply.content.contains(content), sent.reply.content);
+        QVERIFY2(sent.reply.content.contains(content), sent.reply.content.constData());
         QCOMPARE(sent.problem.isEmpty(), kind != TestReply::Kind::Drop);
         QCOMPARE(sent.isNegative, kind == TestReply::Kind::Nack || kind == TestReply::Kind::Reject);
         QTRY_COMPARE_WITH_TIMEOUT(news().finishedCount, 1, pollTimeoutMs);

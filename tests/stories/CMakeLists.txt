@@ -18,6 +18,7 @@ set_tests_properties(
     tst_forty_edits
     tst_test_a_channel
     tst_live_preview
+    tst_operate
     PROPERTIES TIMEOUT 300)
 set_tests_properties(
     tst_monkey

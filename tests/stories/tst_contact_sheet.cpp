@@ -368,6 +368,10 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"configuration-map", {u"configurationMap"_s, {}, {}}},
         {"certificates", {u"certificates"_s, {}, {}}},
         {"resources", {u"resources"_s, {}, {}}},
+        {"alerts", {u"alerts"_s, {}, {}}},
+        {"events", {u"events"_s, {}, {}}},
+        {"test-peer", {u"testPeer"_s, {}, {}}},
+        {"trace", {u"trace"_s, channel, {u"1"_s}}},
         {"settings", {u"settings"_s, {}, {}}},
         {"keys", {u"keys"_s, {}, {}}},
     };

@@ -234,6 +234,10 @@ void tst_German::screens_data()
                                "configurationMap",
                                "certificates",
                                "resources",
+                               "alerts",
+                               "events",
+                               "testPeer",
+                               "trace/1",
                                "settings",
                                "channel/summary",
                                "channel/source",
@@ -276,7 +280,7 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
             m_window->registry()->run(u"messages."_s + page);
     } else {
         const bool isOfChannel =
-            QStringList{u"channel"_s, u"steps"_s, u"tests"_s, u"connectorText"_s}.contains(page);
+            QStringList{u"channel"_s, u"steps"_s, u"tests"_s, u"connectorText"_s, u"trace"_s}.contains(page);
         m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
     }
     QCoreApplication::processEvents();

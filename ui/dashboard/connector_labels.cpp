@@ -34,12 +34,40 @@ QString connectorIcon(const ConnectorSnapshot &connector)
     return authoring::connectorIconName(connector.transportName, mode);
 }
 
+bool isFailing(const ConnectorSnapshot &connector)
+{
+    return connector.enabled && connector.state == ChannelState::Started
+        && (connector.isRetrying || connector.connection == ConnectionState::Failure);
+}
+
+QString destinationTroubleText(const ChannelSnapshot &channel)
+{
+    if (channel.state != ChannelState::Started && channel.state != ChannelState::Paused)
+        return {};
+    QStringList failing;
+    QStringList stopped;
+    for (const ConnectorSnapshot &connector : channel.connectors) {
+        if (connector.metaDataId == sourceMetaDataId || !connector.enabled)
+            continue;
+        if (isFailing(connector))
+            failing << u"D%1"_s.arg(connector.metaDataId);
+        else if (connector.state == ChannelState::Stopped)
+            stopped << u"D%1"_s.arg(connector.metaDataId);
+    }
+    if (!failing.isEmpty())
+        return ConnectorLabelsTr::tr("%1 failing").arg(failing.join(u", "_s));
+    return stopped.isEmpty() ? QString()
+                             : ConnectorLabelsTr::tr("%1 stopped").arg(stopped.join(u", "_s));
+}
+
 QString connectionStateText(const ConnectorSnapshot &connector)
 {
     if (!connector.enabled)
         return ConnectorLabelsTr::tr("Disabled");
     if (connector.state != ChannelState::Started)
         return channelStateLabel(connector.state);
+    if (connector.isRetrying)
+        return ConnectorLabelsTr::tr("Retrying");
     // For a running source, Disconnected only means that one of its clients has left.
     const bool hasClientLeft = connector.metaDataId == sourceMetaDataId
         && connector.connection == ConnectionState::Disconnected;

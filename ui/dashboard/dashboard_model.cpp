@@ -343,6 +343,8 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
             && display(node, column).toString() != nothing;
     case ChannelStateRole: return channelState(node);
     case ConnectionStateRole:
+        if (hasTrouble(node))
+            return int(ConnectionState::Failure);
         return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
     case SeriesRole: return QVariant::fromValue(series(node));
     case TagRole:
@@ -373,12 +375,25 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
     }
 }
 
+// A collapsed row must not look healthy while something below it fails.
+bool DashboardModel::hasTrouble(const Node &node) const
+{
+    if (node.kind == Kind::Group)
+        return std::ranges::any_of(node.children,
+                                   [this](const auto &child) { return hasTrouble(*child); });
+    return node.kind == Kind::Connector ? isFailing(*node.connector())
+                                        : !destinationTroubleText(node.snapshot).isEmpty();
+}
+
 QVariant DashboardModel::channelState(const Node &node) const
 {
     if (node.kind == Kind::Group)
         return {};
-    if (node.kind == Kind::Channel)
-        return int(node.snapshot.state);
+    if (node.kind == Kind::Channel) {
+        return node.snapshot.state == ChannelState::Started && hasTrouble(node)
+            ? QVariant()
+            : int(node.snapshot.state);
+    }
     const ConnectorSnapshot &connector = *node.connector();
     return connector.state == ChannelState::Started && connector.enabled ? QVariant()
                                                                          : int(connector.state);
@@ -411,6 +426,8 @@ QVariant DashboardModel::display(const Node &node, int column) const
     case State:
         if (connector)
             return connectionStateText(*connector);
+        if (channel.state == ChannelState::Started && hasTrouble(node))
+            return destinationTroubleText(channel);
         if (channel.enabled)
             return channelStateLabel(channel.state);
         return channel.state == ChannelState::Undeployed
@@ -438,6 +455,8 @@ QVariant DashboardModel::ink(const Node &node, int column) const
                        : column == Queued ? Token::Warning
                                           : Token::Text);
     }
+    if (column == State && hasTrouble(node))
+        return int(Token::Error);
     if (node.kind == Kind::Group)
         return int(column == Name ? Token::Text : Token::Text2);
     const ConnectorSnapshot *connector = node.connector();
@@ -477,7 +496,11 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
         if (!connector && channel.isChangedSinceDeployed())
             return changeText(channel);
         return connector ? connector->transportName : channel.description;
-    case State: return connector ? QString() : channel.problem;
+    case State:
+        if (!connector && channel.problem.isEmpty() && hasTrouble(node))
+            return u"%1, %2"_s.arg(channelStateLabel(channel.state),
+                                   destinationTroubleText(channel));
+        return connector ? QString() : channel.problem;
     case Endpoint:
     case Id:
     case Description: return display(node, column);

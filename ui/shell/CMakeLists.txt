@@ -21,6 +21,9 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_channel
         millrace_ui_dashboard
         millrace_ui_settings
+        millrace_ui_alerts
+        millrace_ui_monitor
+        millrace_ui_test_peer
         millrace_ui_start
         millrace_ui_testing
     SOURCES
@@ -44,6 +47,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         page_recovery.cpp
         pages.cpp
         phrase_match.cpp
+        queues_panel.cpp
         send_dialog.cpp
         stall_watchdog.cpp
         state_panel.cpp
@@ -52,6 +56,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         tail_panel.cpp
         test_commands.cpp
         unsaved_edits.cpp
+        waiting_notice.cpp
         window_menus.cpp
         workspace_pane.cpp
         workspace_tree.cpp

@@ -2,16 +2,12 @@
 #include "ui/shell/engine_panels.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/when_ready.h"
-#include "ui/core/message_text.h"
 #include "ui/core/value_text.h"
-#include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/display_text.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/text.h"
 
-#include <QDateTime>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
@@ -31,74 +27,7 @@ QString oneLine(const QString &text)
     return text.left(cellLimit).simplified();
 }
 
-// Keeps `isReading` set until the request ends. After an error, the panel keeps its old rows.
-template<typename Panel, typename T>
-void showWhenReady(Panel *panel, const QFuture<Result<T>> &future, void (Panel::*show)(const T &),
-                   bool &isReading)
-{
-    isReading = true;
-    const auto onResult = [panel, show, &isReading](const Result<T> &result) {
-        isReading = false;
-        if (result)
-            (panel->*show)(*result);
-    };
-    whenReady(panel, future, onResult, [&isReading] { isReading = false; });
-}
-
 } // namespace
-
-QueuesPanel::QueuesPanel(MonitorService &monitorService, const ChannelList &channels,
-                         QWidget *parent)
-    : StatePanel(
-          {u"queues"_s,
-           tr("Queues"),
-           tr("No messages are queued."),
-           {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message")},
-           {200, 200, 96, 96},
-           {2, 3},
-           2},
-          parent),
-      m_monitorService(monitorService), m_channels(channels)
-{
-    const auto count = [this] {
-        qint64 queued = 0;
-        for (const ChannelSnapshot &channel : m_channels.all())
-            queued += channel.statistics.current.queued;
-        Q_EMIT countChanged(queued);
-    };
-    connect(&channels, &ChannelList::channelsChanged, this, count);
-    connect(&channels, &ChannelList::listChanged, this, count);
-}
-
-void QueuesPanel::read()
-{
-    if (!m_isReading)
-        showWhenReady(this, m_monitorService.queues(), &QueuesPanel::show, m_isReading);
-}
-
-void QueuesPanel::show(const std::vector<QueueState> &queues)
-{
-    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
-    std::vector<StateRow> rows;
-    for (const QueueState &queue : queues) {
-        const ChannelSnapshot *channel = m_channels.find(queue.channelId);
-        if (!channel)
-            continue;
-        QString connector;
-        for (const ConnectorSnapshot &candidate : channel->connectors) {
-            if (candidate.metaDataId == queue.metaDataId)
-                connector = candidate.name;
-        }
-        const MessageStatus status = queue.metaDataId == sourceMetaDataId ? MessageStatus::Received
-                                                                          : MessageStatus::Queued;
-        rows.push_back(
-            {u"%1/%2"_s.arg(queue.channelId).arg(queue.metaDataId),
-             {channel->name, connectorLabel(queue.metaDataId, connector), grouped(queue.count),
-              age(queue.received, now), queue.oldest > 0 ? grouped(queue.oldest) : QString()},
-             targetForMessages(queue.channelId, status, queue.metaDataId, connector)});
-    }
-    setRows(std::move(rows));
-}
 
 MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService &monitorService,
                      const ChannelList &channels, QWidget *parent)
@@ -139,8 +68,8 @@ void MapsPanel::setMasked(bool isMasked)
 
 void MapsPanel::read()
 {
-    if (!m_isReading)
-        showWhenReady(this, m_monitorService.sharedMaps(), &MapsPanel::showMaps, m_isReading);
+    readOnce([this] { return m_monitorService.sharedMaps(); },
+             [this](const auto &maps) { showMaps(maps); });
 }
 
 void MapsPanel::showMaps(const std::vector<SharedMapState> &maps)
@@ -203,9 +132,8 @@ ThreadsPanel::ThreadsPanel(MonitorService &monitorService, const ChannelList &ch
 
 void ThreadsPanel::read()
 {
-    if (!m_isReading)
-        showWhenReady(this, m_monitorService.threadNames(), &ThreadsPanel::showThreads,
-                      m_isReading);
+    readOnce([this] { return m_monitorService.threadNames(); },
+             [this](const auto &names) { showThreads(names); });
 }
 
 // Threads with the same name share a row.

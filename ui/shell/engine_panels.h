@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Read-only tool panes for the engine's queues, maps and threads. They refresh once a second while
+/// Read-only tool panes for the engine's maps and threads. They refresh once a second while
 /// visible. UI thread only.
 
 #include "engine/api/configuration_service.h"
@@ -15,32 +15,6 @@
 class QPlainTextEdit;
 
 namespace millrace::ui {
-
-/// Lists the nonempty queues, with links to their messages. If a refresh fails, the previous rows
-/// remain.
-class QueuesPanel : public StatePanel
-{
-    Q_OBJECT
-
-public:
-    /// `monitorService` and `channels` must outlive this object.
-    QueuesPanel(MonitorService &monitorService, const ChannelList &channels,
-                QWidget *parent = nullptr);
-
-Q_SIGNALS:
-    /// Reports the total number of queued messages, even while the pane is hidden.
-    void countChanged(qint64 queued);
-
-protected:
-    void read() override;
-
-private:
-    void show(const std::vector<QueueState> &queues);
-
-    MonitorService &m_monitorService;
-    const ChannelList &m_channels;
-    bool m_isReading = false;
-};
 
 /// Lists the global map, configuration map and global channel maps, and shows the selected value
 /// beside the table. Very long values are truncated.
@@ -77,7 +51,6 @@ private:
     QPlainTextEdit *m_value;
     std::vector<SharedMapState> m_maps;
     bool m_isMasked = false;
-    bool m_isReading = false;
 };
 
 /// Lists the engine's threads, like `millrace status --threads`.
@@ -98,7 +71,6 @@ private:
 
     MonitorService &m_monitorService;
     const ChannelList &m_channels;
-    bool m_isReading = false;
 };
 
 } // namespace millrace::ui

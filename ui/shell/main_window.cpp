@@ -17,11 +17,13 @@
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/page_recovery.h"
+#include "ui/shell/queues_panel.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/tail_panel.h"
 #include "ui/shell/test_commands.h"
 #include "ui/shell/unsaved_edits.h"
+#include "ui/shell/waiting_notice.h"
 #include "ui/shell/window_menus.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/theme/fonts.h"
@@ -194,6 +196,7 @@ void MainWindow::makeCentralWidget()
     centerLayout->setContentsMargins(0, 0, 0, 0);
     centerLayout->setSpacing(0);
     centerLayout->addWidget(m_pages, 1);
+    centerLayout->addWidget(new WaitingNotice(m_channels, m_commands, center));
     centerLayout->addWidget(m_notice);
     m_rows->insertWidget(0, center);
     m_rows->setStretchFactor(0, 1);
@@ -369,17 +372,20 @@ void MainWindow::makePanels()
     connect(log, &LogPanel::countsChanged, errors,
             [errors](qint64 count) { errors->setCount(count); });
     auto *queued = new CountBadge(CountBadge::Kind::Warning);
-    auto *queues = new QueuesPanel(m_services.monitor, m_channels);
+    auto *queues = new QueuesPanel(m_services, m_channels, m_commands);
+    for (QAction *action : queues->actions())
+        m_registry->add(action);
     addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
     auto *maps = new MapsPanel(m_services.configuration, m_services.monitor, m_channels);
-    const auto updateMasking = [this, log, connections, maps] {
+    const auto updateMasking = [this, log, connections, queues, maps] {
         const bool isMasking = std::ranges::any_of(m_pages->pages(), &Page::isMasking);
         log->model()->setMasked(isMasking);
         connections->model()->setMasked(isMasking);
         maps->setMasked(isMasking);
         m_previews.setWindowMasked(isMasking);
+        queues->setMasked(isMasking);
     };
     connect(m_pages, &PageArea::maskingChanged, this, updateMasking);
     connect(m_pages, &PageArea::currentChanged, this, updateMasking);

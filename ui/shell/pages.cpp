@@ -2,6 +2,7 @@
 #include "ui/shell/pages.h"
 
 #include "engine/base/literals.h"
+#include "ui/alerts/alerts_page.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_text_page.h"
 #include "ui/commands/channel_commands.h"
@@ -13,6 +14,8 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/monitor/events_page.h"
+#include "ui/monitor/trace_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/scripts/code_templates_page.h"
@@ -26,6 +29,7 @@
 #include "ui/shell/test_commands.h"
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
+#include "ui/test_peer/test_peer_page.h"
 #include "ui/testing/tests_page.h"
 
 #include <algorithm>
@@ -165,6 +169,33 @@ Page *makeResources(const NavigationTarget &, const PageContext &context, QWidge
     return new ResourcesPage(context.services.configuration, parent);
 }
 
+Page *makeAlerts(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    auto *page = new AlertsPage(context.services.configuration, context.services.monitor,
+                                context.channels, parent);
+    CommandRegistry *registry = &context.registry;
+    QObject::connect(page, &AlertsPage::importRequested, registry,
+                     [registry] { registry->run(u"file.import"_s); });
+    return page;
+}
+
+Page *makeEvents(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new EventsPage(context.services.monitor, context.channels, parent);
+}
+
+Page *makeTrace(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    return context.channels.find(location.subject)
+        ? new TracePage(context.services.monitor, context.channels, location.subject, parent)
+        : nullptr;
+}
+
+Page *makeTestPeer(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new TestPeerPage(context.services.testPeer, context.channels, parent);
+}
+
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new SettingsPage(context.services.messages, context.services.configuration,
@@ -202,6 +233,10 @@ const std::vector<PageType> &pageTypes()
          [] { return ConfigurationPage::tr("Configuration map"); }},
         {u"certificates"_s, makeCertificates, [] { return CertificatesPage::tr("Certificates"); }},
         {u"resources"_s, makeResources, [] { return ResourcesPage::tr("Resources"); }},
+        {u"alerts"_s, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
+        {u"events"_s, makeEvents, [] { return EventsPage::tr("Events"); }},
+        {u"testPeer"_s, makeTestPeer, [] { return TestPeerPage::tr("Test sender and listener"); }},
+        {u"trace"_s, makeTrace},
         {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
         {u"steps"_s, makeSteps},
     };

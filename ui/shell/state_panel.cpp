@@ -147,10 +147,10 @@ StatePanel::StatePanel(const Form &form, QWidget *parent)
         connect(link, &CountDelegate::activated, this, &StatePanel::open);
     }
 
-    auto *head = new QHBoxLayout;
-    head->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
-    head->addWidget(m_filter, 1);
-    head->addStretch(1);
+    m_head = new QHBoxLayout;
+    m_head->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
+    m_head->addWidget(m_filter, 1);
+    m_head->addStretch(1);
     auto *inner = new QHBoxLayout(m_body);
     inner->setContentsMargins(0, 0, 0, 0);
     inner->setSpacing(0);
@@ -158,7 +158,7 @@ StatePanel::StatePanel(const Form &form, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(head);
+    layout->addLayout(m_head);
     layout->addWidget(m_body, 1);
     layout->addWidget(m_empty, 1);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/when_ready.h"
 #include "ui/core/navigation_target.h"
 #include "ui/theme/tokens.h"
 
@@ -9,6 +10,7 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <utility>
 #include <vector>
 
 class QHBoxLayout;
@@ -95,9 +97,25 @@ Q_SIGNALS:
 protected:
     /// Fetches the state and calls setRows(), immediately or asynchronously.
     virtual void read() = 0;
+    /// Calls `request`, unless the previous one is still running, and passes the value of the
+    /// Result that its future delivers to `show`. After an error, the panel keeps its old rows.
+    template<typename Request, typename Show>
+    void readOnce(Request request, Show show)
+    {
+        if (std::exchange(m_isReading, true))
+            return;
+        const auto onResult = [this, show](const auto &result) {
+            m_isReading = false;
+            if (result)
+                show(*result);
+        };
+        whenReady(this, request(), onResult, [this] { m_isReading = false; });
+    }
     void setRows(std::vector<StateRow> rows);
     /// Returns the selected row, or null.
     const StateRow *current() const;
+    /// Returns the row with the filter, to which a subclass may add buttons.
+    QHBoxLayout *head() const { return m_head; }
     /// Returns the table's container, to which a subclass may add a detail view.
     QWidget *body() const { return m_body; }
     void showEvent(QShowEvent *event) override;
@@ -117,6 +135,8 @@ private:
     QTableView *m_view;
     QLabel *m_empty;
     QTimer m_timer;
+    QHBoxLayout *m_head = nullptr;
+    bool m_isReading = false;
 };
 
 } // namespace millrace::ui

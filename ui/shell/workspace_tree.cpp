@@ -169,6 +169,8 @@ void WorkspaceModel::addPageItems()
         {u"configurationMap"_s, tr("Configuration map"), u"braces"_s},
         {u"certificates"_s, tr("Certificates"), u"lock"_s},
         {u"resources"_s, tr("Resources"), u"folder"_s},
+        {u"alerts"_s, tr("Alerts"), u"bell"_s},
+        {u"events"_s, tr("Events"), u"clock"_s},
         {u"settings"_s, tr("Settings"), u"settings"_s},
     };
     for (const auto &place : places) {

@@ -46,6 +46,8 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     addAction(Command::SaveAsTest, tr("Save as &test…"), u"flask"_s,
               QKeySequence(Qt::CTRL | Qt::Key_T),
               tr("Keep this message and its results as a test"));
+    addAction(Command::Trace, tr("Trace"), u"trace"_s, QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_R),
+              tr("Show the path of the message through all channels"));
     addAction(Command::Export, tr("&Export…"), u"export"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X),
               tr("Write messages or their contents to files"));
@@ -66,7 +68,7 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest",
+        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest", "messages.trace",
         "messages.export",    "messages.import", "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
@@ -83,7 +85,7 @@ void MessageActions::update(Message message)
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
     for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
         action(command)->setEnabled(hasAny);
-    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest})
+    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace})
         action(command)->setEnabled(message == Message::Shown);
 }
 
@@ -97,6 +99,7 @@ void MessageActions::trigger(Command command)
     case Command::Resend: Q_EMIT resendRequested(); break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
+    case Command::Trace: Q_EMIT traceRequested(); break;
     }
 }
 

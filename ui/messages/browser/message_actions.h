@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 class MessageBar;
 
-/// The Message Browser's commands: reprocess, resend, export, import and delete.
+/// The Message Browser's commands: reprocess, resend, trace, export, import and delete.
 ///
 /// A command opens panel() for confirmation and then starts a job in the engine, which continues
 /// even if the browser is closed. Progress, results and errors appear in bar(). UI thread only.
@@ -26,7 +26,7 @@ class MessageActions : public QObject
 
 public:
     /// Identifies one of the actions.
-    enum class Command { Reprocess, Resend, Preview, SaveAsTest, Export, Import, Delete };
+    enum class Command { Reprocess, Resend, Preview, SaveAsTest, Trace, Export, Import, Delete };
     static constexpr int commandCount = int(Command::Delete) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
@@ -48,6 +48,8 @@ public:
 Q_SIGNALS:
     /// The user wants to edit the displayed message and send it as a new one.
     void resendRequested();
+    /// The user wants to see the trace of the displayed message.
+    void traceRequested();
     /// A job may have changed messages, so the browser should reload.
     void done();
     /// The user wants to save the displayed message as a test.

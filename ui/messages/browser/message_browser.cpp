@@ -154,7 +154,7 @@ void MessageBrowser::connectActions()
     more->setAccessibleName(tr("More message actions"));
     auto *menu = new QMenu(more);
     for (const Command command :
-         {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Export, Command::Import})
+         {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));

@@ -73,6 +73,10 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
     });
     connectEditors(channelService, configurationService);
+    connect(m_browser->messageActions(), &MessageActions::traceRequested, this, [this] {
+        Q_EMIT navigationRequested(
+            {u"trace"_s, m_browser->channelId(), {QString::number(m_browser->shownMessage())}});
+    });
     for (QAction *action :
          m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Operates channels with the Alerts, Events, trace and test pages, the Queues pane and Halt.
+#include "engine/authoring/alerts.h"
+#include "tests/stories/simulated_user.h"
+#include "tests/support/mllp_peer.h"
+#include "tests/support/relay_channel.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/cut_texts.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/alerts/alerts_page.h"
+#include "ui/core/command_registry.h"
+#include "ui/monitor/event_model.h"
+#include "ui/monitor/events_page.h"
+#include "ui/shell/page_area.h"
+#include "ui/widgets/error_line.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QAbstractItemModelTester>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPlainTextEdit>
+#include <QTableView>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+namespace tst_operate {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+class tst_Operate : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init() { m_workspace = std::make_unique<Workspace>(); }
+    void cleanup()
+    {
+        m_user.reset();
+        engine().deployment().interruptAll();
+        m_workspace.reset();
+    }
+
+    void createsAnAlertThatFires()
+    {
+        deploy({.name = "Alarms"});
+        deploy({.name = "Lab", .step = "throw 'no ward';"});
+        deploy({.name = "Other", .step = "throw 'no ward';"});
+        open(u"tools.alerts"_s);
+        look("alerts-empty");
+        QVERIFY(m_user->click("tool.alerts.new"));
+        m_user->type(u"Lab errors"_s);
+        QVERIFY(m_user->click("alertEnabled"));
+        QVERIFY(toggle("alertErrorTypes", u"Transformer"_s));
+        QVERIFY(toggle("alertChannels", u"[New channels]"_s));
+        QVERIFY(toggle("alertChannels", u"Other"_s));
+        QVERIFY(m_user->write("alertRegex", u"no (ward"_s));
+        QVERIFY(m_user->see<ErrorLine>("alertWarnings")->text().contains(u"regular expression"_s));
+        QVERIFY(m_user->clickLink(u"Add action"_s));
+        QVERIFY(m_user->choose("alertProtocol1", u"Channel"_s));
+        QVERIFY(m_user->choose("alertRecipientChannel1", u"Alarms"_s));
+        QVERIFY(m_user->write("alertTemplate", u"In "_s));
+        QVERIFY(m_user->chooseFromMenu("alertVariables", {u"channelName"_s}));
+        m_user->press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(m_user->see<MessageBar>("alertsBar")->text().contains(u"regular expression"_s));
+        QVERIFY(m_user->page()->isModified() && alerts().empty());
+        QVERIFY(m_user->write("alertRegex", u"no ward"_s));
+        QVERIFY(m_user->click("pageSave"));
+        QVERIFY(waitForIdle());
+        QVERIFY(!m_user->page()->isModified());
+        const AlertTrigger trigger = alerts().at(0).trigger;
+        QCOMPARE(trigger.types, std::set{ErrorEventType::Transformer});
+        QVERIFY(!trigger.channels.select(u"Later"_s, 0));
+
+        send(u"Other"_s);
+        send(u"Lab"_s);
+        engine().flushEvents();
+        QCOMPARE(
+            await(engine().messages().loadMessage(u"Alarms"_s, 1))->connectorMessages[0].raw->data,
+            "In Lab");
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->cell("alertList", u"Lab errors"_s, u"Fired"_s), u"1"_s,
+                                  pollTimeoutMs);
+        look("alerts");
+
+        QVERIFY(m_user->click("tool.alerts.remove"));
+        QCOMPARE(alerts().size(), size_t(1));
+        m_user->window()->registry()->run(u"edit.undo"_s);
+        QVERIFY(!m_user->page()->isModified());
+        QVERIFY(m_user->click("tool.alerts.remove") && m_user->click("pageSave") && waitForIdle());
+        QVERIFY(alerts().empty());
+    }
+
+    void alertEditsAreRecoveredAndKeepOtherChanges()
+    {
+        Alert edited = authoring::newAlert(u"Edited"_s);
+        edited.document.set("properties/plugin", "kept");
+        const Alert other = authoring::newAlert(u"Other"_s);
+        for (const Alert &alert : {edited, other})
+            QVERIFY(await(engine().configuration().saveAlert(alert)));
+        open(u"tools.alerts"_s);
+        QVERIFY(waitForIdle() && !m_user->page()->isModified());
+        QVERIFY(m_user->write("alertSubject", u"Changed"_s));
+        m_user->window()->writeRecoveryCopies();
+        m_user.reset();
+        open(u"view.dashboard"_s);
+        QVERIFY(m_user->clickLink(u"Recover"_s));
+        QCOMPARE(m_user->see<QLineEdit>("alertSubject")->text(), u"Changed"_s);
+        QVERIFY(await(engine().configuration().setAlertEnabled(other.id, true)));
+        QVERIFY(m_user->click("pageSave") && waitForIdle());
+        QCOMPARE(alerts().at(0).actionGroups[0].subject, u"Changed"_s);
+        QVERIFY(alerts().at(1).enabled);
+
+        QFile file(m_workspace->file(u"alert.xml"_s, {}));
+        qobject_cast<AlertsPage *>(m_user->page())
+            ->exportFile(AlertsPage::Scope::Selected, file.fileName());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(authoring::readAlert(file.readAll())->document.value("properties/plugin"), "kept");
+    }
+
+    void searchesAndExportsEvents()
+    {
+        deploy({.name = "Lab"});
+        engine().flushEvents();
+        MonitorService &monitor = engine().monitor();
+        for (int number = 0; number < EventModel::pageSize + 10; ++number)
+            QVERIFY(await(monitor.recordEvent(u"View messages"_s, {{u"channelId"_s, u"Lab"_s}})));
+        QVERIFY(await(monitor.recordEvent(u"Back up"_s, {{u"error"_s, u"<disk> is full"_s}})));
+        open(u"tools.events"_s);
+        auto *table = m_user->see<QTableView>("eventTable");
+        const QAbstractItemModel *model = table->model();
+        QCOMPARE(model->rowCount(), EventModel::pageSize);
+        QVERIFY(
+            m_user->see<QTextBrowser>("eventAttributes")->toPlainText().contains(u"<disk> is"_s));
+        look("events");
+        table->setFocus();
+        m_user->press(Qt::Key_End, Qt::ControlModifier);
+        QVERIFY(m_user->expect(u"the first event"_s, [&] {
+            return model->index(model->rowCount() - 1, EventModel::Name).data()
+                == u"Server startup"_s;
+        }));
+        const auto lists = [&](int rows) {
+            return m_user->expect(u"%1 events"_s.arg(rows),
+                                  [&] { return model->rowCount() == rows; });
+        };
+        const QAbstractItemModelTester tester(table->model());
+        QVERIFY(m_user->choose("eventOutcome", u"Failure"_s) && lists(1));
+        QVERIFY(m_user->choose("eventOutcome", u"Any outcome"_s));
+        QVERIFY(m_user->write("eventText", u"deploy"_s) && lists(1));
+        QVERIFY(m_user->choose("eventLevel", u"Errors"_s) && lists(0)
+                && m_user->see("eventsEmpty"));
+        QVERIFY(m_user->choose("eventLevel", u"All levels"_s) && lists(1));
+        QVERIFY(m_user->write("eventTo", u"2020"_s) && lists(0));
+        QVERIFY(m_user->write("eventTo", u"soon"_s));
+        QVERIFY(m_user->see<MessageBar>("eventsBar")->text().contains(u"“soon” is not a time"_s));
+        QVERIFY(m_user->write("eventTo", u"today"_s) && lists(1));
+        QFile file(m_workspace->file(u"events.csv"_s, {}));
+        qobject_cast<EventsPage *>(m_user->page())->exportFile(file.fileName());
+        QVERIFY(m_user->see<MessageBar>("eventsBar")->text().endsWith(u"Events: 1"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("Deploy channel"));
+    }
+
+    void followsAMessageThroughChannels()
+    {
+        const QByteArray pause = "java.lang.Thread.sleep(20);"; // Gives the bars some length.
+        deploy({.name = "Archive", .step = pause});
+        deploy({.name = "Audit", .storageMode = "DISABLED"});
+        deploy({.name = "Billing", .step = pause + "throw 'no account';"});
+        deploy({.name = "Lab", .targets = {"Archive", "Missing"}, .step = pause});
+        deploy({.name = "ADT in",
+                .targets = {"Lab", "Audit", "Archive"},
+                .step = pause + "router.routeMessage('Billing', msg);"});
+        send(u"ADT in"_s);
+        open(u"view.dashboard"_s);
+        m_user->window()->navigateTo({u"messages"_s, u"Lab"_s, {}});
+        QVERIFY(waitForIdle());
+        m_user->window()->registry()->run(u"messages.trace"_s);
+        auto *view = m_user->see<QTreeWidget>("traceView");
+        QVERIFY(view && view->currentItem());
+        QCOMPARE(view->currentItem()->text(0), u"Lab · Message 1"_s);
+        QCOMPARE(view->currentItem()->parent()->text(0), u"D1 To Lab"_s);
+        QCOMPARE(m_user->cell("traceView", u"D2 To Missing"_s, u"Status"_s), u"Error"_s);
+        QVERIFY(m_user->row(view, u"Sent to Audit, whose storage mode is Disabled."_s).isValid());
+        look("trace");
+        m_user->press(Qt::Key_Up);
+        m_user->press(Qt::Key_Return);
+        QVERIFY(showsFirstMessageOf(u"ADT in"_s));
+        m_user->window()->registry()->run(u"go.back"_s);
+        QVERIFY(waitForIdle());
+        QVERIFY(m_user->clickItem(view, m_user->row(view, u"Billing · Message 1"_s)));
+        QVERIFY(showsFirstMessageOf(u"Billing"_s));
+        m_user->window()->navigateTo({u"trace"_s, u"Lab"_s, {u"9"_s}});
+        QVERIFY(m_user->see<QLabel>("traceNotice")->text().contains(u"no message 9"_s));
+    }
+
+    void drainsAFailingQueue()
+    {
+        for (const char *name : {"Archive", "Billing"})
+            QVERIFY(await(engine().channels().saveChannel(RelayChannel{name}.config())));
+        deploy({.name = "Lab", .targets = {"Archive", "Billing"}, .queues = true});
+        for (int number = 0; number < 3; ++number)
+            send(u"Lab"_s);
+        open(u"view.panel.queues"_s);
+        const auto state = [this] { return m_user->cell("dashboardTree", u"Lab"_s, u"State"_s); };
+        const auto cell = [this](const QString &heading) {
+            return m_user->cell("queuesTable", u"Lab"_s, heading);
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D1, D2 failing"_s, pollTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(cell(u"Next attempt"_s).startsWith(u"In "_s), pollTimeoutMs);
+        QCOMPARE(cell(u"Attempts"_s), u"1"_s);
+        QVERIFY(cell(u"Last error"_s).contains(u"Archive"_s));
+        look("queues");
+        QVERIFY(m_user->click("tool.queue.retry"));
+        QTRY_COMPARE_WITH_TIMEOUT(cell(u"Attempts"_s), u"2"_s, pollTimeoutMs);
+
+        QVERIFY(m_user->click("tool.queue.remove") && m_user->clickLink(u"Remove"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 failing"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(cell(u"Connector"_s), u"D2 To Billing"_s, pollTimeoutMs);
+        QCOMPARE(cell(u"Queued"_s), u"3"_s);
+        QVERIFY(m_user->click("tool.queue.startOrStop"));
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 stopped"_s, pollTimeoutMs);
+        QVERIFY(!m_user->find("tool.queue.retry")->isEnabled());
+        QVERIFY(m_user->click("tool.queue.show"));
+        QVERIFY(m_user->page()->location().subpath.value(1).startsWith(u"status:Q"_s));
+        m_user->window()->registry()->run(u"view.dashboard"_s);
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, u"Billing"_s)));
+        QVERIFY(m_user->click("tool.queue.startOrStop"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->cell("dashboardTree", u"Billing"_s, u"Received"_s),
+                                  u"3"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"Started"_s, pollTimeoutMs);
+    }
+
+    void haltsAStopThatWaits()
+    {
+        deploy({.name = "Lab", .step = "while (true) java.lang.Thread.sleep(50);"});
+        const auto sent = engine().messages().send(u"Lab"_s, someMessage());
+        open(u"view.dashboard"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->cell("dashboardTree", u"Lab"_s, u"Received"_s), u"1"_s,
+                                  pollTimeoutMs);
+        const auto stopped = engine().deployment().apply(ChannelAction::Stop, u"Lab"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->find("waitingNotice"), pollTimeoutMs);
+        QCOMPARE(m_user->find<MessageBar>("waitingNotice")->text(),
+                 u"Lab: Stopping. Waiting for message 1 in the filter or transformer of Source."_s);
+        look("waiting");
+        QVERIFY(m_user->clickLink(u"Halt"_s));
+        QVERIFY(await(stopped) && waitForIdle());
+        QVERIFY(!m_user->find("waitingNotice"));
+    }
+
+    void sendsToItsOwnListener()
+    {
+        open(u"tools.testPeer"_s);
+        const QString port = QString::number(freePort());
+        QVERIFY(m_user->write("listenerPort", u"x"_s) && m_user->click("listenerStart"));
+        QVERIFY(m_user->see("listenerError"));
+        QVERIFY(m_user->write("listenerPort", port) && m_user->click("listenerStart"));
+        QVERIFY(m_user->write("senderAddress", u"127.0.0.1:"_s + port));
+        const auto exchange = [this] {
+            m_user->click("senderSend");
+            return m_user->see<QLabel>("senderOutcome")->text();
+        };
+        const auto text = [this](const char *name) {
+            return m_user->see<QPlainTextEdit>(name)->toPlainText();
+        };
+        QVERIFY(exchange().startsWith(u"AA"_s));
+        QVERIFY(m_user->choose("listenerReply", u"Drop the connection"_s));
+        QVERIFY(exchange().contains(u"closed"_s));
+        QVERIFY(m_user->choose("listenerReply", u"NACK (AE, 500)"_s));
+        QVERIFY(exchange().startsWith(u"AE"_s) && text("senderText").contains(u"MSA|AE|"_s));
+        const auto *list = m_user->see<QTreeWidget>("listenerMessages");
+        QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 3, pollTimeoutMs);
+        QCOMPARE(text("listenerText").trimmed(), text("senderContent").trimmed());
+        look("test-peer");
+        const QString name = text("listenerText").section(u"PID|"_s, 1).section(u'|', 4, 4);
+        QVERIFY(m_user->click("listenerMask") && m_user->page()->isMasking());
+        QVERIFY(!name.isEmpty() && !text("listenerText").contains(name));
+
+        QVERIFY(m_user->click("listenerStart")
+                && m_user->clickSegment("listenerProtocol", u"HTTP"_s));
+        QVERIFY(m_user->click("listenerStart")
+                && m_user->clickSegment("senderProtocol", u"HTTP"_s));
+        QVERIFY(m_user->choose("listenerReply", u"Custom text"_s));
+        QVERIFY(m_user->write("listenerReplyText", u"thanks"_s));
+        QVERIFY(exchange().startsWith(u"200"_s) && text("senderText").endsWith(u"thanks"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 1, pollTimeoutMs);
+        QVERIFY(m_user->clickSegment("listenerForm", u"Hex"_s));
+        look("test-peer-http");
+        m_user->window()->registry()->run(u"window.closeTab"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!MllpClient(port.toUShort()).isConnected(), pollTimeoutMs);
+    }
+
+private:
+    Engine &engine() { return m_workspace->engine(); }
+    std::vector<Alert> alerts() { return engine().configuration().alerts(); }
+    void deploy(const RelayChannel &channel)
+    {
+        QVERIFY(await(engine().channels().saveChannel(channel.config())));
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, channel.config().id)));
+    }
+    void send(const ChannelId &id) { QVERIFY(await(engine().messages().send(id, someMessage()))); }
+    void open(const QString &command)
+    {
+        m_user = std::make_unique<SimulatedUser>(engine());
+        m_user->window()->resize(1280, 720);
+        m_user->window()->registry()->run(command);
+        QVERIFY(waitForIdle());
+    }
+    bool showsFirstMessageOf(const ChannelId &id) const
+    {
+        const NavigationTarget location = m_user->page()->location();
+        return location.isSamePage({u"messages"_s, id, {}})
+            && location.toString().endsWith(u"/message/1"_s);
+    }
+    // Toggles the check box of a row with the keyboard.
+    bool toggle(const char *viewName, const QString &text)
+    {
+        auto *view = m_user->see<QAbstractItemView>(viewName);
+        if (!view || !m_user->clickItem(view, m_user->row(view, text)))
+            return false;
+        m_user->press(Qt::Key_Space);
+        return true;
+    }
+    // Checks that the page fits a small window.
+    void look(const char *name)
+    {
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_user->window()->size(), QSize(1280, 720));
+        QCOMPARE(cutTexts(*m_user->window()), QStringList());
+        for (const QSize size : {QSize(1920, 1080), QSize(1440, 900), QSize(1280, 720)}) {
+            if (!keepsScreens())
+                return;
+            m_user->window()->resize(size);
+            m_user->keepScreen(
+                QByteArray(name).append('-').append(QByteArray::number(size.width())).constData());
+        }
+    }
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<SimulatedUser> m_user;
+};
+
+MILLRACE_GUI_TEST(tst_Operate)
+
+} // namespace tst_operate
+
+#include "tst_operate.moc"

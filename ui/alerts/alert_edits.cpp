@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/alerts/alert_edits.h"
+
+#include "engine/authoring/alerts.h"
+#include "engine/base/when_ready.h"
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+class AlertEdits::Change : public QUndoCommand
+{
+public:
+    Change(AlertEdits &edits, Edit edit, const QString &text, QString field)
+        : QUndoCommand(text), m_edits(edits), m_id(edit.first), m_before(edits.find(m_id)),
+          m_after(std::move(edit.second)), m_field(std::move(field))
+    {}
+
+    void undo() override { m_edits.apply(m_id, m_before); }
+    void redo() override { m_edits.apply(m_id, m_after); }
+    int id() const override { return m_field.isEmpty() ? -1 : 1; }
+    bool mergeWith(const QUndoCommand *other) override
+    {
+        const auto *next = static_cast<const Change *>(other);
+        if (next->m_id != m_id || next->m_field != m_field)
+            return false;
+        m_after = next->m_after;
+        return true;
+    }
+
+private:
+    AlertEdits &m_edits;
+    const QString m_id;
+    const std::optional<Alert> m_before;
+    std::optional<Alert> m_after;
+    const QString m_field;
+};
+
+AlertEdits::AlertEdits(ConfigurationService &service, QObject *parent)
+    : QObject(parent), m_service(service), m_undo(new QUndoStack(this)), m_stored(service.alerts())
+{
+    connect(&service, &ConfigurationService::workspaceChanged, this, [this] { reload({}); });
+}
+
+std::vector<Alert> AlertEdits::alerts() const
+{
+    std::vector<Alert> all = m_stored;
+    std::erase_if(all, [this](const Alert &alert) { return m_edits.contains(alert.id); });
+    for (const auto &[id, alert] : m_edits) {
+        if (alert)
+            all.push_back(*alert);
+    }
+    std::ranges::stable_sort(
+        all, [](const Alert &a, const Alert &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    return all;
+}
+
+std::optional<Alert> AlertEdits::find(const QString &id) const
+{
+    if (const auto edit = m_edits.find(id); edit != m_edits.end())
+        return edit->second;
+    const auto stored = std::ranges::find(m_stored, id, &Alert::id);
+    return stored == m_stored.end() ? std::nullopt : std::optional(*stored);
+}
+
+void AlertEdits::put(const Alert &alert, const QString &text, const QString &field)
+{
+    m_undo->push(new Change(*this, {alert.id, authoring::withUpdatedDocument(alert)}, text, field));
+}
+
+void AlertEdits::remove(const QString &id)
+{
+    m_undo->push(new Change(*this, {id, std::nullopt}, tr("Remove alert"), {}));
+}
+
+void AlertEdits::apply(const QString &id, const std::optional<Alert> &alert)
+{
+    m_edits[id] = alert;
+    reload(id);
+}
+
+void AlertEdits::reload(const QString &editedId)
+{
+    m_stored = m_service.alerts();
+    if (!m_isSaving) { // Otherwise an edit may equal the version that is being replaced.
+        std::erase_if(m_edits, [this](const auto &edit) {
+            const auto stored = std::ranges::find(m_stored, edit.first, &Alert::id);
+            if (stored == m_stored.end())
+                return !edit.second;
+            return edit.second && edit.second->document == stored->document;
+        });
+    }
+    Q_EMIT changed(editedId);
+}
+
+void AlertEdits::save()
+{
+    m_savesAgain = m_isSaving;
+    if (std::exchange(m_isSaving, true))
+        return;
+    // Removals go first, because they may free a name.
+    std::vector<Edit> edits(m_edits.begin(), m_edits.end());
+    std::ranges::stable_partition(edits, [](const Edit &edit) { return !edit.second; });
+    saveNext(std::move(edits));
+}
+
+void AlertEdits::saveNext(std::vector<Edit> edits)
+{
+    if (edits.empty()) {
+        m_isSaving = false;
+        reload({});
+        if (m_savesAgain)
+            save();
+        else
+            Q_EMIT saved();
+        return;
+    }
+    const Edit edit = edits.front();
+    edits.erase(edits.begin());
+    whenReady(this,
+              edit.second ? m_service.saveAlert(*edit.second) : m_service.removeAlert(edit.first),
+              [this, edits, id = edit.first](const Result<void> &outcome) {
+                  if (outcome || outcome.error().code == ErrorCode::NotFound)
+                      return saveNext(edits);
+                  m_isSaving = false;
+                  reload({});
+                  Q_EMIT failed(id, outcome.error().message);
+              });
+}
+
+QJsonObject AlertEdits::recoveryState() const
+{
+    QJsonObject state;
+    for (auto [id, alert] : m_edits) {
+        if (alert && alert->name.trimmed().isEmpty()) { // It could not be read again.
+            alert->name = id;
+            alert = authoring::withUpdatedDocument(*alert);
+        }
+        state.insert(id, alert ? QString::fromUtf8(authoring::writeAlerts({*alert})) : QString());
+    }
+    return state;
+}
+
+void AlertEdits::recover(const QJsonObject &state)
+{
+    m_undo->beginMacro(tr("Recover edits"));
+    for (const QString &id : state.keys()) {
+        const QByteArray xml = state.value(id).toString().toUtf8();
+        if (xml.isEmpty())
+            remove(id);
+        else if (const Result<Alert> alert = authoring::readAlert(xml))
+            put(*alert, {});
+    }
+    m_undo->endMacro();
+}
+
+} // namespace millrace::ui
+
+#include "moc_alert_edits.cpp"

@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_monitor AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_settings
+        millrace_ui_messages_filter
+        millrace_ui_messages_browser
+    SOURCES
+        event_model.cpp
+        events_page.cpp
+        trace_page.cpp
+        trace_view.cpp
+)

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/monitor/event_model.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/message_text.h"
+#include "ui/theme/tokens.h"
+#include "ui/widgets/cell_delegates.h"
+
+namespace millrace::ui {
+
+EventModel::EventModel(MonitorService &monitor, const ChannelList &channels, QObject *parent)
+    : QAbstractTableModel(parent), m_monitor(monitor), m_channels(channels)
+{}
+
+void EventModel::setQuery(const EventQuery &query)
+{
+    m_query = query;
+    ++m_generation;
+    readPage(std::nullopt);
+}
+
+void EventModel::readPage(std::optional<qint64> before)
+{
+    EventQuery query = m_query;
+    query.order = EventQuery::Order::NewestFirst;
+    query.limit = pageSize;
+    query.before = before;
+    m_isReading = true;
+    whenReady(
+        this, m_monitor.serverEvents(query),
+        [this, before, generation = m_generation](const Result<std::vector<ServerEvent>> &page) {
+            if (generation != m_generation)
+                return;
+            m_hasOlder = page && page->size() == pageSize;
+            if (!before) {
+                beginResetModel();
+                m_events = page ? *page : std::vector<ServerEvent>();
+                endResetModel();
+            } else if (page && !page->empty()) {
+                beginInsertRows({}, rowCount(), rowCount() + int(page->size()) - 1);
+                m_events.insert(m_events.end(), page->begin(), page->end());
+                endInsertRows();
+            }
+            m_isReading = false;
+            Q_EMIT loaded(page ? QString() : page.error().message);
+        });
+}
+
+bool EventModel::canFetchMore(const QModelIndex &parent) const
+{
+    return !parent.isValid() && m_hasOlder && !m_isReading;
+}
+
+void EventModel::fetchMore(const QModelIndex &parent)
+{
+    if (canFetchMore(parent))
+        readPage(m_events.back().id);
+}
+
+int EventModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : int(m_events.size());
+}
+
+int EventModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QString EventModel::text(const ServerEvent &event, Column column) const
+{
+    const auto attribute = [&event](const char *name) {
+        return event.attributes.value(QLatin1String(name));
+    };
+    switch (column) {
+    case Time: return shortTime(event.time);
+    case Level:
+        return event.level == EventLevel::Error  ? tr("Error")
+            : event.level == EventLevel::Warning ? tr("Warning")
+                                                 : tr("Information");
+    case Name: return event.name;
+    case Outcome: return event.outcome == EventOutcome::Success ? tr("Success") : tr("Failure");
+    case User: return attribute("user");
+    case Details:
+    case ColumnCount: break;
+    }
+    constexpr qsizetype maxLength = 200;
+    QStringList parts{attribute("channel").isEmpty() ? m_channels.name(attribute("channelId"))
+                                                     : attribute("channel"),
+                      attribute("alertName"), attribute("address"), attribute("changes"),
+                      attribute("error")};
+    parts.removeAll(QString());
+    return parts.join(u" · "_s).left(maxLength).simplified();
+}
+
+QVariant EventModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const ServerEvent &event = eventAt(index.row());
+    const auto column = Column(index.column());
+    const bool isError = event.level == EventLevel::Error;
+    const bool isWarning = event.level == EventLevel::Warning;
+    switch (role) {
+    case Qt::DisplayRole: return text(event, column);
+    case Qt::ToolTipRole: return column == Time ? QVariant(utcTime(event.time)) : QVariant();
+    case IconRole:
+        if (column != Level)
+            return {};
+        return isError ? u"error"_s : isWarning ? u"warning"_s : u"info"_s;
+    case IconColorTokenRole:
+        return int(isError ? Token::Error : isWarning ? Token::Warning : Token::Text2);
+    case TextColorTokenRole:
+        if (column == Outcome && event.outcome == EventOutcome::Failure)
+            return int(Token::Error);
+        return int(column == Name ? Token::Text : Token::Text2);
+    default: return {};
+    }
+}
+
+QVariant EventModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return QStringList{tr("Time"),    tr("Level"), tr("Event"),
+                       tr("Outcome"), tr("User"),  tr("Details")}
+        .value(section);
+}
+
+} // namespace millrace::ui
+
+#include "moc_event_model.cpp"

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/monitor_service.h"
+#include "ui/core/page.h"
+
+class QLabel;
+
+namespace millrace::ui {
+
+class ChannelList;
+class TraceView;
+
+/// The page "trace", which shows the path of a message through all channels. Its subject is the
+/// channel and its subpath the message ID. An error replaces the diagram. UI thread only.
+class TracePage : public Page
+{
+    Q_OBJECT
+
+public:
+    /// `monitor` and `channels` must outlive this object.
+    TracePage(MonitorService &monitor, const ChannelList &channels, const ChannelId &channel,
+              QWidget *parent = nullptr);
+
+    NavigationTarget location() const override;
+    void goTo(const NavigationTarget &location) override;
+    QString title() const override;
+    QString iconName() const override;
+    QString helpKeyword() const override;
+
+private:
+    void read();
+    void showNotice(const QString &text);
+
+    MonitorService &m_monitor;
+    const ChannelList &m_channels;
+    const ChannelId m_channel;
+    MessageId m_message = 0;
+    int m_generation = 0; ///< Detects the result of an earlier request.
+    TraceView *m_view = nullptr;
+    QLabel *m_notice = nullptr;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/queues_panel.h"
+
+#include "engine/base/literals.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/theme/icons.h"
+#include "ui/theme/status_chip.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/text.h"
+
+#include <QBoxLayout>
+#include <QDateTime>
+#include <QTableView>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+QString queueKey(const QueueState &queue)
+{
+    return u"%1/%2"_s.arg(queue.channelId).arg(queue.metaDataId);
+}
+
+QString nextAttemptText(const QueueState &queue, const ConnectorSnapshot &connector, Timestamp now)
+{
+    // The source queue of a paused channel keeps running.
+    if (connector.state != ChannelState::Started && connector.state != ChannelState::Paused)
+        return channelStateLabel(connector.state);
+    if (queue.nextAttempt <= now)
+        return QueuesPanel::tr("Now");
+    return QueuesPanel::tr("In %1").arg(age(now - 999, queue.nextAttempt)); // Rounds up.
+}
+
+} // namespace
+
+QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &channels,
+                         ChannelCommands &commands, QWidget *parent)
+    : StatePanel({u"queues"_s,
+                  tr("Queues"),
+                  tr("No messages are queued."),
+                  {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message"),
+                   tr("Attempts"), tr("Next attempt"), tr("Last error")},
+                  {130, 130, 64, 64, 64, 64, 96},
+                  {2, 3, 4, 5},
+                  2},
+                 parent),
+      m_monitorService(services.monitor), m_deploymentService(services.deployment),
+      m_messageService(services.messages), m_channels(channels), m_commands(commands),
+      m_bar(new MessageBar(this)),
+      m_retry(addCommand(u"queue.retry"_s, tr("Retry now"), u"refresh"_s, &QueuesPanel::retry)),
+      m_startOrStop(addCommand(u"queue.startOrStop"_s, tr("Stop destination"), u"stop"_s,
+                               &QueuesPanel::startOrStop)),
+      m_show(addCommand(u"queue.show"_s, tr("Show messages"), u"search"_s,
+                        &QueuesPanel::showMessages)),
+      m_remove(addCommand(u"queue.remove"_s, tr("Remove messages…"), u"trash"_s,
+                          &QueuesPanel::confirmRemoval))
+{
+    m_bar->setObjectName(u"queuesBar"_s);
+    layout()->addWidget(m_bar);
+    view()->setSelectionMode(QAbstractItemView::SingleSelection);
+    view()->setContextMenuPolicy(Qt::ActionsContextMenu);
+    view()->addActions(actions());
+    const auto follow = [this] {
+        qint64 queued = 0;
+        for (const ChannelSnapshot &channel : m_channels.all())
+            queued += channel.statistics.current.queued;
+        Q_EMIT countChanged(queued);
+        updateActions();
+    };
+    connect(&channels, &ChannelList::channelsChanged, this, follow);
+    connect(&channels, &ChannelList::listChanged, this, follow);
+    connect(view()->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &QueuesPanel::updateActions);
+    updateActions();
+}
+
+QAction *QueuesPanel::addCommand(const QString &id, const QString &text, const QString &iconName,
+                                 void (QueuesPanel::*run)(const QueueState &))
+{
+    auto *action = new QAction(icon(iconName), text, this);
+    action->setObjectName(id);
+    connect(action, &QAction::triggered, this, [this, run] {
+        if (const QueueState *queue = selected())
+            (this->*run)(QueueState(*queue));
+    });
+    addAction(action);
+    auto *button = new QToolButton(this);
+    button->setObjectName(u"tool."_s + id);
+    button->setDefaultAction(action);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    head()->addWidget(button);
+    return action;
+}
+
+void QueuesPanel::setMasked(bool isMasked)
+{
+    if (std::exchange(m_isMasked, isMasked) != isMasked)
+        showQueues();
+}
+
+void QueuesPanel::read()
+{
+    readOnce([this] { return m_monitorService.queues(); },
+             [this](const std::vector<QueueState> &queues) {
+                 m_queues = queues;
+                 showQueues();
+             });
+}
+
+void QueuesPanel::hideEvent(QHideEvent *event)
+{
+    StatePanel::hideEvent(event);
+    updateActions();
+}
+
+const ConnectorSnapshot *QueuesPanel::connectorOf(const QueueState &queue) const
+{
+    const ChannelSnapshot *channel = m_channels.find(queue.channelId);
+    if (!channel)
+        return nullptr;
+    const auto found = std::ranges::find(channel->connectors, queue.metaDataId,
+                                         &ConnectorSnapshot::metaDataId);
+    return found == channel->connectors.end() ? nullptr : &*found;
+}
+
+// Commands must not act on a queue that the user cannot see.
+const QueueState *QueuesPanel::selected() const
+{
+    const StateRow *row = isVisible() ? current() : nullptr;
+    const auto found = row ? std::ranges::find(m_queues, row->key, queueKey) : m_queues.end();
+    return found != m_queues.end() && connectorOf(*found) ? &*found : nullptr;
+}
+
+void QueuesPanel::showQueues()
+{
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    std::vector<StateRow> rows;
+    for (const QueueState &queue : m_queues) {
+        const ConnectorSnapshot *connector = connectorOf(queue);
+        if (!connector)
+            continue;
+        const bool isSource = queue.metaDataId == sourceMetaDataId;
+        rows.push_back(
+            {queueKey(queue),
+             {m_channels.name(queue.channelId), connectorLabel(queue.metaDataId, connector->name),
+              grouped(queue.count), age(queue.received, now),
+              queue.oldest > 0 ? grouped(queue.oldest) : QString(),
+              isSource ? QString() : grouped(queue.attempts),
+              nextAttemptText(queue, *connector, now),
+              m_isMasked ? maskedError(queue.lastError) : queue.lastError},
+             targetForMessages(queue.channelId,
+                               isSource ? MessageStatus::Received : MessageStatus::Queued,
+                               queue.metaDataId, connector->name)});
+    }
+    setRows(std::move(rows));
+    if (!current())
+        view()->setCurrentIndex(view()->model()->index(0, 0));
+    updateActions();
+}
+
+void QueuesPanel::updateActions()
+{
+    const QueueState *queue = selected();
+    const bool isDestination = queue && queue->metaDataId != sourceMetaDataId;
+    const ChannelState channelState = queue ? m_channels.find(queue->channelId)->state
+                                            : ChannelState::Undeployed;
+    const bool canSwitch = isDestination
+        && (channelState == ChannelState::Started || channelState == ChannelState::Paused);
+    const bool isStopped = isDestination && connectorOf(*queue)->state != ChannelState::Started;
+    m_retry->setEnabled(canSwitch && !isStopped);
+    m_startOrStop->setEnabled(canSwitch);
+    const QString switchText = isStopped ? tr("Start destination") : tr("Stop destination");
+    if (m_startOrStop->text() != switchText) {
+        m_startOrStop->setText(switchText);
+        m_startOrStop->setToolTip(switchText);
+        m_startOrStop->setIcon(icon(isStopped ? u"start"_s : u"stop"_s));
+    }
+    m_show->setEnabled(queue != nullptr);
+    m_remove->setEnabled(isDestination);
+}
+
+void QueuesPanel::retry(const QueueState &queue)
+{
+    whenReady(this, m_deploymentService.retryQueue(queue.channelId, queue.metaDataId),
+              [this](const Result<void> &retried) {
+                  if (retried)
+                      read();
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The queue was not retried."),
+                                  retried.error().message);
+              });
+}
+
+void QueuesPanel::startOrStop(const QueueState &queue)
+{
+    using enum ChannelCommands::ConnectorCommand;
+    m_commands.run(connectorOf(queue)->state == ChannelState::Started ? Stop : Start,
+                   queue.channelId, queue.metaDataId);
+}
+
+void QueuesPanel::showMessages(const QueueState &)
+{
+    Q_EMIT navigationRequested(current()->location);
+}
+
+void QueuesPanel::confirmRemoval(const QueueState &queue)
+{
+    // Messages that arrive while the question is open are kept.
+    const Timestamp asked = QDateTime::currentMSecsSinceEpoch();
+    m_bar->show(MessageBar::Kind::Warning,
+                tr("Remove the queued messages (%1) of %2 in %3?")
+                    .arg(grouped(queue.count),
+                         connectorLabel(queue.metaDataId, connectorOf(queue)->name),
+                         m_channels.name(queue.channelId)),
+                tr("This destination will never send them. Other connectors keep their copies."),
+                {{tr("Remove"), [this, queue, asked] { remove(queue, asked); }},
+                 {tr("Cancel"), [this] { m_bar->dismiss(); }}});
+}
+
+void QueuesPanel::remove(const QueueState &queue, Timestamp receivedBefore)
+{
+    DeleteRequest request;
+    request.messages.query.channelId = queue.channelId;
+    request.messages.query.statuses = {MessageStatus::Queued};
+    request.messages.query.connectors = {queue.metaDataId};
+    request.messages.query.receivedBefore = receivedBefore;
+    request.connectors = request.messages.query.connectors;
+    m_bar->show(MessageBar::Kind::Info, tr("Removing…"));
+    whenReady(
+        this, m_messageService.deleteMessages(request), [this, queue](const Result<qint64> &count) {
+            if (!count)
+                return m_bar->show(MessageBar::Kind::Error, tr("The messages were not removed."),
+                                   count.error().message);
+            m_bar->show(MessageBar::Kind::Good,
+                        tr("Queued messages removed: %1").arg(grouped(*count)));
+            // The queue would otherwise wait out the interval of a removed message.
+            if (const ConnectorSnapshot *connector = connectorOf(queue);
+                connector && connector->isRetrying)
+                retry(queue);
+            read();
+        });
+}
+
+} // namespace millrace::ui
+
+#include "moc_queues_panel.cpp"

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/engine_services.h"
+#include "ui/shell/state_panel.h"
+
+namespace millrace::ui {
+
+class ChannelCommands;
+class ChannelList;
+class MessageBar;
+
+/// The tool pane that lists the nonempty queues with the reason why they wait, and has the commands
+/// for the selected one. Those are its QWidget::actions().
+///
+/// If a refresh fails, the previous rows remain. UI thread only.
+class QueuesPanel : public StatePanel
+{
+    Q_OBJECT
+
+public:
+    /// The arguments must outlive this object.
+    QueuesPanel(const EngineServices &services, const ChannelList &channels,
+                ChannelCommands &commands, QWidget *parent = nullptr);
+
+    /// Hides the errors, which may be about any patient, except for their category.
+    void setMasked(bool isMasked);
+
+Q_SIGNALS:
+    /// Reports the total number of queued messages, even while the pane is hidden.
+    void countChanged(qint64 queued);
+
+protected:
+    void read() override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
+                        void (QueuesPanel::*run)(const QueueState &));
+    void showQueues();
+    void updateActions();
+    const QueueState *selected() const;
+    const ConnectorSnapshot *connectorOf(const QueueState &queue) const;
+    void retry(const QueueState &queue);
+    void startOrStop(const QueueState &queue);
+    void showMessages(const QueueState &queue);
+    void confirmRemoval(const QueueState &queue);
+    void remove(const QueueState &queue, Timestamp receivedBefore);
+
+    MonitorService &m_monitorService;
+    DeploymentService &m_deploymentService;
+    MessageService &m_messageService;
+    const ChannelList &m_channels;
+    ChannelCommands &m_commands;
+    MessageBar *m_bar;
+    QAction *m_retry;
+    QAction *m_startOrStop;
+    QAction *m_show;
+    QAction *m_remove;
+    std::vector<QueueState> m_queues;
+    bool m_isMasked = false;
+};
+
+} // namespace millrace::ui

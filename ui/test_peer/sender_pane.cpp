@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/test_peer/sender_pane.h"
+
+#include "engine/base/when_ready.h"
+#include "ui/commands/channel_template.h"
+#include "ui/test_peer/exchange_view.h"
+#include "ui/test_peer/peer_fields.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/segmented_switch.h"
+#include "ui/widgets/text.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QUrl>
+
+namespace millrace::ui {
+
+SenderPane::SenderPane(TestPeerService &service, QAction *mask, QWidget *parent)
+    : QWidget(parent), m_service(service), m_send(new QAction(icon(u"send"_s), {}, this)),
+      m_protocol(makeProtocolSwitch(u"senderProtocol"_s, this)), m_address(new QLineEdit(this)),
+      m_button(new QPushButton(this)), m_timeout(new QSpinBox(this)), m_method(new QComboBox(this)),
+      m_headers(
+          makeContentEditor(u"senderHeaders"_s, tr("Headers, one “Name: value” per line"), this)),
+      m_content(makeContentEditor(u"senderContent"_s, tr("Message to send"), this)),
+      m_view(new ExchangeView(u"sender"_s, ExchangeView::Part::Reply, mask,
+                              tr("The reply appears here."), this))
+{
+    m_send->setObjectName(u"testPeer.send"_s);
+    m_send->setShortcut(QKeySequence(u"Ctrl+Return"_s));
+    m_send->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    m_address->setObjectName(u"senderAddress"_s);
+    m_address->setAccessibleName(tr("Address"));
+    m_button->setObjectName(u"senderSend"_s);
+    m_button->setProperty("primary", true);
+    m_timeout->setObjectName(u"senderTimeout"_s);
+    m_timeout->setAccessibleName(tr("Timeout"));
+    m_timeout->setRange(1, 3600);
+    m_timeout->setValue(10);
+    m_timeout->setSuffix(u" s"_s);
+    m_method->setObjectName(u"senderMethod"_s);
+    m_method->setAccessibleName(tr("Method"));
+    m_method->addItems({u"POST"_s, u"PUT"_s, u"PATCH"_s, u"GET"_s, u"DELETE"_s});
+    m_headers->setMaximumHeight(scaled(64, this));
+    m_content->setPlainText(QString::fromUtf8(sampleMessages().front().content));
+
+    QHBoxLayout *addressRow = makeFieldRow(tr("Send to"), this);
+    addressRow->addWidget(m_protocol);
+    addressRow->addWidget(m_address, 1);
+    addressRow->addWidget(m_button);
+    QHBoxLayout *optionRow = makeFieldRow(m_timeout->accessibleName(), this);
+    optionRow->addWidget(m_timeout);
+    optionRow->addWidget(m_method);
+    optionRow->addStretch();
+    auto *layout = new QVBoxLayout(this);
+    layout->setSpacing(scaled(6, this));
+    layout->addLayout(addressRow);
+    layout->addLayout(optionRow);
+    layout->addWidget(m_headers);
+    layout->addWidget(m_content, 1);
+    layout->addWidget(m_view, 1);
+
+    connect(m_send, &QAction::triggered, this, &SenderPane::sendOrCancel);
+    connect(m_button, &QPushButton::clicked, this, &SenderPane::sendOrCancel);
+    connect(m_protocol, &SegmentedSwitch::currentChanged, this, &SenderPane::showProtocol);
+    connect(m_method, &QComboBox::currentIndexChanged, this, &SenderPane::showProtocol);
+    showProtocol();
+    showSending();
+}
+
+SenderPane::~SenderPane()
+{
+    m_sending.cancel();
+}
+
+void SenderPane::suggestPort(int port)
+{
+    if (!m_address->text().isEmpty())
+        return;
+    m_address->setText(u"127.0.0.1:%1"_s.arg(port));
+    showProtocol();
+}
+
+void SenderPane::showProtocol()
+{
+    const bool isHttp = TestProtocol(m_protocol->current()) == TestProtocol::Http;
+    m_method->setVisible(isHttp);
+    m_headers->setVisible(isHttp);
+    m_content->setEnabled(!isHttp || m_method->currentText() != u"GET"_s);
+    m_address->setPlaceholderText(isHttp ? tr("URL") : tr("Host:port"));
+    const QString address = m_address->text().trimmed();
+    if (!address.isEmpty() && address.contains(u"://"_s) != isHttp)
+        m_address->setText(isHttp ? u"http://%1/"_s.arg(address)
+                                  : QUrl(address).adjusted(QUrl::RemoveUserInfo).authority());
+}
+
+void SenderPane::sendOrCancel()
+{
+    if (m_isSending)
+        return m_sending.cancel();
+    TestRequest request;
+    request.protocol = TestProtocol(m_protocol->current());
+    request.address = m_address->text().trimmed();
+    request.content = m_content->isEnabled() ? editedContent(*m_content) : QByteArray();
+    request.method = m_method->currentText().toLatin1();
+    request.headers = editedContent(*m_headers).split('\n');
+    request.headers.removeAll(QByteArray());
+    request.timeout = std::chrono::seconds(m_timeout->value());
+    m_view->setExchange({});
+    m_isSending = true;
+    showSending();
+    const auto showResult = [this](const Result<TestExchange> &result) {
+        TestExchange exchange = result ? *result : TestExchange();
+        if (!result)
+            exchange.problem = result.error().message;
+        m_view->setExchange(exchange);
+        m_isSending = false;
+        showSending();
+    };
+    m_sending = m_service.send(request);
+    whenReady(this, m_sending, showResult,
+              [showResult] { showResult(Error{ErrorCode::Stopped, tr("Canceled")}); });
+}
+
+void SenderPane::showSending()
+{
+    m_send->setText(m_isSending ? tr("Cancel sending") : tr("Send test message"));
+    m_button->setText(m_isSending ? tr("Cancel") : tr("Send"));
+    m_button->setToolTip(
+        withKey(m_send->text(), m_send->shortcut().toString(QKeySequence::NativeText)));
+}
+
+} // namespace millrace::ui
+
+#include "moc_sender_pane.cpp"

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/test_peer_service.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLineEdit;
+class QPlainTextEdit;
+class QPushButton;
+class QSpinBox;
+
+namespace millrace::ui {
+
+class ExchangeView;
+class SegmentedSwitch;
+
+/// Sends the text of an editor to any MLLP or HTTP server, and shows the reply or the error.
+/// Destroying it cancels a send. UI thread only.
+class SenderPane : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// `service` and `mask` must outlive this object; see ExchangeView.
+    SenderPane(TestPeerService &service, QAction *mask, QWidget *parent);
+    ~SenderPane() override;
+
+    /// Returns the command that sends, or cancels while a reply is awaited.
+    QAction *sendAction() const { return m_send; }
+    /// Fills in the address of a port on this machine, unless there is an address already.
+    void suggestPort(int port);
+
+private:
+    void showProtocol();
+    void sendOrCancel();
+    void showSending();
+
+    TestPeerService &m_service;
+    QFuture<Result<TestExchange>> m_sending;
+    bool m_isSending = false;
+    QAction *m_send;
+    SegmentedSwitch *m_protocol;
+    QLineEdit *m_address;
+    QPushButton *m_button;
+    QSpinBox *m_timeout;
+    QComboBox *m_method;
+    QPlainTextEdit *m_headers;
+    QPlainTextEdit *m_content;
+    ExchangeView *m_view;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/test_peer/test_peer_page.h"
+
+#include "engine/base/when_ready.h"
+#include "ui/core/channel_list.h"
+#include "ui/test_peer/listener_pane.h"
+#include "ui/test_peer/sender_pane.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QSplitter>
+
+namespace millrace::ui {
+
+TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels, QWidget *parent)
+    : Page(parent), m_mask(new QAction(icon(u"mask"_s), tr("Mask"), this))
+{
+    constexpr int defaultSenderPort = 6660; // That of a new TCP Sender.
+    m_mask->setObjectName(u"testPeer.mask"_s);
+    m_mask->setToolTip(tr("Hide patient data in the messages and replies"));
+    m_mask->setCheckable(true);
+    auto *splitter = new QSplitter(this);
+    auto *sender = new SenderPane(service, m_mask, splitter);
+    auto *listener = new ListenerPane(service, m_mask, splitter);
+    const int margin = scaled(8, this);
+    for (const QWidget *pane : std::initializer_list<QWidget *>{sender, listener})
+        pane->layout()->setContentsMargins(margin, margin, margin, margin);
+    splitter->setSizes({scaled(1000, this), scaled(1000, this)});
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(splitter);
+    addActions({sender->sendAction(), listener->listenAction(), m_mask});
+    connect(m_mask, &QAction::toggled, this, &Page::maskingChanged);
+    whenReady(this, channels.findFreePort(defaultSenderPort), [sender, listener](int port) {
+        sender->suggestPort(port);
+        listener->suggestPort(port);
+    });
+}
+
+NavigationTarget TestPeerPage::location() const
+{
+    return {u"testPeer"_s, {}, {}};
+}
+
+QString TestPeerPage::title() const
+{
+    return tr("Test sender and listener");
+}
+
+QString TestPeerPage::iconName() const
+{
+    return u"plug"_s;
+}
+
+QString TestPeerPage::helpKeyword() const
+{
+    return u"Test sender and listener"_s;
+}
+
+bool TestPeerPage::isMasking() const
+{
+    return m_mask->isChecked();
+}
+
+} // namespace millrace::ui
+
+#include "moc_test_peer_page.cpp"
