@@ -70,6 +70,11 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     if (!script)
         return script.error();
     self->m_script = *script;
+    for (size_t i = 0; i < filter.rules.size(); ++i) {
+        if (filter.rules[i].enabled)
+            self->m_rules.push_back(
+                {origin.context, SourceLocation::Kind::Rule, int(i), filter.rules[i].name, 1});
+    }
 
     if (hasTemplate) {
         auto serialized = self->m_outbound->serialize(transformer.outboundTemplate);
@@ -139,8 +144,11 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
     // Store the transformed content even if the message was filtered.
     message.transformed = Content{withoutOriginalValues(outcome.value->message),
                                   serializationKindName(m_outbound->serializationKind())};
-    if (!outcome.value->accepted)
+    if (!outcome.value->accepted) {
+        for (const size_t rule : outcome.value->failedRules)
+            message.filteredBy.push_back(m_rules[rule]);
         return Verdict::Rejected;
+    }
     allowForGrowth(input, *outcome.value);
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded) {

@@ -33,8 +33,8 @@ public:
     enum class Verdict { Accepted, Rejected, Failed };
 
     /// Runs on the Processed Raw content, or Raw if there is none. Updates the connector map and
-    /// sets `transformed` and `encoded`, or `processingError` on failure. The caller sets the
-    /// status.
+    /// sets `transformed` and `encoded`, or `filteredBy` or `processingError` if it is not
+    /// accepted. The caller sets the status.
     Verdict run(ConnectorMessage &message, ScriptContext &context) const;
 
     /// Returns whether a response transformer must run: it has a script, and the response has text
@@ -57,6 +57,7 @@ private:
 
     bool m_active = false; ///< Whether there is a script to run.
     ScriptId m_script;
+    std::vector<SourceLocation> m_rules; ///< The enabled ones.
     ScriptPool *m_scripts = nullptr;
     std::unique_ptr<DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;

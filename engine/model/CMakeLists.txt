@@ -15,6 +15,7 @@ millrace_add_module(millrace_model
         credentials.cpp
         error_text.cpp
         event.cpp
+        field_search.cpp
         import_review.cpp
         java_settings.cpp
         message.cpp

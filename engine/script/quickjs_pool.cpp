@@ -173,7 +173,8 @@ void startNamespace(ScriptRealm &realm)
 // Rules joined from left to right; AND binds tighter than OR, and both stop as soon as the answer
 // is known.
 std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
-                             const std::vector<RuleOperator> &operators)
+                             const std::vector<RuleOperator> &operators,
+                             std::vector<size_t> &failed)
 {
     bool group = true; // The value of the current AND group.
     for (size_t i = 0; i < operators.size(); ++i) {
@@ -192,6 +193,8 @@ std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
             return std::nullopt;
         traceVerdict(realm.host(), *passed);
         group = *passed;
+        if (!group)
+            failed.push_back(i);
     }
     return group;
 }
@@ -364,7 +367,8 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     FilterTransformerOutput output;
     if (script && !script->ruleOperators.empty()) {
         host.setPhase("filter");
-        const std::optional<bool> accepted = runRules(realm, functions, script->ruleOperators);
+        const std::optional<bool> accepted = runRules(realm, functions, script->ruleOperators,
+                                                      output.failedRules);
         if (!accepted)
             return std::nullopt;
         output.accepted = *accepted;

@@ -98,6 +98,8 @@ struct FilterTransformerOutput
 {
     bool accepted = true;
     QByteArray message; ///< `tmp` if it exists, otherwise `msg`. Also set if rejected.
+    /// The rules that ran and did not pass, as positions among the enabled rules.
+    std::vector<size_t> failedRules = {};
 };
 
 /// The result of a JavaScript Writer's script.

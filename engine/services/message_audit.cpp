@@ -21,7 +21,7 @@ size_t searchHash(const MessageQuery &query)
 {
     size_t hash = qHash(searchCriteria(query));
     for (const ContentCondition &condition : query.contents)
-        hash = qHashMulti(hash, condition.text);
+        hash = qHashMulti(hash, condition.text, condition.field);
     for (const ColumnCondition &condition : query.columns)
         hash = qHashMulti(hash, condition.value.toText());
     return hash;

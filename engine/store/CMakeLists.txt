@@ -5,6 +5,7 @@ millrace_add_module(millrace_store
         millrace_model
         millrace_db
     PRIVATE_DEPENDS
+        millrace_datatype
         PkgConfig::zlib
         PkgConfig::zstd
     SOURCES

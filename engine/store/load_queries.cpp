@@ -94,6 +94,27 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
     return {};
 }
 
+Result<void> addFilterRules(const ChannelRows &channel, const QString &ids, Summaries &rows)
+{
+    Result<QSqlQuery> rules = channel.connection.query(
+        u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type = %4"_s.arg(
+            contentColumns, QString::number(channel.local), ids,
+            QString::number(int(ContentType::FilteredBy))));
+    if (!rules)
+        return rules.error();
+    while (rules->next()) {
+        const auto row = rows.find(rules->value(0).toLongLong());
+        const Result<QByteArray> content = contentOf(channel, *rules);
+        if (row == rows.end() || !content)
+            continue;
+        for (ConnectorSummary &connector : row->second.connectors) {
+            if (connector.metaDataId == rules->value(1).toInt())
+                connector.filteredBy = rulesFromStored(*content);
+        }
+    }
+    return {};
+}
+
 Result<void> loadConnectorMessages(const ChannelRows &channel, Message &message)
 {
     const Result<QString> name = channel.channelName();
@@ -216,7 +237,7 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     {
         Result<QSqlQuery> messages = channel.connection.query(
             u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
-            " origin_metadata_id FROM d_m%1 WHERE id IN (%2)"_s.arg(QString::number(channel.local),
+            " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(QString::number(channel.local),
                                                                     ids));
         if (!messages)
             return messages.error();
@@ -229,12 +250,15 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
                 row.origin = MessageOrigin{messages->value(3).toString(),
                                            messages->value(4).toLongLong(),
                                            messages->value(5).toInt()};
+            if (messages->isNull(7)) // The original of an imported message is in another store.
+                row.originalId = optionalNumber(messages->value(6));
         }
     }
     if (const Result<void> added = addConnectors(channel, ids, rows); !added)
         return added.error();
     // A damaged page of content must not hide the list. load() reports it for each message.
-    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows)}) {
+    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
+                                      addFilterRules(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }

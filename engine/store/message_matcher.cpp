@@ -2,6 +2,10 @@
 #include "engine/store/message_matcher.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/data_type.h"
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
+#include "engine/datatype/xml/xml_outline.h"
+#include "engine/model/response.h"
 #include "engine/model/search_pattern.h"
 
 #include <QStringList>
@@ -70,6 +74,28 @@ std::partial_ordering compareColumnValues(const Value &stored, const Value &want
     return toNumber(stored) <=> toNumber(wanted);
 }
 
+// Content in another syntax has no parts.
+Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
+{
+    constexpr size_t maxParts = 2'000'000;
+    const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
+    const bool isXml = QByteArrayView(content).sliced(start).trimmed().startsWith('<');
+    Outline outline;
+    switch (syntax) {
+    case FieldSelector::Syntax::Hl7:
+        if (!isXml)
+            return er7Outline(content, "\r", maxParts);
+        outline.fields = hl7XmlFields(content);
+        break;
+    case FieldSelector::Syntax::Xml: return isXml ? xmlOutline(content, maxParts) : outline;
+    case FieldSelector::Syntax::Json: {
+        static const auto json = DataTypeRegistry().create(u"JSON"_s, {});
+        return (*json)->outline(content, ContentDirection::Inbound, maxParts);
+    }
+    }
+    return outline;
+}
+
 template<typename Number>
 QString numberList(const std::vector<Number> &numbers)
 {
@@ -123,6 +149,15 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
         } else if (isAscii(condition.text)) {
             text.lower = condition.text.toLatin1().toLower();
         }
+        if (!condition.field.isEmpty()) {
+            const Result<FieldSelector> field = FieldSelector::parse(condition.field);
+            if (!field)
+                return field.error();
+            text.field = *field;
+            text.pattern = fieldValuePattern(condition);
+            if (condition.types.empty())
+                text.condition.types = fieldContentTypes();
+        }
         matcher.m_contents.push_back(std::move(text));
     }
     for (const ColumnCondition &condition : query.columns) {
@@ -149,6 +184,8 @@ QString MessageMatcher::contentClause() const
     if (std::none_of(m_contents.begin(), m_contents.end(),
                      [](const Text &text) { return text.condition.types.empty(); }))
         clause += u" AND content_type IN (%1)"_s.arg(numberList(types));
+    else
+        clause += u" AND content_type <> %1"_s.arg(int(ContentType::FilteredBy));
     if (!m_connectors.empty())
         clause += u" AND metadata_id IN (%1)"_s.arg(numberList(m_connectors));
     return clause;
@@ -176,8 +213,28 @@ Result<bool> MessageMatcher::columnsMatch(
     return true;
 }
 
-Result<bool> MessageMatcher::Text::isIn(const QByteArray &content) const
+Result<bool> MessageMatcher::Text::isInField(const QByteArray &content) const
 {
+    const Outline outline = outlineIn(field->syntax(), content);
+    for (const FieldSelector::Selected &selected : field->select(content, outline)) {
+        if (const Result<bool> found = isFound(pattern, condition.text, selected.value);
+            !found || *found)
+            return found;
+    }
+    if (outline.isTruncated)
+        return Error{ErrorCode::Invalid,
+                     u"it has too many parts to search for %1"_s.arg(condition.field)};
+    return false;
+}
+
+Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &content) const
+{
+    if (field && (type == ContentType::Response || type == ContentType::ProcessedResponse)) {
+        const Result<Response> response = Response::fromStored(content);
+        return response ? isInField(response->message) : Result<bool>(response.error());
+    }
+    if (field)
+        return isInField(content);
     if (condition.kind == ContentCondition::Kind::Pattern)
         return isFound(pattern, condition.text, QString::fromUtf8(content));
     return lower.isEmpty()
@@ -216,7 +273,7 @@ Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArra
         if (m_found[i]
             || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
             continue;
-        const Result<bool> found = text.isIn(content);
+        const Result<bool> found = text.isIn(type, content);
         if (!found)
             return found.error();
         m_found[i] = *found;

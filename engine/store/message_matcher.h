@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/field_search.h"
 #include "engine/model/message_query.h"
 
 #include <QRegularExpression>
@@ -19,7 +20,7 @@ public:
     /// Whether any of the channel's custom metadata is encrypted, which hides it from SQL.
     enum class Columns { Plain, Encrypted };
 
-    /// Compiles the conditions. Fails with Invalid if a regular expression is malformed.
+    /// Compiles the conditions. Fails with Invalid if a regular expression or a path is malformed.
     static Result<MessageMatcher> of(const MessageQuery &query, Columns columns);
     /// Returns true if the SQL query must evaluate `condition`; the matcher then skips it.
     bool isEvaluatedInSql(const ColumnCondition &condition) const;
@@ -60,8 +61,10 @@ private:
         ContentCondition condition;
         QByteArray lower; ///< The lowercase search text if it is ASCII, otherwise empty.
         QRegularExpression pattern;
+        std::optional<FieldSelector> field = {};
 
-        Result<bool> isIn(const QByteArray &content) const;
+        Result<bool> isIn(ContentType type, const QByteArray &content) const;
+        Result<bool> isInField(const QByteArray &content) const;
     };
     struct Column
     {

@@ -35,6 +35,23 @@ QString damageText(const Error &cause)
     return u"The stored message is damaged: "_s + cause.message;
 }
 
+// Names come from XML, so they cannot contain the separator.
+QByteArray rulesToStored(const std::vector<SourceLocation> &rules)
+{
+    QByteArrayList stored;
+    for (const SourceLocation &rule : rules)
+        stored += rule.toStored().toUtf8();
+    return stored.join('\0');
+}
+
+std::vector<SourceLocation> rulesFromStored(const QByteArray &stored)
+{
+    std::vector<SourceLocation> rules;
+    for (const QByteArray &rule : stored.split('\0'))
+        rules.push_back(SourceLocation::fromStored(QString::fromUtf8(rule)));
+    return rules;
+}
+
 Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row)
 {
     const MetaDataId connector = row.value(1).toInt();
@@ -86,7 +103,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
-    case ContentType::FilteredBy: break;
+    case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;
     case ContentType::ProcessingError:
         owner.setError(ErrorKind::Processing, QString::fromUtf8(content),
                        SourceLocation::fromStored(dataType));

@@ -26,6 +26,11 @@ ConnectorMessage connectorMessageOf(const QSqlQuery &row);
 /// Converts a stored status letter. An unknown letter gives ERROR.
 MessageStatus statusOf(const QVariant &letter);
 
+/// Encodes ConnectorMessage::filteredBy, which must not be empty, as a content row.
+QByteArray rulesToStored(const std::vector<SourceLocation> &rules);
+/// Reverses rulesToStored().
+std::vector<SourceLocation> rulesFromStored(const QByteArray &stored);
+
 /// The select list for contentOf() and readContent(). The d_mc table must have the alias `x`.
 inline const QString contentColumns =
     u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/write_batch.h"
 
+#include "engine/store/message_rows.h"
+
 #include <algorithm>
 
 namespace millrace {
@@ -173,6 +175,8 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
         m_operations.erase(send);
     }
     m_operations.push_back(std::move(update));
+    if (owner.status == MessageStatus::Filtered && !owner.filteredBy.empty())
+        storeContent(owner, ContentType::FilteredBy, rulesToStored(owner.filteredBy));
 }
 
 void WriteBatch::updateSend(const ConnectorMessage &owner)

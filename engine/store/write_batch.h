@@ -80,7 +80,7 @@ public:
     /// encrypted: then `owner` must have all its values.
     void storeMetaData(const ConnectorMessage &owner);
     /// Stores the status and moves the count from `previous` to it. The batch fails with NotFound
-    /// if the connector message is missing.
+    /// if the connector message is missing. FILTERED is stored with the rules that caused it.
     void updateStatus(const ConnectorMessage &owner, MessageStatus previous);
     /// Stores the number of send attempts, the send date and the response date.
     void updateSend(const ConnectorMessage &owner);
