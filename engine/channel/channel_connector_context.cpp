@@ -203,6 +203,11 @@ void ChannelConnectorContext::connectionChanged(ConnectionState state, const QSt
     channel().parts().host->connectionChanged(channelId(), config().metaDataId, state, text);
 }
 
+void ChannelConnectorContext::reportBadFrame(const QString &text, const ByteExcerpt &bytes)
+{
+    channel().parts().host->reportBadFrame(channelId(), config().metaDataId, text, bytes);
+}
+
 void ChannelConnectorContext::reportSourceError(const QString &error)
 {
     channel().parts().host->sourceFailed(channelId(), error);

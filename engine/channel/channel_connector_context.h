@@ -47,6 +47,7 @@ public:
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override;
     void connectionChanged(ConnectionState state, const QString &text) override;
+    void reportBadFrame(const QString &text, const ByteExcerpt &bytes) override;
     void reportSourceError(const QString &error) override;
 
 private:

@@ -27,6 +27,12 @@ public:
     /// Records a connector's connection state for the dashboard and the connection log.
     virtual void connectionChanged(const ChannelId &channelId, MetaDataId metaDataId,
                                    ConnectionState state, const QString &text) = 0;
+    /// Records a failure together with the received bytes that it is about.
+    virtual void reportBadFrame(const ChannelId &channelId, MetaDataId metaDataId,
+                                const QString &text, const ByteExcerpt & /*bytes*/)
+    {
+        connectionChanged(channelId, metaDataId, ConnectionState::Failure, text);
+    }
 };
 
 } // namespace millrace

@@ -11,10 +11,10 @@
 namespace millrace {
 
 void ConnectionLog::record(const ChannelConfig &channel, MetaDataId connector,
-                           ConnectionState state, const QString &text)
+                           ConnectionState state, const QString &text, const ByteExcerpt &badFrame)
 {
     constexpr size_t maxEvents = 1000;
-    ConnectionEvent event{0, 0, channel.id, channel.name, connector, {}, state, text};
+    ConnectionEvent event{0, 0, channel.id, channel.name, connector, {}, state, text, badFrame};
     if (const ConnectorConfig *config = channel.connector(connector))
         event.connectorName = config->isSource() ? u"Source"_s : config->name;
     {

@@ -24,7 +24,7 @@ public:
 
     /// Records an event and publishes it on the bus.
     void record(const ChannelConfig &channel, MetaDataId connector, ConnectionState state,
-                const QString &text);
+                const QString &text, const ByteExcerpt &badFrame = {});
     /// Returns the events numbered above `after`, oldest first.
     std::vector<ConnectionEvent> events(qint64 after) const;
 

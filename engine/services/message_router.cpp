@@ -177,4 +177,11 @@ void MessageRouter::connectionChanged(const ChannelId &channelId, MetaDataId met
         m_connections.record(*config, metaDataId, state, text);
 }
 
+void MessageRouter::reportBadFrame(const ChannelId &channelId, MetaDataId metaDataId,
+                                   const QString &text, const ByteExcerpt &bytes)
+{
+    if (const auto config = m_repository.find(channelId))
+        m_connections.record(*config, metaDataId, ConnectionState::Failure, text, bytes);
+}
+
 } // namespace millrace

@@ -40,6 +40,8 @@ public:
     void sourceFailed(const ChannelId &channelId, const QString &error) override;
     void connectionChanged(const ChannelId &channelId, MetaDataId metaDataId, ConnectionState state,
                            const QString &text) override;
+    void reportBadFrame(const ChannelId &channelId, MetaDataId metaDataId, const QString &text,
+                        const ByteExcerpt &bytes) override;
 
 private:
     using Reply = Result<std::optional<Response>>;

@@ -126,7 +126,10 @@ void FrameReader::beginFrame()
     const qsizetype tail = std::min(m_buffer.size(), m_format.start.size() - 1);
     const qsizetype ignored = start >= 0 ? start : m_buffer.size() - tail;
     m_ignoredBytes += ignored;
+    if (ignored > 0)
+        m_ignored.append(QByteArrayView(m_buffer).first(ignored));
     m_inFrame = start >= 0;
+    m_removed = m_inFrame ? ByteExcerpt{m_format.start, {}, m_format.start.size()} : ByteExcerpt();
     m_scanned = 0;
     m_buffer.remove(0, ignored + (m_inFrame ? m_format.start.size() : 0));
 }
@@ -140,6 +143,8 @@ std::optional<QByteArray> FrameReader::takeFrame()
     qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, m_scanned);
     for (qsizetype at = findRestart(m_scanned, end); at >= 0; at = findRestart(0, end)) {
         const qsizetype dropped = at + m_format.start.size();
+        m_abandoned.append(m_format.start);
+        m_abandoned.append(QByteArrayView(m_buffer).first(at));
         m_buffer.remove(0, dropped);
         m_scanned = 0;
         if (end >= 0)
@@ -148,6 +153,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
     }
     if ((end < 0 ? m_buffer.size() - m_format.end.size() : end) > m_maxContentBytes) {
         m_tooLong = true;
+        m_removed.append(m_buffer);
         m_buffer = QByteArray();
         return std::nullopt;
     }
@@ -156,6 +162,7 @@ std::optional<QByteArray> FrameReader::takeFrame()
         return std::nullopt;
     }
     m_inFrame = false;
+    m_removed = {};
     const qsizetype next = end + m_format.end.size();
     // Many small frames arrived at once. Removing the front of a QByteArray is cheap.
     if (end < m_buffer.size() - next) {
@@ -180,6 +187,7 @@ FrameReader::Part FrameReader::takePart()
     const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, 0);
     if (const qsizetype restart = findRestart(0, end); restart >= 0) {
         Part abandoned{.content = m_buffer.first(restart), .isAbandoned = true};
+        m_removed.append(abandoned.content);
         m_buffer.remove(0, restart);
         m_inFrame = false;
         return abandoned;
@@ -188,6 +196,10 @@ FrameReader::Part FrameReader::takePart()
     m_buffer.remove(0, part.content.size() + (end >= 0 ? m_format.end.size() : 0));
     m_scanned = 0;
     m_inFrame = end < 0;
+    if (m_inFrame)
+        m_removed.append(part.content);
+    else
+        m_removed = {};
     return part;
 }
 
@@ -196,7 +208,22 @@ std::optional<QByteArray> FrameReader::takeUnterminated()
     if (!m_format.end.isEmpty() || m_tooLong || !isInFrame())
         return std::nullopt;
     m_inFrame = false;
+    m_removed = {};
     return std::exchange(m_buffer, QByteArray());
+}
+
+ByteExcerpt FrameReader::takeIgnored()
+{
+    const bool isBlank = m_ignored.head.trimmed().isEmpty() && m_ignored.tail.trimmed().isEmpty();
+    return isBlank ? ByteExcerpt() : std::exchange(m_ignored, {});
+}
+
+ByteExcerpt FrameReader::unfinishedFrame() const
+{
+    ByteExcerpt frame = m_removed;
+    if (m_inFrame)
+        frame.append(m_buffer);
+    return frame;
 }
 
 } // namespace millrace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_state.h"
+
 #include <QByteArrayList>
 
 #include <optional>
@@ -63,6 +65,14 @@ public:
     qint64 ignoredBytes() const { return m_ignoredBytes; }
     /// Returns how many abandoned frames takeFrame() has dropped since the last call.
     qint64 takeAbandonedCount() { return std::exchange(m_abandonedCount, 0); }
+    /// Returns the bytes dropped outside frames since the last call. They are not returned while
+    /// they are only white space, which many senders add between frames.
+    ByteExcerpt takeIgnored();
+    /// Returns the frames that takeFrame() has dropped since the last call.
+    ByteExcerpt takeAbandoned() { return std::exchange(m_abandoned, {}); }
+    /// Returns the frame that is incomplete or too long, with its start bytes. Empty if there is
+    /// none.
+    ByteExcerpt unfinishedFrame() const;
 
 private:
     void beginFrame();
@@ -77,6 +87,9 @@ private:
     bool m_tooLong = false;
     qint64 m_ignoredBytes = 0;
     qint64 m_abandonedCount = 0;
+    ByteExcerpt m_ignored;
+    ByteExcerpt m_abandoned;
+    ByteExcerpt m_removed; ///< The part of the current frame that has left the buffer.
 };
 
 } // namespace millrace

@@ -288,6 +288,7 @@ public:
     FrameReader reader;
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
+    bool reportedIgnoredBytes = false;
     std::atomic<bool> isSilent = true; // Also used by the acceptor thread.
     std::atomic<bool> isEvicted = false; // Set by the acceptor thread.
 };
@@ -550,13 +551,27 @@ void TcpListener::warnOfIgnoredBytes(Connection &connection)
     if (const qint64 count = connection.reader.takeAbandonedCount(); count > 0) {
         failed(connection.peer.text(),
                u"a new frame began in the middle of a frame; incomplete frames dropped: %1"_s.arg(
-                   count));
+                   count),
+               ErrorCode::Io, connection.reader.takeAbandoned());
     }
+    // Later ones are reported together when the connection closes.
+    if (!connection.reportedIgnoredBytes)
+        connection.reportedIgnoredBytes = reportIgnoredBytes(connection);
     if (connection.reader.ignoredBytes() == 0 || connection.warnedOfIgnoredBytes)
         return;
     connection.warnedOfIgnoredBytes = true;
     Log::warning(logger, u"Bytes outside a frame were ignored"_s,
                  {{"channel", context().channelId()}, {"peer", connection.peer.text()}});
+}
+
+// Returns whether there were any.
+bool TcpListener::reportIgnoredBytes(Connection &connection)
+{
+    const ByteExcerpt ignored = connection.reader.takeIgnored();
+    if (ignored.size > 0)
+        context().reportBadFrame(connection.peer.text() + u": bytes outside a frame were ignored"_s,
+                                 ignored);
+    return ignored.size > 0;
 }
 
 RawMessage TcpListener::envelope(const Connection &connection) const
@@ -599,10 +614,10 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
                                                                    options);
     if (!result) {
-        failed(connection.peer.text(),
-               u"the batch was not fully accepted (%1); connection closed"_s.arg(
-                   result.error().message),
-               result.error().code);
+        failedInFrame(connection,
+                      u"the batch was not fully accepted (%1); connection closed"_s.arg(
+                          result.error().message),
+                      result.error().code);
         return Next::Close;
     }
     return m_settings.keepConnectionOpen ? next : Next::Close;
@@ -694,30 +709,39 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     const QString peer = connection.peer.text();
     const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
         reader.pendingBytes());
+    reportIgnoredBytes(connection);
     if (reader.isTooLong())
-        failed(peer,
-               u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(
-                   m_settings.maxFrameBytes));
+        failedInFrame(
+            connection,
+            u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(
+                m_settings.maxFrameBytes));
     else if (outcome == SocketOutcome::Failed && connection.isEvicted)
-        failed(peer, u"a new connection replaced this one "_s + unfinished);
+        failedInFrame(connection, u"a new connection replaced this one "_s + unfinished);
     else if (outcome == SocketOutcome::Failed)
-        failed(peer, connection.socket.errorText());
+        failedInFrame(connection, connection.socket.errorText());
     else if (outcome == SocketOutcome::TimedOut && reader.isInFrame())
-        failed(peer,
-               u"no data received for %1 ms "_s.arg(m_settings.receiveTimeout.count())
-                   + unfinished);
+        failedInFrame(connection,
+                      u"no data received for %1 ms "_s.arg(m_settings.receiveTimeout.count())
+                          + unfinished);
     else if (outcome == SocketOutcome::Closed && reader.isInFrame())
-        failed(peer, u"the peer closed the connection "_s + unfinished);
+        failedInFrame(connection, u"the peer closed the connection "_s + unfinished);
     else if (outcome == SocketOutcome::Done && !m_settings.keepConnectionOpen && reader.findFrame())
-        failed(peer, u"a further message was not read, because Keep Connection Open is off"_s);
+        failedInFrame(connection,
+                      u"a further message was not read, because Keep Connection Open is off"_s);
     context().connectionChanged(ConnectionState::Disconnected, peer);
 }
 
-void TcpListener::failed(const QString &peer, const QString &why, ErrorCode code)
+void TcpListener::failedInFrame(const Connection &connection, const QString &why, ErrorCode code)
+{
+    failed(connection.peer.text(), why, code, connection.reader.unfinishedFrame());
+}
+
+void TcpListener::failed(const QString &peer, const QString &why, ErrorCode code,
+                         const ByteExcerpt &badFrame)
 {
     Log::warning(logger, u"Connection failure"_s,
                  {{"channel", context().channelId()}, {"peer", peer}, Log::reason({code, why})});
-    context().connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + why);
+    context().reportBadFrame(peer + QLatin1String(": ") + why, badFrame);
     context().reportSourceError(peer + QLatin1String(": ") + why);
 }
 

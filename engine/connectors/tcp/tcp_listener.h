@@ -96,7 +96,11 @@ private:
                                  const StopSignal &abortSignal);
     QString send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal);
     void closed(Connection &connection, SocketOutcome outcome);
-    void failed(const QString &peer, const QString &why, ErrorCode code = ErrorCode::Io);
+    void failed(const QString &peer, const QString &why, ErrorCode code = ErrorCode::Io,
+                const ByteExcerpt &badFrame = {});
+    void failedInFrame(const Connection &connection, const QString &why,
+                       ErrorCode code = ErrorCode::Io);
+    bool reportIgnoredBytes(Connection &connection);
     QString threadName(const char *word) const;
 
     const TcpListenerSettings m_settings;

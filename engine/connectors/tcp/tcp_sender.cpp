@@ -543,6 +543,10 @@ Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal 
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
+    if (const ByteExcerpt ignored = reader.takeIgnored(); ignored.size > 0)
+        context().reportBadFrame(peer + u": bytes outside a frame were ignored"_s, ignored);
+    if (const ByteExcerpt frame = reader.unfinishedFrame(); frame.size > 0)
+        context().reportBadFrame(peer + u": the frame of the response is incomplete"_s, frame);
     if (reader.isTooLong())
         return failure(MessageStatus::Queued, peer, what,
                        u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes));
