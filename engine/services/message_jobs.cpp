@@ -24,6 +24,22 @@ bool runs(const Channel *channel)
     return channel && channel->state() != ChannelState::Stopped;
 }
 
+// An overwritten message keeps the old results of the destinations that were not chosen.
+bool hasEndedInError(MessageReader &reader, const ReprocessRequest &request, MessageId id)
+{
+    MessageQuery query;
+    query.channelId = request.messages.query.channelId;
+    query.since = id;
+    query.before = id + 1;
+    query.statuses = {MessageStatus::Error};
+    if (request.destinations) {
+        query.connectors = *request.destinations;
+        query.connectors.push_back(sourceMetaDataId);
+    }
+    const Result<std::vector<MessageId>> found = reader.findIds(query);
+    return found && !found->empty();
+}
+
 } // namespace
 
 Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
@@ -73,9 +89,11 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
             outcome.abortReason = JobControl::reason();
             break;
         }
-        const Result<void> ran = reprocessOne(*reader, request, id);
+        const Result<MessageId> ran = reprocessOne(*reader, request, id);
         if (ran) {
             ++outcome.done;
+            outcome.lastMessageId = *ran;
+            outcome.endedInError += hasEndedInError(*reader, request, *ran) ? 1 : 0;
             continue;
         }
         if (ran.error().code == ErrorCode::Stopped) {
@@ -94,8 +112,8 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
     return outcome;
 }
 
-Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request,
-                                       MessageId messageId)
+Result<MessageId> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request,
+                                            MessageId messageId)
 {
     const ChannelId &channelId = request.messages.query.channelId;
     Result<Message> stored = reader.load(channelId, messageId);
@@ -123,7 +141,7 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     if (!result)
         return result.error();
     result->delivered({}); // There is no sender to reply to.
-    return {};
+    return result->messageId;
 }
 
 Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,

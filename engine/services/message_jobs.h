@@ -73,8 +73,9 @@ public:
                                       const JobControl &control);
 
 private:
-    Result<void> reprocessOne(MessageReader &reader, const ReprocessRequest &request,
-                              MessageId messageId);
+    /// Returns the ID of the resulting message.
+    Result<MessageId> reprocessOne(MessageReader &reader, const ReprocessRequest &request,
+                                   MessageId messageId);
 
     const ChannelRepository &m_channels;
     ChannelDeployer &m_deployer;
