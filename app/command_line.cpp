@@ -74,6 +74,12 @@ struct OptionBuilder
         return option("--destination", "N", "Only this destination (repeatable)");
     }
 
+    OptionBuilder field() const
+    {
+        return option("--field", "PATH=VALUE",
+                      "Messages with this value, as in PID-5.1=Smith (repeatable)");
+    }
+
     OptionBuilder selection() const
     {
         app->footer("Select messages by --id, by filters, or by --all.\n"
@@ -86,6 +92,7 @@ struct OptionBuilder
             .option("--from", "TIME", "Messages received at or after this time")
             .option("--before", "TIME", "Messages received before this time")
             .option("--text", "TEXT", "Messages that contain this text")
+            .field()
             .flag("--all", "All messages");
     }
 
@@ -296,7 +303,9 @@ void CommandParser::addMessageCommands()
         .channel()
         .option("--id", "N", "Only the message with this ID")
         .option("--since", "N", "Start at this ID")
-        .exclusive("--id", "--since");
+        .field()
+        .exclusive("--id", "--since")
+        .exclusive("--id", "--field");
     add("trace", "Print the path of a message through all channels")
         .channel()
         .option("--id", "N", "The message ID (required)");
@@ -317,8 +326,12 @@ void CommandParser::addMessageCommands()
         .selection()
         .flag("--include-credentials", "Do not mask headers such as Authorization")
         .option("--content", "TYPE", "Export only this content, such as raw or encoded")
-        .option("--name", "PATTERN", "With --content: the file name pattern");
-    add("import-messages", "Import exported messages", fileList).channel();
+        .option("--name", "PATTERN", "With --content: the file name pattern")
+        .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
+        .option("--password-file", "FILE", "With --archive zip: encrypt with this password");
+    add("import-messages", "Import exported messages from files, folders or archives", fileList)
+        .channel()
+        .option("--password-file", "FILE", "The password of encrypted ZIP files");
 }
 
 void CommandParser::addWorkspaceCommands()

@@ -309,7 +309,8 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         QStringList files;
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())
             files << file.toString();
-        whenReady(this, m_services.messages.importMessages(id, files), answerTo(jobJson));
+        const QString password = request.value(QLatin1String("password")).toString();
+        whenReady(this, m_services.messages.importMessages(id, files, password), answerTo(jobJson));
     } else if (command == QLatin1String("delete-messages")
                && request.value(QLatin1String("all")).toBool()) {
         const bool restarts = request.value(QLatin1String("restart")).toBool();

@@ -2,6 +2,7 @@
 #include "app/message_selection.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/field_search.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -91,6 +92,31 @@ Result<std::vector<MessageStatus>> statusNames(const CommandLine &line)
     return statuses;
 }
 
+Result<std::vector<ContentCondition>> fieldConditions(const CommandLine &line)
+{
+    std::vector<ContentCondition> conditions;
+    for (const QString &text : line.values(u"--field"_s)) {
+        const qsizetype length = FieldSelector::pathLength(text);
+        if (length == 0 || text.mid(length, 1) != u'=' || text.size() == length + 1)
+            return badValue(u"--field"_s, u"a path and a value, such as PID-5.1=Smith"_s, text);
+        conditions.push_back({.text = text.sliced(length + 1), .field = text.first(length)});
+    }
+    return conditions;
+}
+
+Result<ExportRequest::Archive> archiveFormat(const CommandLine &line)
+{
+    using enum ExportRequest::Archive;
+    if (!line.has(u"--archive"_s))
+        return None;
+    static const std::map<QString, ExportRequest::Archive> formats{
+        {u"zip"_s, Zip}, {u"tar.gz"_s, TarGz}, {u"tar.bz2"_s, TarBz2}};
+    const auto found = formats.find(line.value(u"--archive"_s));
+    if (found == formats.end())
+        return badValue(u"--archive"_s, u"zip, tar.gz or tar.bz2"_s, line.value(u"--archive"_s));
+    return found->second;
+}
+
 Result<MessageSelection> messageSelection(const CommandLine &line)
 {
     const auto ids = numbers<MessageId>(line, u"--id"_s);
@@ -105,10 +131,14 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
         return connectors ? statuses.error() : connectors.error();
     if (!from || !before)
         return from ? before.error() : from.error();
+    const auto fields = fieldConditions(line);
+    if (!fields)
+        return fields.error();
 
     MessageSelection selection;
     MessageQuery &query = selection.query;
     query.statuses = *statuses;
+    query.contents = *fields;
     query.receivedFrom = *from;
     query.receivedBefore = *before;
     if (const QString text = line.value(u"--text"_s); !text.isEmpty())
@@ -129,7 +159,7 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
     if ((selection.ids || hasFilter) == line.has(u"--all"_s))
         return Error{ErrorCode::Invalid,
                      u"%1: say which messages (--id, --since, --status, --from, "
-                     "--before, --text), or --all"_s.arg(line.command)};
+                     "--before, --text, --field), or --all"_s.arg(line.command)};
     return selection;
 }
 
@@ -165,8 +195,15 @@ QJsonObject selectionToJson(const MessageSelection &selection)
 {
     const MessageQuery &query = selection.query;
     QJsonObject json;
-    if (!query.contents.empty())
-        json.insert(u"text"_s, query.contents.front().text);
+    QJsonArray fields;
+    for (const ContentCondition &condition : query.contents) {
+        if (condition.field.isEmpty())
+            json.insert(u"text"_s, condition.text);
+        else
+            fields.append(QJsonObject{{u"path"_s, condition.field}, {u"value"_s, condition.text}});
+    }
+    if (!fields.isEmpty())
+        json.insert(u"fields"_s, fields);
     QJsonArray statuses;
     for (const MessageStatus status : query.statuses)
         statuses.append(statusName(status));
@@ -203,6 +240,9 @@ MessageSelection selectionFromJson(const ChannelId &channelId, const QJsonObject
     query.channelId = channelId;
     if (const QString text = json.value(QLatin1String("text")).toString(); !text.isEmpty())
         query.contents.push_back({text});
+    for (const QJsonValue field : json.value(QLatin1String("fields")).toArray())
+        query.contents.push_back(
+            {.text = field["value"_L1].toString(), .field = field["path"_L1].toString()});
     for (const QJsonValue &name : json.value(QLatin1String("statuses")).toArray()) {
         if (const auto status = statusFromName(name.toString()))
             query.statuses.push_back(*status);

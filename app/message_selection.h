@@ -19,6 +19,10 @@ Result<MessageSelection> messageSelection(const CommandLine &line);
 /// Reads `--content`, `--name` and a single `--connector`. Returns std::nullopt without
 /// `--content`.
 Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line);
+/// Returns a condition for each `--field`.
+Result<std::vector<ContentCondition>> fieldConditions(const CommandLine &line);
+/// Reads `--archive`.
+Result<ExportRequest::Archive> archiveFormat(const CommandLine &line);
 /// Returns all values of `option` as connector metadata IDs.
 Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const QString &option);
 /// Returns the entries of `--source-map`, whose values are strings.

@@ -6,7 +6,7 @@
 # Build dependencies. The names are the same in Debian 12 and 13.
 build_packages=(
     cmake ninja-build g++ pkg-config libboost-dev
-    libmariadb-dev unixodbc-dev libssh-dev libsmbclient-dev
+    libmariadb-dev unixodbc-dev libssh-dev libsmbclient-dev libarchive-dev
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev libqpdf-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev

@@ -30,6 +30,20 @@ QJsonArray toJson(const std::vector<MetaDataId> &numbers)
     return array;
 }
 
+// Returns the first line of --password-file, or an empty string without that option.
+Result<QString> archivePassword(const CommandLine &line)
+{
+    if (!line.has(u"--password-file"_s))
+        return QString();
+    const Result<QByteArray> content = readInput(line.value(u"--password-file"_s));
+    if (!content)
+        return content.error();
+    const QString password = QString::fromUtf8(*content).remove(u'\r').section(u'\n', 0, 0);
+    if (password.isEmpty())
+        return Error{ErrorCode::Invalid, u"The first line of the password file is empty"_s};
+    return password;
+}
+
 // Prints the job's result. The exit code is 1 if a message failed or the job ended early.
 ExitCode requestJob(const CommandLine &line, QJsonObject request)
 {
@@ -111,7 +125,10 @@ ExitCode importMessages(const CommandLine &line)
     QJsonArray files; // The engine may have a different working directory.
     for (const QString &name : line.files)
         files.append(QFileInfo(name).absoluteFilePath());
-    return requestJob(line, {{u"files"_s, files}});
+    const Result<QString> password = archivePassword(line);
+    if (!password)
+        return failed(password.error());
+    return requestJob(line, {{u"files"_s, files}, {u"password"_s, *password}});
 }
 
 ExitCode clearStatistics(const CommandLine &line)
@@ -147,6 +164,14 @@ ExitCode exportMessages(const CommandLine &line)
     if (!content)
         return wrongUsage(content.error());
     request.content = *content;
+    const auto archive = archiveFormat(line);
+    if (!archive)
+        return wrongUsage(archive.error());
+    request.archive = *archive;
+    const Result<QString> password = archivePassword(line);
+    if (!password)
+        return failed(password.error());
+    request.password = *password;
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);

@@ -3,6 +3,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/message_selection.h"
 #include "app/monitor_json.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
@@ -26,11 +27,29 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
     return {};
 }
 
-// Prints messages in ascending order, one page at a time to bound memory use.
-Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId since)
+// Returns the IDs of all matches in ascending order.
+Result<std::vector<MessageId>> matchingIds(Engine &engine, MessageQuery query)
 {
+    std::vector<MessageId> ids;
+    for (;; query.before = ids.back()) {
+        const auto page = engine.messages().findMessages(query).result();
+        if (!page)
+            return page.error();
+        for (const MessageSummary &message : page->messages)
+            ids.push_back(message.messageId);
+        if (!page->more)
+            return std::vector(ids.rbegin(), ids.rend());
+    }
+}
+
+// Prints messages in ascending order, one page at a time to bound memory use.
+Result<void> printMessages(Engine &engine, MessageQuery query)
+{
+    const ChannelId &channel = query.channelId;
     for (qint64 damaged = 0;;) {
-        const auto ids = engine.messages().messageIds(channel, since, 1000).result();
+        const auto ids = query.isSearch()
+            ? matchingIds(engine, query)
+            : engine.messages().messageIds(channel, *query.since, 1000).result();
         if (!ids)
             return ids.error();
         for (const MessageId id : *ids) {
@@ -47,7 +66,7 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
             return Error{ErrorCode::Corrupt, u"damaged messages: %1"_s.arg(damaged)};
         if (ids->empty())
             return {};
-        since = ids->back() + 1;
+        query.since = ids->back() + 1;
     }
 }
 
@@ -78,8 +97,17 @@ ExitCode messages(const CommandLine &line)
     const auto since = numberOf(line, u"--since"_s, 1);
     if (!id || !since)
         return ExitCode::Usage;
+    const auto fields = fieldConditions(line);
+    if (!fields) {
+        printError(fields.error().message);
+        return ExitCode::Usage;
+    }
+    MessageQuery query;
+    query.channelId = *channel;
+    query.since = *since;
+    query.contents = *fields;
     const auto printed = line.has(u"--id"_s) ? printMessage(**engine, *channel, *id)
-                                             : printMessages(**engine, *channel, *since);
+                                             : printMessages(**engine, query);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 

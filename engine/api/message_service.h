@@ -60,9 +60,11 @@ public:
     /// A job that writes messages to files and returns how many were written.
     virtual QFuture<Result<qint64>> exportMessages(const ExportRequest &request) = 0;
     /// A job that stores exported messages without processing them. Fails with Stopped if the
-    /// channel is not deployed, or Invalid if its storage is disabled.
+    /// channel is not deployed, or Invalid if its storage is disabled. `files` may include folders
+    /// and archives; `password` is for encrypted ZIP files.
     virtual QFuture<Result<JobOutcome>> importMessages(const ChannelId &id,
-                                                       const QStringList &files) = 0;
+                                                       const QStringList &files,
+                                                       const QString &password = {}) = 0;
     /// Returns the queues of deployed channels whose messages still have a former address.
     virtual QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(
         const std::vector<ChannelId> &ids) = 0;

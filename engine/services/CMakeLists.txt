@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
+
 millrace_add_module(millrace_services
     DEPENDS
         millrace_base
@@ -14,6 +16,8 @@ millrace_add_module(millrace_services
         millrace_connectors
         millrace_testing
         millrace_api
+    PRIVATE_DEPENDS
+        PkgConfig::libarchive
     SOURCES
         alert_manager.cpp
         certificate_store.cpp
@@ -42,8 +46,10 @@ millrace_add_module(millrace_services
         local_storage_service.cpp
         local_test_peer_service.cpp
         local_test_service.cpp
+        message_archive.cpp
         message_audit.cpp
         message_files.cpp
+        message_import.cpp
         message_jobs.cpp
         message_router.cpp
         message_tracer.cpp

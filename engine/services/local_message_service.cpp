@@ -133,10 +133,11 @@ QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest 
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::importMessages(const ChannelId &id,
-                                                                const QStringList &files)
+                                                                const QStringList &files,
+                                                                const QString &password)
 {
-    const auto work = [this, id, files](const JobControl &control) {
-        return m_files.importMessages(id, files, control);
+    const auto work = [this, id, files, password](const JobControl &control) {
+        return m_files.importMessages(id, files, password, control);
     };
     return m_runner.job(u"Message Import Thread"_s, channelAudit(u"Import messages"_s, id), work);
 }

@@ -5,25 +5,21 @@
 #include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/message_archive.h"
+#include "engine/services/message_import.h"
 #include "engine/services/reserved_files.h"
 
 #include "engine/base/log.h"
-#include "engine/channel/metadata_columns.h"
-#include "engine/channel_xml/message_xml.h"
 #include "engine/model/message_document.h"
 
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
 
 #include <algorithm>
-#include <deque>
 
 namespace millrace {
 
 namespace {
-
-constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
 
 // Returns nothing if the content is not stored.
 std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
@@ -81,9 +77,64 @@ void maskForExport(Message &message, const ExportRequest &request)
         maskCredentials(row);
 }
 
-Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
-                           const ChannelConfig &channel, MessageId messageId,
-                           const ReservedFiles &reserved)
+struct ExportedFile
+{
+    QString name;
+    QByteArray content;
+};
+
+// Writes the files of an export: into a folder, into an archive, or one after another into a file.
+class ExportTarget
+{
+public:
+    ExportTarget(const ExportRequest &request, const ReservedFiles &reserved)
+        : m_request(request), m_reserved(reserved), m_file(request.path, FileAccess::OwnerOnly)
+    {}
+
+    bool isFolder() const { return m_request.content && m_request.archive == Archive::None; }
+
+    Result<void> open()
+    {
+        if (!m_request.password.isEmpty() && m_request.archive != Archive::Zip)
+            return Error{ErrorCode::Invalid, u"Only a ZIP archive can have a password"_s};
+        if (const auto allowed = m_reserved.check(QFile::encodeName(m_request.path)); !allowed)
+            return allowed;
+        if (isFolder())
+            return createFolders(m_request.path, FileAccess::OwnerOnly);
+        if (const auto opened = m_file.open(); !opened || m_request.archive == Archive::None)
+            return opened;
+        return m_archive.emplace(m_file).open(m_request.archive, m_request.password);
+    }
+
+    Result<void> write(const ExportedFile &file)
+    {
+        if (!isFolder())
+            return m_archive ? m_archive->add(file.name, file.content) : m_file.write(file.content);
+        const QString path = QDir(m_request.path).filePath(file.name);
+        if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
+            return allowed;
+        return writeFileAtomically(path, file.content, FileAccess::OwnerOnly);
+    }
+
+    Result<void> commit()
+    {
+        if (const auto closed = m_archive ? m_archive->close() : Result<void>(); !closed)
+            return closed;
+        return isFolder() ? Result<void>() : m_file.commit();
+    }
+
+private:
+    using Archive = ExportRequest::Archive;
+
+    const ExportRequest &m_request;
+    const ReservedFiles &m_reserved;
+    AtomicFile m_file;
+    std::optional<ArchiveWriter> m_archive;
+};
+
+// Fails with NotFound if the message lacks the content.
+Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &request,
+                                   const ChannelConfig &channel, MessageId messageId)
 {
     Result<Message> message = reader.load(channel.id, messageId);
     if (!message)
@@ -99,30 +150,13 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
         ? std::nullopt
         : contentOf(*row, request.content->type);
     if (!content)
-        return false;
-    const QString path =
-        QDir(request.path).filePath(fileNameFor(*request.content, channel, messageId));
-    if (const Result<void> allowed = reserved.check(QFile::encodeName(path)); !allowed)
-        return allowed.error();
-    if (const auto written = writeFileAtomically(path, *content, FileAccess::OwnerOnly); !written)
-        return written.error();
-    return true;
+        return Error{ErrorCode::NotFound, u"the content is not stored"_s};
+    return ExportedFile{fileNameFor(*request.content, channel, messageId), *content};
 }
 
-// Parses a message that OIE exported, or a line that Millrace wrote.
-Result<MessageDocument> parseRecord(const QByteArray &record, const SecretKey &archiveKey)
-{
-    if (record.startsWith('<'))
-        return messageFromXml(record);
-    const Result<QByteArray> plain = archiveKey.decryptText(record);
-    if (!plain)
-        return plain.error();
-    return messageFromDocument(*plain);
-}
-
-// Writes a complete message as one line.
-Result<bool> exportDocument(MessageReader &reader, const ExportRequest &request,
-                            const ChannelId &channelId, MessageId id, AtomicFile &file)
+// Returns a complete message as one line.
+Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
+                                    const ChannelId &channelId, MessageId id)
 {
     Result<MessageDocument> document = loadDocument(reader, channelId, id);
     if (!document)
@@ -130,10 +164,7 @@ Result<bool> exportDocument(MessageReader &reader, const ExportRequest &request,
     if (const QString damage = document->message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(document->message, request);
-    const QByteArray line = messageToDocument(*document) + '\n';
-    if (const Result<void> written = file.write(line); !written)
-        return written.error();
-    return true;
+    return ExportedFile{u"%1.messages"_s.arg(id), messageToDocument(*document) + '\n'};
 }
 
 } // namespace
@@ -176,12 +207,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
-    if (const Result<void> allowed = m_reserved.check(QFile::encodeName(request.path)); !allowed)
-        return allowed.error();
-    AtomicFile file(request.path, FileAccess::OwnerOnly);
-    const Result<void> opened = request.content ? createFolders(request.path, FileAccess::OwnerOnly)
-                                                : file.open();
-    if (!opened)
+    ExportTarget target(request, m_reserved);
+    if (const Result<void> opened = target.open(); !opened)
         return opened.error();
 
     qint64 written = 0;
@@ -190,20 +217,22 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     for (const MessageId id : *ids) {
         if (!control.checkpoint(looked++, qint64(ids->size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        const Result<bool> exported = request.content
-            ? exportContent(*reader, request, *channel, id, m_reserved)
-            : exportDocument(*reader, request, channel->id, id, file);
-        if (exported)
-            written += *exported ? 1 : 0;
-        else if (exported.error().code == ErrorCode::Corrupt)
+        const Result<ExportedFile> exported = request.content
+            ? exportContent(*reader, request, *channel, id)
+            : exportDocument(*reader, request, channel->id, id);
+        if (exported) {
+            if (const Result<void> stored = target.write(*exported); !stored)
+                return stored.error();
+            ++written;
+        } else if (exported.error().code == ErrorCode::Corrupt) {
             ++damaged;
-        // Skip messages deleted in the meantime.
-        else if (exported.error().code != ErrorCode::NotFound)
+        } else if (exported.error().code != ErrorCode::NotFound) { // It may have been deleted.
             return exported.error();
-        if (request.content) // These files remain if the job is canceled.
+        }
+        if (target.isFolder()) // These files remain if the job is canceled.
             control.setCount(written);
     }
-    if (const auto committed = request.content ? Result<void>() : file.commit(); !committed)
+    if (const Result<void> committed = target.commit(); !committed)
         return committed.error();
     control.setCount(written);
     if (damaged > 0) {
@@ -217,7 +246,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
 }
 
 Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
-                                                const QStringList &files, const JobControl &control)
+                                                const QStringList &files, const QString &password,
+                                                const JobControl &control)
 {
     const Result<ChannelConfig> channel = m_channels.config(channelId);
     if (!channel)
@@ -226,90 +256,7 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
         return notDeployed(channel->name);
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
-    JobOutcome outcome;
-    qint64 bytes = 0;
-    for (const QString &path : files)
-        bytes += QFileInfo(path).size();
-    qint64 before = 0;
-    JobControl ofFile = control;
-    ofFile.report = [&](qint64 done, qint64) { control.report(before + done, bytes); };
-    for (const QString &path : files) {
-        if (const Result<void> imported = importFile(*channel, path, outcome, ofFile); !imported)
-            return imported.error();
-        before += QFileInfo(path).size();
-        control.setCount(outcome.done);
-    }
-    return outcome;
-}
-
-Result<void> MessageFiles::importFile(const ChannelConfig &channel, const QString &path,
-                                      JobOutcome &outcome, const JobControl &control)
-{
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(path, file.errorString())};
-    if (file.peek(4) == "PK\3\4" || file.peek(2) == "\x1f\x8b" || file.peek(3) == "BZh") {
-        outcome.addFailure(0, u"%1 is compressed. Unpack it and import its files."_s.arg(path));
-        return {};
-    }
-    if (file.peek(3) == "\xef\xbb\xbf") // A byte order mark.
-        file.seek(3);
-    StorageSettings storage = StorageSettings::forMode(channel.storageMode);
-    storage.encryption = channel.encryption;
-    const auto failed = [&](qint64 line, const QString &reason) {
-        outcome.addFailure(0, u"%1, line %2: %3"_s.arg(path).arg(line).arg(reason));
-    };
-    std::deque<std::pair<qint64, CommitTicket>> pending;
-    const auto settle = [&](size_t left) {
-        for (; pending.size() > left; pending.pop_front()) {
-            if (const Result<void> stored = m_store.wait(pending.front().second); stored)
-                ++outcome.done;
-            else
-                failed(pending.front().first, stored.error().message);
-        }
-    };
-    // The last batch is committed durably, which also syncs all earlier ones.
-    std::optional<std::pair<qint64, WriteBatch>> last;
-    for (qint64 next = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size());) {
-        const qint64 number = next;
-        QByteArray record = file.readLine();
-        if (record.startsWith('<'))
-            record = readMessageLines(record, file);
-        next += record.count('\n');
-        record = record.trimmed();
-        if (record.isEmpty())
-            continue;
-        Result<MessageDocument> document = parseRecord(record, m_archiveKey);
-        if (!document) {
-            failed(number, document.error().message);
-            continue;
-        }
-        const Result<MessageId> id = m_store.nextMessageId(channel.id);
-        if (!id)
-            return id.error();
-        Message &message = document->message;
-        const MessageId importId = message.importId.value_or(message.messageId);
-        message.messageId = *id;
-        for (ConnectorMessage &row : message.connectorMessages) {
-            row.messageId = *id;
-            castMetaDataColumns(row, channel.metaDataColumns); // The original channel's may differ.
-        }
-        WriteBatch batch(channel.id, storage);
-        batch.importMessage(message, document->attachments, importId,
-                            message.channelId == channel.id ? ChannelId() : message.channelId);
-        if (last)
-            pending.emplace_back(last->first,
-                                 m_store.submit(std::move(last->second), Durability::Relaxed));
-        last.emplace(number, std::move(batch));
-        settle(maxPendingImports);
-    }
-    if (last)
-        pending.emplace_back(last->first,
-                             m_store.submit(std::move(last->second), Durability::Durable));
-    settle(0);
-    if (control.isStopped())
-        outcome.abortReason = JobControl::reason();
-    return {};
+    return MessageImport(*channel, m_store, m_archiveKey, control).run(files, password);
 }
 
 } // namespace millrace

@@ -29,17 +29,15 @@ public:
     {}
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
-    /// If some messages are damaged, writes the others and then fails with Corrupt.
+    /// If some messages are damaged, writes the others and then fails with Corrupt. Fails
+    /// with Invalid if there is a password but no ZIP archive.
     Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
     /// Stores the messages of export files under new IDs, recording each line that is malformed.
     /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
     Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,
-                                      const JobControl &control);
+                                      const QString &password, const JobControl &control);
 
 private:
-    Result<void> importFile(const ChannelConfig &channel, const QString &path, JobOutcome &outcome,
-                            const JobControl &control);
-
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;

@@ -15,6 +15,7 @@ class TestCommandLine : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void selectsByField();
     void understands_data();
     void understands();
     void refuses_data();
@@ -189,6 +190,23 @@ void TestCommandLine::oneContentIsOfOneConnector()
     QVERIFY(!nameless);
     QVERIFY2(nameless.error().message.contains(u"--content"_s),
              qPrintable(nameless.error().message));
+}
+
+void TestCommandLine::selectsByField()
+{
+    const auto selection = [](const QString &options) {
+        return messageSelection(
+            *parseCommandLine((u"reprocess --channel A "_s + options).split(u' ')));
+    };
+    const auto chosen = selection(u"--field PID-5.1=a=b --text c --field $.id=7"_s);
+    const auto conditions = selectionFromJson({}, selectionToJson(*chosen)).query.contents;
+    QStringList terms;
+    for (const ContentCondition &condition : conditions)
+        terms += condition.field + u' ' + condition.text;
+    QCOMPARE(terms, (QStringList{u" c"_s, u"PID-5.1 a=b"_s, u"$.id 7"_s}));
+    for (const QString &malformed : {u"PID-5.1"_s, u"PID-5.1="_s, u"name=a"_s, u"PID-5x=a"_s})
+        QVERIFY(
+            selection(u"--field "_s + malformed).error().message.startsWith(u"--field takes"_s));
 }
 
 MILLRACE_TEST(TestCommandLine)
