@@ -208,7 +208,9 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
     case CT_MenuBarItem: result = QSize(size.width() + scaled(16, widget), controlHeight); break;
     case CT_MenuItem: {
         const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
-        const bool isSeparator = item && item->menuItemType == QStyleOptionMenuItem::Separator;
+        // A separator with a text is a heading and needs the room of an entry.
+        const bool isSeparator = item && item->menuItemType == QStyleOptionMenuItem::Separator
+            && item->text.isEmpty();
         result.setHeight(isSeparator ? scaled(9, widget)
                                      : std::max(result.height(), scaled(26, widget)));
         if (item && !isSeparator)
