@@ -35,8 +35,13 @@ void ChannelMaker::makeExample(Example example, const QString &folder)
         const ChannelId id = existing->id;
         const bool isDeployed = existing->state != ChannelState::Undeployed;
         Q_EMIT made(id);
-        if (!isDeployed)
+        const auto deployExample = [this, id] {
             whenReviewed(m_deploymentService, {id}, this, [this, id] { deploy(id, {}); });
+        };
+        if (!isDeployed && example == Example::Admissions && m_channels.find(exampleLabId()))
+            prepareExampleLab(deployExample);
+        else if (!isDeployed)
+            deployExample();
         return;
     }
     std::deque<QByteArray> messages;
@@ -46,8 +51,36 @@ void ChannelMaker::makeExample(Example example, const QString &folder)
     }
     whenReady(this, m_channelService.findFreePort(defaultPortOf(example)),
               [this, example, folder, messages](int port) {
-                  make(exampleChannel(port, example, folder), messages);
+                  const QByteArray xml = exampleChannel(port, example, folder);
+                  if (example == Example::Admissions)
+                      prepareExampleLab(
+                          [this, xml, messages] { make(connectedToExampleLab(xml), messages); });
+                  else
+                      make(xml, messages);
               });
+}
+
+void ChannelMaker::prepareExampleLab(const std::function<void()> &next)
+{
+    const auto then = [this](std::function<void()> step) {
+        return [this, step](const auto &result) {
+            if (result)
+                step();
+            else
+                Q_EMIT failed(tr("The channel could not be created."), result.error().message);
+        };
+    };
+    const auto deployLab = [this, then, next] {
+        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, exampleLabId()),
+                  then(next));
+    };
+    const ChannelSnapshot *lab = m_channels.find(exampleLabId());
+    if (!lab)
+        whenReady(this, m_channelService.importXml(exampleLabChannel()), then(deployLab));
+    else if (lab->state == ChannelState::Undeployed)
+        whenReviewed(m_deploymentService, {lab->id}, this, deployLab);
+    else
+        next();
 }
 
 bool ChannelMaker::createFolder(const QString &folder)

@@ -56,6 +56,8 @@ Q_SIGNALS:
 
 private:
     bool createFolder(const QString &folder); ///< Emits failed() if it returns false.
+    /// Creates and deploys the channel that Example::Admissions sends to, unless that is done.
+    void prepareExampleLab(const std::function<void()> &next);
     void storeCopy(const Result<QByteArray> &file);
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages);

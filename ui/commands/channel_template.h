@@ -50,6 +50,14 @@ QString exampleChannelId(Example example = Example::Admissions);
 QByteArray exampleChannel(int port, Example example = Example::Admissions,
                           const QString &folder = {});
 
+/// Returns the ID of exampleLabChannel().
+QString exampleLabId();
+/// Returns the file of a channel that stands in for a laboratory system by acknowledging messages.
+QByteArray exampleLabChannel();
+/// Changes the file of Example::Admissions, in which a script simulates the laboratory so that the
+/// channel runs on its own, to send to exampleLabChannel() instead.
+QByteArray connectedToExampleLab(const QByteArray &admissions);
+
 /// An HL7 v2 message for the examples.
 struct SampleMessage
 {
