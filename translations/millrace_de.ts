@@ -554,12 +554,20 @@
         <translation>„or“ wird nicht unterstützt: Status mit Kommas aufzählen, etwa status:E,Q, ebenso die Werte einer Spalte; in Anführungszeichen wird das Wort gesucht</translation>
     </message>
     <message>
-        <source>Fields can&apos;t be searched by path: search for the value alone or add a metadata column; use quotes to search for this text</source>
-        <translation>Felder lassen sich nicht über ihren Pfad suchen: nur den Wert suchen oder eine Metadatenspalte anlegen; in Anführungszeichen wird dieser Text gesucht</translation>
-    </message>
-    <message>
         <source>Write a comparison without spaces, as in name=a; use quotes to search for this text</source>
         <translation>Einen Vergleich ohne Leerzeichen schreiben, etwa name=a; in Anführungszeichen wird dieser Text gesucht</translation>
+    </message>
+    <message>
+        <source>Compare the field %1 with =, != or ~</source>
+        <translation>Das Feld %1 mit =, != oder ~ vergleichen</translation>
+    </message>
+    <message>
+        <source>Commas list values, as in PID-8=F,M; quote a value that contains one</source>
+        <translation>Kommas trennen Werte, wie in PID-8=F,M; einen Wert mit Komma in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; use quotes to search for this text</source>
+        <translation>Einen Pfad wie PID-5.1, /Patient/id/@value oder $.name[0] schreiben; Anführungszeichen suchen nach diesem Text</translation>
     </message>
 </context>
 <context>
@@ -667,6 +675,22 @@
     <message>
         <source>Received, not processed yet</source>
         <translation>Empfangen, noch nicht verarbeitet</translation>
+    </message>
+    <message>
+        <source>rule %1</source>
+        <translation>Regel %1</translation>
+    </message>
+    <message>
+        <source>rule %1 “%2”</source>
+        <translation>Regel %1 „%2“</translation>
+    </message>
+    <message>
+        <source>filtered by %1</source>
+        <translation>gefiltert durch %1</translation>
+    </message>
+    <message>
+        <source>Filtered by %1</source>
+        <translation>Gefiltert durch %1</translation>
     </message>
 </context>
 <context>
@@ -3866,6 +3890,10 @@
         <source>Removed after processing because “remove content on completion” is enabled.</source>
         <translation>Entfernt, als die Nachricht abgeschlossen war: Im Kanal ist „Inhalte nach Abschluss entfernen“ eingeschaltet.</translation>
     </message>
+    <message>
+        <source>Filtered by %1.</source>
+        <translation>Gefiltert durch %1.</translation>
+    </message>
 </context>
 <context>
     <name>Status</name>
@@ -5016,6 +5044,17 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::BadFrameDialog</name>
+    <message>
+        <source>Received bytes</source>
+        <translation>Empfangene Bytes</translation>
+    </message>
+    <message>
+        <source>The end, after %1 that were not kept:</source>
+        <translation>Das Ende, nach %1, die nicht aufbewahrt wurden:</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::BottomPanel</name>
     <message>
         <source>Tool panes</source>
@@ -5542,10 +5581,6 @@
         <source>Keep channel</source>
         <translation>Behalten</translation>
     </message>
-    <message>
-        <source>the stored message</source>
-        <translation>die gespeicherte Nachricht</translation>
-    </message>
     <message numerus="yes">
         <source>Imported %n workspace items.</source>
         <translation>
@@ -5685,6 +5720,10 @@
     <message>
         <source>%1 can&apos;t be deployed, because %2 is not supported.</source>
         <translation>%1 lässt sich nicht bereitstellen, weil %2 nicht unterstützt wird.</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>Nachricht %1</translation>
     </message>
 </context>
 <context>
@@ -6398,6 +6437,113 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ComparePage</name>
+    <message>
+        <source>only left</source>
+        <translation>nur links</translation>
+    </message>
+    <message>
+        <source>only right</source>
+        <translation>nur rechts</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>1 difference</source>
+        <translation>1 Unterschied</translation>
+    </message>
+    <message>
+        <source>%1 differences</source>
+        <translation>%1 Unterschiede</translation>
+    </message>
+    <message>
+        <source>ID of the left message</source>
+        <translation>ID der linken Nachricht</translation>
+    </message>
+    <message>
+        <source>ID of the right message</source>
+        <translation>ID der rechten Nachricht</translation>
+    </message>
+    <message>
+        <source>Channel of the left message</source>
+        <translation>Kanal der linken Nachricht</translation>
+    </message>
+    <message>
+        <source>Channel of the right message</source>
+        <translation>Kanal der rechten Nachricht</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>with</source>
+        <translation>mit</translation>
+    </message>
+    <message>
+        <source>Mask</source>
+        <translation>Maskieren</translation>
+    </message>
+    <message>
+        <source>Hide patient identifiers, including in copied text</source>
+        <translation>Verbergen, wer der Patient ist, auch in Kopien</translation>
+    </message>
+    <message>
+        <source>Stages</source>
+        <translation>Stufen</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Unterschiede</translation>
+    </message>
+    <message>
+        <source>Compare messages</source>
+        <translation>Nachrichten vergleichen</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>Choose a channel.</source>
+        <translation>Einen Kanal wählen.</translation>
+    </message>
+    <message>
+        <source>Message %1 could not be read: %2</source>
+        <translation>Nachricht %1 ließ sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 differences are listed.</source>
+        <translation>Die ersten %1 von %2 Unterschieden sind aufgeführt.</translation>
+    </message>
+    <message>
+        <source>No field differs at this stage.</source>
+        <translation>Auf dieser Stufe unterscheidet sich kein Feld.</translation>
+    </message>
+    <message>
+        <source>Only messages that both have this stage can be compared.</source>
+        <translation>Diese Stufe lässt sich nur vergleichen, wenn beide Nachrichten sie haben.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::CompletionPopup</name>
     <message>
         <source>Completions</source>
@@ -6552,6 +6698,10 @@
         <source>Source</source>
         <translation>Quelle</translation>
     </message>
+    <message>
+        <source>Bytes</source>
+        <translation>Bytes</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ConnectorActionButton</name>
@@ -6699,6 +6849,14 @@
         <source>Close pane</source>
         <translation>Bereich schließen</translation>
     </message>
+    <message>
+        <source>Show all panes</source>
+        <translation>Alle Bereiche anzeigen</translation>
+    </message>
+    <message>
+        <source>Maximize pane</source>
+        <translation>Bereich maximieren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentPane</name>
@@ -6756,6 +6914,18 @@
             <numerusform>%1, %n Treffer im Rest</numerusform>
             <numerusform>%1, %n Treffer im Rest</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>All settings</source>
+        <translation>Alle Einstellungen</translation>
+    </message>
+    <message>
+        <source>Full XML</source>
+        <translation>Ganzes XML</translation>
+    </message>
+    <message>
+        <source>Open rule %1</source>
+        <translation>Regel %1 öffnen</translation>
     </message>
 </context>
 <context>
@@ -8272,10 +8442,6 @@
         <translation>Von</translation>
     </message>
     <message>
-        <source>Exported message files</source>
-        <translation>Dateien aus einem Export</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -8397,6 +8563,58 @@
     <message>
         <source>Replace file</source>
         <translation>Datei ersetzen</translation>
+    </message>
+    <message>
+        <source>Deploy the saved version first</source>
+        <translation>Zuerst die gespeicherte Version bereitstellen</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Archive</source>
+        <translation>Archiv</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Password (optional, zip only)</source>
+        <translation>Passwort (optional, nur zip)</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Exported message files, an archive or a folder</source>
+        <translation>Exportierte Nachrichtendateien, ein Archiv oder ein Ordner</translation>
+    </message>
+    <message>
+        <source>For an encrypted zip file</source>
+        <translation>Für eine verschlüsselte zip-Datei</translation>
+    </message>
+    <message>
+        <source>Deploy and reprocess %1</source>
+        <translation>Bereitstellen und %1 neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>The channel has changed since it was deployed. It is deployed and started again, so new messages get the changes too.</source>
+        <translation>Der Kanal wurde seit der Bereitstellung geändert. Er wird neu bereitgestellt und gestartet; die Änderungen gelten dann auch für neue Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The version that was deployed earlier runs, without the saved changes.</source>
+        <translation>Es läuft die früher bereitgestellte Version, ohne die gespeicherten Änderungen.</translation>
+    </message>
+    <message>
+        <source>Writes one file per message into the archive, which is not encrypted.</source>
+        <translation>Schreibt je Nachricht eine Datei in das Archiv, das nicht verschlüsselt wird.</translation>
+    </message>
+    <message>
+        <source>Writes one file per message into the archive and encrypts it with AES-256. File names stay readable.</source>
+        <translation>Schreibt je Nachricht eine Datei in das Archiv und verschlüsselt sie mit AES-256. Die Dateinamen bleiben lesbar.</translation>
     </message>
 </context>
 <context>
@@ -9501,6 +9719,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Trace</source>
         <translation>Verlauf</translation>
     </message>
+    <message>
+        <source>It ended with an error.</source>
+        <translation>Sie endete mit einem Fehler.</translation>
+    </message>
+    <message>
+        <source>%1 ended with an error.</source>
+        <translation>Mit Fehler beendet: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -9596,16 +9822,36 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1 ließ sich nicht lesen: %2</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
         <source>More message actions</source>
         <translation>Mehr mit Nachrichten tun</translation>
     </message>
     <message>
-        <source>Reprocess…</source>
-        <translation>Neu verarbeiten…</translation>
+        <source>Compare…</source>
+        <translation>Vergleichen…</translation>
+    </message>
+    <message>
+        <source>Compare two messages stage by stage</source>
+        <translation>Zwei Nachrichten Stufe für Stufe vergleichen</translation>
+    </message>
+    <message>
+        <source>Maximize viewer</source>
+        <translation>Nachrichtenansicht maximieren</translation>
+    </message>
+    <message>
+        <source>Give the table&apos;s room to the message</source>
+        <translation>Den Platz der Tabelle für die Nachricht nutzen</translation>
+    </message>
+    <message>
+        <source>Maximize table</source>
+        <translation>Tabelle maximieren</translation>
+    </message>
+    <message>
+        <source>Give the message&apos;s room to the table</source>
+        <translation>Den Platz der Nachricht für die Tabelle nutzen</translation>
+    </message>
+    <message>
+        <source>Table columns</source>
+        <translation>Tabellenspalten</translation>
     </message>
 </context>
 <context>
@@ -9746,10 +9992,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::MessagePanes</name>
     <message>
-        <source>Layout: %1</source>
-        <translation>Anordnung: %1</translation>
-    </message>
-    <message>
         <source>“%1”, 1 character</source>
         <translation>„%1“, 1 Zeichen</translation>
     </message>
@@ -9776,6 +10018,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Reading…</source>
         <translation>Wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Find in message</source>
+        <translation>In der Nachricht suchen</translation>
+    </message>
+    <message>
+        <source>Find text in the panes</source>
+        <translation>Text in den Bereichen suchen</translation>
+    </message>
+    <message>
+        <source>Maximize pane</source>
+        <translation>Bereich maximieren</translation>
+    </message>
+    <message>
+        <source>Show only the active pane</source>
+        <translation>Nur den aktiven Bereich anzeigen</translation>
+    </message>
+    <message>
+        <source>Stages</source>
+        <translation>Stufen</translation>
     </message>
 </context>
 <context>
@@ -9816,20 +10078,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Note</source>
         <translation>Notiz</translation>
     </message>
+    <message>
+        <source>Reprocessed from %1</source>
+        <translation>Neu verarbeitet aus %1</translation>
+    </message>
+    <message>
+        <source>Reprocessed as %1</source>
+        <translation>Neu verarbeitet als %1</translation>
+    </message>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageTableView</name>
     <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Destinations by chain</source>
-        <translation>Ziele nach Kette</translation>
     </message>
     <message>
         <source>Copy cell</source>
@@ -9898,6 +10164,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Exclude this error</source>
         <translation>Diesen Fehler ausschließen</translation>
+    </message>
+    <message>
+        <source>Reset columns</source>
+        <translation>Spalten zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Open rule %1 of %2</source>
+        <translation>Regel %1 von %2 öffnen</translation>
     </message>
 </context>
 <context>
@@ -10054,11 +10328,66 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::PaneTools</name>
+    <name>millrace::ui::PaneFindBar</name>
     <message>
-        <source>Selection</source>
-        <translation>Auswahl</translation>
+        <source>Find in this message</source>
+        <translation>In dieser Nachricht suchen</translation>
     </message>
+    <message>
+        <source>Pre&amp;vious hit</source>
+        <translation>Vori&amp;ger Treffer</translation>
+    </message>
+    <message>
+        <source>Go to the previous search hit</source>
+        <translation>Zur vorigen Stelle, die die Suche fand</translation>
+    </message>
+    <message>
+        <source>Ne&amp;xt hit</source>
+        <translation>Nä&amp;chster Treffer</translation>
+    </message>
+    <message>
+        <source>Go to the next search hit</source>
+        <translation>Zur nächsten Stelle, die die Suche fand</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Stop finding</source>
+        <translation>Suche beenden</translation>
+    </message>
+    <message>
+        <source>more than %1</source>
+        <translation>mehr als %1</translation>
+    </message>
+    <message>
+        <source>No hits in these panes</source>
+        <translation>Keine Treffer im gezeigten Teil</translation>
+    </message>
+    <message>
+        <source>No hits</source>
+        <translation>Keine Treffer</translation>
+    </message>
+    <message>
+        <source>Hit %1 of %2</source>
+        <translation>Treffer %1 von %2</translation>
+    </message>
+    <message>
+        <source>More than %1 hits</source>
+        <translation>Mehr als %1 Treffer</translation>
+    </message>
+    <message>
+        <source>1 hit</source>
+        <translation>1 Treffer</translation>
+    </message>
+    <message>
+        <source>%1 hits</source>
+        <translation>%1 Treffer</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PaneTools</name>
     <message>
         <source>Highlight the field at the cursor in all panes</source>
         <translation>Das Feld an der Schreibmarke in allen Bereichen markieren</translation>
@@ -10104,48 +10433,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Baum, Maps, Fehler, Anhänge und Ids neben den Bereichen anzeigen</translation>
     </message>
     <message>
-        <source>Pre&amp;vious hit</source>
-        <translation>Vori&amp;ger Treffer</translation>
+        <source>Wrap lines</source>
+        <translation>Zeilen umbrechen</translation>
     </message>
     <message>
-        <source>Go to the previous search hit</source>
-        <translation>Zur vorigen Stelle, die die Suche fand</translation>
+        <source>Continue long lines on the next row</source>
+        <translation>Lange Zeilen in der nächsten Zeile fortsetzen</translation>
     </message>
     <message>
-        <source>Ne&amp;xt hit</source>
-        <translation>Nä&amp;chster Treffer</translation>
+        <source>Linked selection</source>
+        <translation>Verknüpfte Auswahl</translation>
     </message>
     <message>
-        <source>Go to the next search hit</source>
-        <translation>Zur nächsten Stelle, die die Suche fand</translation>
+        <source>View</source>
+        <translation>Ansicht</translation>
     </message>
     <message>
-        <source>No hits</source>
-        <translation>Keine Treffer</translation>
-    </message>
-    <message>
-        <source>More than %1 hits</source>
-        <translation>Mehr als %1 Treffer</translation>
-    </message>
-    <message>
-        <source>Hit %1 of %2</source>
-        <translation>Treffer %1 von %2</translation>
-    </message>
-    <message>
-        <source>1 hit</source>
-        <translation>1 Treffer</translation>
-    </message>
-    <message>
-        <source>%1 hits</source>
-        <translation>%1 Treffer</translation>
-    </message>
-    <message>
-        <source>more than %1</source>
-        <translation>mehr als %1</translation>
-    </message>
-    <message>
-        <source>No hits in these panes</source>
-        <translation>Keine Treffer im gezeigten Teil</translation>
+        <source>Choose the stages and how they are shown</source>
+        <translation>Die Stufen und ihre Darstellung wählen</translation>
     </message>
 </context>
 <context>
@@ -11522,10 +11827,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::SearchBar</name>
     <message>
-        <source>Saved</source>
-        <translation>Gespeichert</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -11625,10 +11926,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beispiele</translation>
     </message>
     <message>
-        <source>Synthetic HL7 v2 messages</source>
-        <translation>Künstliche HL7-v2-Nachrichten</translation>
-    </message>
-    <message>
         <source>Open a message</source>
         <translation>Nachricht öffnen</translation>
     </message>
@@ -11687,6 +11984,45 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>, with its source map</source>
         <translation>, mit ihrer Source Map</translation>
+    </message>
+    <message>
+        <source>The channel&apos;s message template and synthetic HL7 v2 messages</source>
+        <translation>Die Nachrichtenvorlage des Kanals und synthetische HL7-v2-Nachrichten</translation>
+    </message>
+    <message>
+        <source>Inbound message template</source>
+        <translation>Eingehende Nachrichtenvorlage</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Wird gesendet…</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SendOptions</name>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
+    <message>
+        <source>Source map</source>
+        <translation>Source Map</translation>
+    </message>
+    <message>
+        <source>Variable</source>
+        <translation>Variable</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Add a variable</source>
+        <translation>Variable hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove the variable</source>
+        <translation>Variable entfernen</translation>
     </message>
 </context>
 <context>
@@ -11749,22 +12085,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::SentPanel</name>
-    <message>
-        <source>Full XML</source>
-        <translation>Ganzes XML</translation>
-    </message>
+    <name>millrace::ui::SentSettings</name>
     <message>
         <source>All settings of the connector as sent</source>
         <translation>Alle Einstellungen des Konnektors, wie gesendet</translation>
-    </message>
-    <message>
-        <source>Payload only</source>
-        <translation>Nur Nutzdaten</translation>
-    </message>
-    <message>
-        <source>All settings (%1)</source>
-        <translation>Alle Einstellungen (%1)</translation>
     </message>
 </context>
 <context>
@@ -12084,28 +12408,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Changes apply at once, to all workspaces.</source>
         <translation>Änderungen gelten sofort und für alle Arbeitsbereiche.</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::StageButton</name>
-    <message>
-        <source>%1, in pane %2</source>
-        <translation>%1, in Bereich %2</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::StageStrip</name>
-    <message>
-        <source>Stages of the message</source>
-        <translation>Stufen der Nachricht</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Show in the focused pane; Ctrl+click for a new pane</source>
-        <translation>Im aktiven Bereich anzeigen; Strg+Klick öffnet einen neuen Bereich</translation>
     </message>
 </context>
 <context>

@@ -402,6 +402,8 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
         QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(),
                         Qt::Key_Escape);
     }
+    m_window->navigateTo({u"compare"_s, {}, {channel, u"1"_s, channel, u"2"_s}});
+    look(u"compare"_s);
 }
 
 void tst_ContactSheet::showPanels(const ChannelId &channel)

@@ -12,4 +12,5 @@ set_tests_properties(
     tst_german
     tst_main_window
     tst_workbench
+    tst_message_workflows
     PROPERTIES TIMEOUT 300)

@@ -9,6 +9,7 @@
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/message_panes.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QTest>
 #include <QToolButton>
@@ -125,6 +126,7 @@ protected:
         m_panes->resize(1400, 700);
         m_panes->setChannel(channel());
         m_panes->setDestination(2);
+        m_panes->tools()->setOn(PaneTools::Toggle::Details, true);
         m_panes->setMessage(message());
         m_panes->show();
         QApplication::setActiveWindow(m_panes.get());
@@ -135,6 +137,16 @@ protected:
         for (QToolButton *button : m_panes->findChildren<QToolButton *>()) {
             if (button->text() == QLatin1String(text))
                 return button;
+        }
+        return nullptr;
+    }
+
+    /// Returns the action with `text` in a menu of `parent` or of the panes, or null.
+    QAction *action(const char *text, const QWidget *parent = nullptr) const
+    {
+        for (QAction *found : (parent ? parent : m_panes.get())->findChildren<QAction *>()) {
+            if (found->text() == QLatin1String(text) && found->isVisible())
+                return found;
         }
         return nullptr;
     }

@@ -226,6 +226,7 @@ void tst_German::screens_data()
                                "dashboard",
                                "messages",
                                "reprocess",
+                               "compare",
                                "export",
                                "keys",
                                "help",
@@ -271,8 +272,8 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
     } else if (page == QLatin1String("send")) {
         m_window->navigateTo({u"dashboard"_s, {}, {id}});
         m_window->registry()->run(u"channel.sendMessage"_s);
-    } else if (page == QLatin1String("reprocess") || page == QLatin1String("export")
-               || page == QLatin1String("messages")) {
+    } else if (page == QLatin1String("reprocess") || page == QLatin1String("compare")
+               || page == QLatin1String("export") || page == QLatin1String("messages")) {
         m_window->navigateTo({u"messages"_s, id, {}});
         QVERIFY(waitForIdle());
         QVERIFY(m_window->pages()->current()->location().subpath.contains(u"message"_s));

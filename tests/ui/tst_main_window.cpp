@@ -258,6 +258,7 @@ void tst_MainWindow::exampleWithOneClick()
     const ConnectorMessage &lab = message->connectorMessages[1];
     QCOMPARE(lab.status, MessageStatus::Sent);
     QVERIFY(lab.raw && lab.transformed && lab.encoded && lab.sent);
+    QVERIFY(lab.sent->data.contains("|LABSYS|LAB|20260302100507||ADT^A01|"));
     QVERIFY(lab.response && lab.response->message.contains("MSA|AA|MSG00001"));
 
     // Opening it again reuses the existing one.
@@ -770,6 +771,8 @@ void tst_MainWindow::sendsTheFilesBytes()
     QVERIFY(browser);
     QVERIFY(waitForIdle());
     QCOMPARE(browser->shownMessage(), 1);
+    QVERIFY(!dialog->isVisible());
+    dialog->show();
     // What is not text is sent all the same, and can't be edited by mistake.
     dialog->setContent(QByteArray("\xFF\x00\x01", 3), u"picture"_s);
     QCOMPARE(dialog->content(), QByteArray("\xFF\x00\x01", 3));
@@ -845,7 +848,7 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
     QFETCH(QByteArray, edited);
     QFETCH(bool, isCr);
     ChannelList channels(m_workspace->engine().channels(), m_workspace->engine().configuration());
-    SendDialog dialog(m_workspace->engine().messages(), channels);
+    SendDialog dialog(m_workspace->engine().channels(), m_workspace->engine().messages(), channels);
     dialog.setContent(content, u"stored"_s);
     QCOMPARE(dialog.content(), content);
     auto *editor = dialog.findChild<QPlainTextEdit *>(u"sendText"_s);
@@ -905,6 +908,7 @@ void tst_MainWindow::resendsWithTheSourceMap()
     const ConnectorMessage &source = sent->connectorMessages.front();
     QCOMPARE(source.raw->data, original.content + "PV1|1");
     QCOMPARE(source.sourceMap.value(u"originalFilename"_s).toText(), u"adt77.hl7"_s);
+    QCOMPARE(sent->originalId, std::optional<MessageId>(1));
     // Another message has nothing of it.
     editor->selectAll();
     QTest::keyClick(editor, Qt::Key_Delete);

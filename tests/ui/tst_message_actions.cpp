@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests Message Browser actions on a real engine: reprocess, edit and resend, export, import,
 // delete, saved searches and filter menus.
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
@@ -21,6 +22,7 @@
 
 #include <QApplication>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QContextMenuEvent>
 #include <QFile>
 #include <QHeaderView>
@@ -84,6 +86,9 @@ private Q_SLOTS:
     void newOnesAreThoseOfThisRun();
     void reprocessesInPlace();
     void reprocessNeedsTheChannel();
+    void deploysAndReprocesses();
+    void reportsRepeatedFailure();
+    void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
     void exportsAndImportsWholeMessages();
@@ -99,6 +104,7 @@ private Q_SLOTS:
 private:
     void send(int first, int last);
     void open();
+    void savePreprocessor(const char *script);
     void type(const QString &text);
     void select(const std::vector<int> &rows);
     template<typename T>
@@ -330,6 +336,81 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
+}
+
+void tst_MessageActions::savePreprocessor(const char *script)
+{
+    PropertyTree document = m_engine->channels().channelConfig(m_channel)->document;
+    document.set("preprocessingScript", script);
+    QVERIFY(m_engine->channels().saveChannel(*authoring::readChannel(document)).result());
+}
+
+void tst_MessageActions::deploysAndReprocesses()
+{
+    send(1, 1);
+    open();
+    savePreprocessor("return message.replace('GIVEN', 'MENDED');");
+    QVERIFY(waitForIdle());
+    select({0});
+    press(Qt::Key_R, Qt::ControlModifier);
+    click("deployFirst");
+    QCOMPARE(startText(), u"Reprocess message 1"_s);
+    QVERIFY(meaning().contains(u"without the saved changes"_s));
+    click("deployFirst");
+    QCOMPARE(startText(), u"Deploy and reprocess message 1"_s);
+    ui::test::keepScreen(*m_browser, u"messages-deploy-first"_s);
+    click("jobStart");
+    QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
+    QVERIFY(m_browser->panes()->pane(3)->text()->toPlainText().contains(u"MENDED"_s));
+    press(Qt::Key_R, Qt::ControlModifier);
+    QVERIFY(!find<QCheckBox>("deployFirst"));
+}
+
+void tst_MessageActions::reportsRepeatedFailure()
+{
+    savePreprocessor("throw 'broken';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 1);
+    open();
+    QVERIFY(waitForIdle());
+    select({0});
+    press(Qt::Key_R, Qt::ControlModifier);
+    click("jobStart");
+    QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
+    QCOMPARE(m_browser->table()->currentMessage(), MessageId(2));
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed. It ended with an error."_s);
+    QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
+    const int note = model()->columnOf(MessageTableModel::Column::Note);
+    QVERIFY(model()->index(0, note).data().toString().startsWith(u"Reprocessed from 1 · "_s));
+    QVERIFY(model()->index(1, note).data().toString().startsWith(u"Reprocessed as 2 · "_s));
+    ui::test::keepScreen(*m_browser, u"messages-failed-again"_s);
+}
+
+void tst_MessageActions::exportsEncryptedArchive()
+{
+    send(1, 2);
+    open();
+    QVERIFY(waitForIdle());
+    select({0, 1});
+    m_browser->messageActions()->action(MessageActions::Command::Export)->trigger();
+    QVERIFY(!find<QLineEdit>("jobPassword")->isEnabled());
+    find<QComboBox>("jobArchive")->setCurrentText(u"zip"_s);
+    QVERIFY(find<QLineEdit>("jobPath")->text().endsWith(u".zip"_s));
+    const QString path = m_folder->filePath(u"out.zip"_s);
+    const auto start = [&](const QString &password) {
+        find<QLineEdit>("jobPath")->setText(path);
+        find<QLineEdit>("jobPassword")->setText(password);
+        ui::test::keepScreen(*m_browser, u"messages-archive-"_s + startText().left(6));
+        click("jobStart");
+        QVERIFY(waitForIdle());
+    };
+    start(u"secret"_s);
+    m_browser->messageActions()->action(MessageActions::Command::Import)->trigger();
+    start({});
+    QVERIFY2(barText().contains(u"needs a password"_s), qPrintable(barText()));
+    m_browser->messageActions()->action(MessageActions::Command::Import)->trigger();
+    start(u"secret"_s);
+    QCOMPARE(barText().trimmed(), u"2 messages imported."_s);
 }
 
 void tst_MessageActions::escapeAndDisabledDestinations()
@@ -657,7 +738,7 @@ void tst_MessageActions::nothingToDoWithoutMessages()
          {Command::Reprocess, Command::Resend, Command::Export, Command::Delete})
         QVERIFY(!m_browser->messageActions()->action(command)->isEnabled());
     QVERIFY(m_browser->messageActions()->action(Command::Import)->isEnabled());
-    QVERIFY(!find<QPushButton>("reprocess")->isEnabled());
+    QVERIFY(!find<QAbstractButton>("reprocess")->isEnabled());
     for (const QAction *action : m_browser->messageActions()->actions()) {
         QVERIFY(!action->shortcut().isEmpty());
         QVERIFY(!action->toolTip().isEmpty());

@@ -96,8 +96,9 @@ QString described(const MessageQuery &q)
         for (const ContentType type : content.types)
             types += QString::number(int(type)) + QLatin1Char(' ');
         parts += (content.wanted == Wanted::Absent ? u"not "_s : QString())
-            + (content.kind == ContentCondition::Kind::Pattern ? u"pattern "_s : u"text "_s) + types
-            + QLatin1Char('\'') + content.text + QLatin1Char('\'');
+            + (content.kind == ContentCondition::Kind::Pattern ? u"pattern "_s : u"text "_s)
+            + (content.field.isEmpty() ? types : content.field + u' ') + QLatin1Char('\'')
+            + content.text + QLatin1Char('\'');
     }
     static const char *const comparisons[] = {
         "=", "<", "<=", ">", ">=", "within", "like", "~", "has value"};
@@ -205,6 +206,11 @@ void tst_MessageFilter::asks_data()
     row("mrn=146,12*", "MRN ~ (?s)\\A(?:146|12.*)\\z");
     row("-mrn==\"a,b\",c*", "not MRN ~ (?-i)\\A(?:a\\,b|c\\*)\\z");
     row("mrn=\"a,b\"", "MRN = a,b");
+    row("PID-5.1=Probanda", "text PID-5.1 'Probanda'");
+    row("-OBX[2]-5:\"a b\"", "not text OBX[2]-5 'a b'");
+    row("/a/b[2]/@c!~^1", "not pattern /a/b[2]/@c '^1'");
+    row("$.name[0].family=a*", "text $.name[0].family 'a*'");
+    row("PID-8=", "not pattern PID-8 '[^&^]'");
     row("\"PID-5.1=x\"", "text 'PID-5.1=x'");
     row("mrn=123", "MRN = 123");
     row("MRN:123", "MRN = 123");
@@ -279,8 +285,11 @@ void tst_MessageFilter::reportsErrors_data()
     row("admitted=never", "admitted expects a time");
     row("mrn=1, 2", "Commas list values");
     row("weight=1,2", "Commas list values");
-    row("PID-5.1=Probanda", "can't be searched by path");
-    row("OBX[2]-5:\"a b\"", "can't be searched by path");
+    row("PID-0=Probanda", "Write a path as in");
+    row("msg['PID']=x", "Write a path as in");
+    row("PID-7>1970", "with =, != or ~");
+    row("PID-8=F,", "Commas list values");
+    row("PID-5~(", "not a valid regular expression");
     row("mrn = 1", "without spaces");
     row("mrn>", "needs a value to compare with");
     row("status:E or status:Q", "“or” is not supported: list statuses with commas");

@@ -7,20 +7,19 @@
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/pane_panels.h"
-#include "ui/messages/viewer/stage_strip.h"
+#include "ui/theme/style.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/link_button.h"
 
-#include <QHelpEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
-#include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
+#include <QTextBlock>
 #include <QTextBrowser>
 #include <QToolButton>
-#include <QToolTip>
 
 namespace tst_message_panes {
 
@@ -37,7 +36,7 @@ private Q_SLOTS:
     void initTestCase() { begin(u"tst_message_panes"_s); }
     void init() { openPanes(); }
     void fiveStagesAtOnce();
-    void stageClicks();
+    void stageMenu();
     void detailsFollowTheScale();
     void panesByKey();
     void layouts();
@@ -49,7 +48,16 @@ private Q_SLOTS:
     void emptyContentKeepsNoOtherNotice();
     void errorOfAResponseFollowsTheTheme();
     void errorResponseIsAmongTheErrors();
-    void toolsGiveWay();
+    void choosesColumns_data();
+    void choosesColumns();
+    void emptyPanesShrink();
+    void wrapsLines();
+    void maximizesAPane();
+    void findsText();
+    void highlightsFields();
+    void revealsErrors();
+    void namesTheRejectingRule();
+    void menuHeadingsHaveRoom();
     void narrowPanesShortenTheirTexts();
     void notStoredLeadsToTheMode();
     void stateIsRemembered();
@@ -72,34 +80,20 @@ void tst_MessagePanes::fiveStagesAtOnce()
     }
 }
 
-void tst_MessagePanes::stageClicks()
+void tst_MessagePanes::stageMenu()
 {
-    m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Encoded}});
-    const auto click = [&](ContentType type, int connector, Qt::KeyboardModifiers modifiers = {}) {
-        StageButton *button = m_panes->strip()->button({connector, type});
-        QVERIFY(button);
-        QTest::mouseClick(button, Qt::LeftButton, modifiers);
-    };
-    QTest::keyClick(m_panes.get(), Qt::Key_2, Qt::ControlModifier);
-    QCOMPARE(m_panes->activePane(), 2);
-    click(ContentType::Transformed, 0);
+    m_panes->setStages({{0, ContentType::Raw}});
+    auto *menu = m_panes->findChild<QMenu *>(u"stageMenu"_s);
+    Q_EMIT menu->aboutToShow();
+    QVERIFY(action("Raw", menu)->isChecked() && !action("Raw", menu)->isEnabled());
+    action("Sent", menu)->trigger();
     QCOMPARE(m_panes->stages(),
-             (std::vector<StageKey>{{0, ContentType::Raw}, {0, ContentType::Transformed}}));
-    click(ContentType::Sent, 2, Qt::ControlModifier);
-    QCOMPARE(m_panes->paneCount(), 3);
-    QCOMPARE(m_panes->activePane(), 3);
-    QCOMPARE(m_panes->strip()->button({2, ContentType::Sent})->pane(), 3);
-    QCOMPARE(m_panes->strip()->button({0, ContentType::Encoded})->pane(), 0);
-    click(ContentType::Raw, 0); // it is there: its pane takes the focus, nothing is shown twice
-    QCOMPARE(m_panes->activePane(), 1);
-    QCOMPARE(m_panes->paneCount(), 3);
-    // By key: Ctrl+Enter on a stage is a Ctrl+click.
-    StageButton *response = m_panes->strip()->button({2, ContentType::Response});
-    response->setFocus();
-    QTest::keyClick(response, Qt::Key_Return, Qt::ControlModifier);
-    QCOMPARE(m_panes->paneCount(), 4);
-    QCOMPARE(shownText(m_panes->pane(4)).section(QLatin1Char('\n'), 1, 1),
-             u"MSA|AE|MSG42|Unknown patient"_s);
+             (std::vector<StageKey>{{0, ContentType::Raw}, {2, ContentType::Sent}}));
+    QCOMPARE(m_panes->activePane(), 2);
+    Q_EMIT menu->aboutToShow();
+    action("Raw", menu)->trigger();
+    QCOMPARE(m_panes->stages(), (std::vector<StageKey>{{2, ContentType::Sent}}));
+    QVERIFY(shownText(m_panes->pane(1)).contains(u"LABSYS"_s));
 }
 
 // At 200 % the details had half of what they need.
@@ -112,6 +106,7 @@ void tst_MessagePanes::detailsFollowTheScale()
     QApplication::setFont(large);
     m_panes = std::make_unique<MessagePanes>();
     m_panes->resize(2800, 1400);
+    m_panes->tools()->setOn(PaneTools::Toggle::Details, true);
     m_panes->show();
     QVERIFY(waitForIdle());
     QVERIFY(m_panes->details()->width() >= 2 * before - 8);
@@ -129,15 +124,15 @@ void tst_MessagePanes::panesByKey()
 
 void tst_MessagePanes::layouts()
 {
-    auto *button = m_panes->findChild<QPushButton *>(u"layoutButton"_s);
+    auto *button = m_panes->findChild<QToolButton *>(u"layoutButton"_s);
     QVERIFY(button);
     const std::vector<size_t> counts{3, 3, 2, 5};
-    const QList<QAction *> actions = button->menu()->actions();
-    QCOMPARE(actions.size(), qsizetype(counts.size()));
+    const QList<QAction *> actions = button->menu()->actions().first(4);
     for (int i = 0; i < actions.size(); ++i) {
         actions[i]->trigger();
         QCOMPARE(m_panes->stages().size(), counts[size_t(i)]);
-        QVERIFY(button->text().contains(actions[i]->text()));
+        QCOMPARE(std::ranges::count_if(actions, &QAction::isChecked), 1);
+        QVERIFY(actions[i]->isChecked());
     }
     actions[2]->trigger();
     QCOMPARE(m_panes->stages(),
@@ -181,7 +176,6 @@ void tst_MessagePanes::destinationFollows()
     QCOMPARE(m_panes->destination(), 1);
     QCOMPARE(m_panes->pane(5)->stage(), (StageKey{1, ContentType::Response}));
     QCOMPARE(m_panes->pane(5)->notice(), u"The response is empty."_s);
-    QVERIFY(m_panes->strip()->button({1, ContentType::Sent}));
 }
 
 void tst_MessagePanes::explainsMissingStages()
@@ -202,8 +196,6 @@ void tst_MessagePanes::explainsMissingStages()
     QCOMPARE(m_panes->pane(4)->notice(),
              u"Not stored: mode RAW keeps only Raw. Production or Development would keep it."_s);
     QVERIFY(m_panes->pane(1)->notice().isEmpty());
-    QCOMPARE(m_panes->strip()->button({2, ContentType::Sent})->toolTip(),
-             m_panes->pane(4)->notice());
     m_panes->clear(u"Nothing to show yet."_s);
     QCOMPARE(m_panes->pane(1)->notice(), u"Nothing to show yet."_s);
 }
@@ -211,20 +203,17 @@ void tst_MessagePanes::explainsMissingStages()
 void tst_MessagePanes::sentPanel()
 {
     ContentPane *pane = m_panes->pane(4);
-    QStringList labels;
-    for (const QLabel *label : pane->findChildren<QLabel *>())
-        labels += label->text();
-    QVERIFY(labels.contains(u"lab.test:7010"_s));
-    LinkButton *whole = nullptr;
-    for (LinkButton *link : pane->findChildren<LinkButton *>()) {
-        if (link->text() == u"Full XML"_s)
-            whole = link;
-    }
-    QVERIFY(whole);
-    QTest::mouseClick(whole, Qt::LeftButton);
+    QVERIFY(pane->findChild<QLabel *>(u"contentType"_s)->text().endsWith(u"lab.test:7010"_s));
+    // The address takes no row of its own, so the lines are level with those of the next pane.
+    QCOMPARE(pane->text()->mapTo(pane, QPoint()).y(),
+             m_panes->pane(1)->text()->mapTo(m_panes->pane(1), QPoint()).y());
+    action("All settings", pane)->trigger();
+    QVERIFY(pane->findChild<SentSettings *>()->isVisible());
+    QVERIFY(!action("Full XML", m_panes->pane(1)));
+    action("Full XML", pane)->trigger();
     QVERIFY(
         shownText(pane).startsWith(u"<com.mirth.connect.connectors.tcp.TcpDispatcherProperties"_s));
-    QTest::mouseClick(whole, Qt::LeftButton);
+    action("Full XML", pane)->trigger();
     QVERIFY(shownText(pane).startsWith(u"MSH|"_s));
 }
 
@@ -235,7 +224,8 @@ void tst_MessagePanes::responsePanel()
         if (label->isVisible())
             labels += label->text();
     }
-    for (const char *wanted : {"Error", "NACK", "Unknown patient 000123"})
+    QCOMPARE(m_panes->pane(5)->findChild<ChipLabel *>()->accessibleName(), u"Error"_s);
+    for (const char *wanted : {"NACK", "Unknown patient 000123"})
         QVERIFY2(labels.contains(QString::fromLatin1(wanted)),
                  qPrintable(labels.join(QLatin1Char('|'))));
 }
@@ -254,16 +244,12 @@ void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
     m_panes->setMessage(empty);
     QCOMPARE(sent->notice(), u"The sent content is empty."_s);
     QCOMPARE(m_panes->pane(1)->notice(), u"The content is empty."_s);
-    for (LinkButton *link : sent->findChildren<LinkButton *>()) {
-        if (link->text() != u"Full XML"_s)
-            continue;
-        QTest::mouseClick(link, Qt::LeftButton);
-        QVERIFY(shownText(sent).startsWith(
-            u"<com.mirth.connect.connectors.tcp.TcpDispatcherProperties"_s));
-        QVERIFY(sent->notice().isEmpty());
-        QTest::mouseClick(link, Qt::LeftButton);
-        QCOMPARE(sent->notice(), u"The sent content is empty."_s);
-    }
+    action("Full XML", sent)->trigger();
+    QVERIFY(
+        shownText(sent).startsWith(u"<com.mirth.connect.connectors.tcp.TcpDispatcherProperties"_s));
+    QVERIFY(sent->notice().isEmpty());
+    action("Full XML", sent)->trigger();
+    QCOMPARE(sent->notice(), u"The sent content is empty."_s);
     m_panes->clear(u"No message is selected."_s);
     m_panes->setMessage(empty);
     QCOMPARE(sent->notice(), u"The sent content is empty."_s);
@@ -308,49 +294,196 @@ void tst_MessagePanes::errorResponseIsAmongTheErrors()
     QCOMPARE(m_panes->details()->errorCount(), 0);
 }
 
-// In a window of 1100 pixels the workspace takes 220.
-void tst_MessagePanes::toolsGiveWay()
+void tst_MessagePanes::choosesColumns_data()
 {
-    auto *last = new QPushButton(QString(36, QLatin1Char('m'))); // as long as the browser's two
-    m_panes->tools()->addTool(last);
-    m_panes->setPaneLayout(PaneLayout::SourceStages);
-    const auto isInView = [&] {
-        return last->mapTo(m_panes.get(), last->rect().bottomRight()).x() < m_panes->width();
-    };
-    const int narrow = 860;
-    QVERIFY2(m_panes->minimumSizeHint().width() <= narrow,
-             qPrintable(QString::number(m_panes->minimumSizeHint().width())));
-    m_panes->resize(narrow, 700);
-    QVERIFY(waitForIdle());
-    QCOMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonIconOnly);
-    QVERIFY(isInView());
-    m_panes->resize(1400, 700);
-    QVERIFY(waitForIdle());
-    QCOMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
-    QVERIFY(isInView());
+    QTest::addColumn<QString>("shapes");
+    QTest::addColumn<int>("width");
+    QTest::addColumn<QString>("columns");
+    QTest::newRow("five stages") << "WTWWW" << 1200 << "14 2 35";
+    QTest::newRow("very wide") << "WTWWW" << 2800 << "1 2 3 4 5";
+    QTest::newRow("split view") << "WTWWW" << 600 << "134 25";
+    QTest::newRow("narrow") << "WW" << 400 << "12";
+    QTest::newRow("four") << "WWWW" << 1200 << "13 24";
+    QTest::newRow("not transformed") << "WEWWW" << 1200 << "124 35";
+    QTest::newRow("only raw") << "WEEEE" << 1200 << "12345";
+    QTest::newRow("first is empty") << "EW" << 1200 << "12";
+    QTest::newRow("no message") << "EEEEE" << 1200 << "14 2 35";
 }
 
-// "HL7 v2" was cut in the middle of a letter, and so was what a field is called.
+void tst_MessagePanes::choosesColumns()
+{
+    QFETCH(QString, shapes);
+    QFETCH(int, width);
+    std::vector<PaneShape> panes;
+    for (const QChar letter : shapes)
+        panes.push_back(PaneShape(u"WTE"_s.indexOf(letter)));
+    QString found;
+    for (const std::vector<size_t> &column : paneColumns(panes, width)) {
+        for (const size_t pane : column)
+            found += QString::number(pane + 1);
+        found += u' ';
+    }
+    QTEST(found.trimmed(), "columns");
+}
+
+void tst_MessagePanes::emptyPanesShrink()
+{
+    m_panes->focusPane(3);
+    QVERIFY(waitForIdle());
+    const int half = m_panes->pane(3)->height();
+    m_panes->setDestination(1); // Its response is empty.
+    QVERIFY(waitForIdle());
+    QVERIFY(m_panes->pane(5)->height() < 80);
+    QVERIFY(m_panes->pane(3)->height() > half * 3 / 2);
+    QCOMPARE(cutTexts(*m_panes->pane(5)), QStringList());
+    m_panes->resize(900, 700); // Pane 3 moves to another column.
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_panes->pane(3)->parentWidget(), m_panes->pane(1)->parentWidget());
+    QVERIFY(m_panes->pane(3)->text()->hasFocus());
+    QCOMPARE(m_panes->activePane(), 3);
+}
+
+void tst_MessagePanes::wrapsLines()
+{
+    Message wide = message();
+    QByteArray &data = wide.connectorMessages[0].raw->data;
+    for (int line = 0; line < 30; ++line)
+        data += "NTE|1||" + QByteArray("long text ").repeated(300) + '\r';
+    data += "NTE|2||" + QByteArray("long text ").repeated(300) + "needle\r";
+    m_panes->setMessage(wide);
+    ContentText *text = m_panes->pane(1)->text();
+    QVERIFY(waitForIdle());
+    QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
+    m_panes->setSearch(searchFor(u"needle"_s));
+    QVERIFY(waitForIdle());
+    QTextCursor hit(text->document());
+    hit.setPosition(text->hits().at(0).start);
+    QVERIFY(hit.block().lineCount() > 20);
+    QVERIFY(text->viewport()->rect().contains(text->cursorRect(hit)));
+    const QImage marked = text->grab().toImage();
+    text->setHits({});
+    QVERIFY(text->grab().toImage() != marked);
+    QTest::keyClick(m_panes.get(), Qt::Key_Z, Qt::AltModifier);
+    QVERIFY(waitForIdle());
+    QVERIFY(text->horizontalScrollBar()->maximum() > 0);
+}
+
+void tst_MessagePanes::maximizesAPane()
+{
+    const auto visible = [this] {
+        QString numbers;
+        for (int number = 1; number <= m_panes->paneCount(); ++number)
+            numbers += m_panes->pane(number)->isVisible() ? QString::number(number) : QString();
+        return numbers;
+    };
+    m_panes->focusPane(2);
+    QVERIFY(waitForIdle());
+    const QSize before = m_panes->pane(2)->size();
+    QTest::keyClick(m_panes->pane(2)->text(), Qt::Key_F4);
+    QVERIFY(waitForIdle());
+    QCOMPARE(visible(), u"2"_s);
+    QVERIFY(m_panes->pane(2)->width() > 3 * before.width());
+    QTest::keyClick(m_panes.get(), Qt::Key_4, Qt::ControlModifier);
+    QCOMPARE(visible(), u"4"_s);
+    QVERIFY(m_panes->pane(4)->text()->hasFocus());
+    QTest::keyClick(m_panes->pane(4)->text(), Qt::Key_Escape);
+    QVERIFY(waitForIdle());
+    QCOMPARE(visible(), u"12345"_s);
+    QCOMPARE(m_panes->pane(2)->size(), before);
+    QTest::mouseClick(m_panes->pane(5)->findChild<QWidget *>(u"maximizePane"_s), Qt::LeftButton);
+    QCOMPARE(visible(), u"5"_s);
+    m_panes->setPaneLayout(PaneLayout::BeforeAndAfter); // Removes the maximized pane.
+    QCOMPARE(visible().size(), 1);
+}
+
+void tst_MessagePanes::findsText()
+{
+    m_panes->focusPane(3);
+    QTest::keyClick(m_panes->pane(3)->text(), Qt::Key_F, Qt::ControlModifier);
+    auto *input = m_panes->findChild<QLineEdit *>(u"findInPanes"_s);
+    QVERIFY(input->hasFocus());
+    QTest::keyClicks(input, u"labsys"_s);
+    QTest::keyClick(input, Qt::Key_Return);
+    QCOMPARE(m_panes->pane(3)->text()->textCursor().selectedText(), u"LABSYS"_s);
+    QCOMPARE(m_panes->findChild<QLabel *>(u"hits"_s)->text(), u"Hit 1 of 2"_s);
+    QTest::keyClick(input, Qt::Key_Return);
+    QCOMPARE(m_panes->activePane(), 4);
+    QTest::keyClick(input, Qt::Key_Escape);
+    QVERIFY(!input->isVisible());
+    QVERIFY(m_panes->pane(4)->text()->hasFocus());
+    QVERIFY(m_panes->pane(4)->text()->hits().empty());
+}
+
+void tst_MessagePanes::highlightsFields()
+{
+    Message accented = message();
+    accented.connectorMessages[0].raw->data.replace("HOSP|", "Hôpital 000123|");
+    m_panes->setMessage(accented);
+    m_panes->setSearch({{{.text = u"0001*3"_s, .field = u"PID-3.1"_s}}, {}});
+    for (const int number : {1, 2}) {
+        const ContentText *text = m_panes->pane(number)->text();
+        QCOMPARE(text->hits().size(), 1u);
+        const int start = int(text->content().text.lastIndexOf(u"000123"_s));
+        QCOMPARE(text->hits().front(), (TextRange{start, start + 6}));
+    }
+}
+
+void tst_MessagePanes::revealsErrors()
+{
+    Message fine = message();
+    fine.connectorMessages.pop_back();
+    const auto show = [this](const Message &shown) {
+        m_panes->setMessage(shown);
+        m_panes->revealErrors();
+        return m_panes->details()->isVisible();
+    };
+    QVERIFY(show(fine)); // The user has opened the details.
+    m_panes->tools()->setOn(PaneTools::Toggle::Details, false);
+    QVERIFY(show(message()));
+    QCOMPARE(m_panes->details()->page(), MessageDetails::Page::Errors);
+    QVERIFY(!show(fine));
+}
+
+void tst_MessagePanes::namesTheRejectingRule()
+{
+    Message filtered = message();
+    filtered.connectorMessages.resize(1);
+    ConnectorMessage &source = filtered.connectorMessages[0];
+    source.status = MessageStatus::Filtered;
+    source.encoded.reset();
+    source.filteredBy = {{{}, SourceLocation::Kind::Rule, 1, u"Admissions"_s, 1}};
+    m_panes->setMessage(filtered);
+    QCOMPARE(m_panes->pane(3)->notice(), u"Filtered by rule 2 “Admissions”."_s);
+    QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
+    ui::test::keepScreen(*m_panes, u"panes-filtered"_s);
+    QTest::mouseClick(m_panes->pane(3)->findChild<QWidget *>(u"ruleLink"_s), Qt::LeftButton);
+    QCOMPARE(opened.at(0).at(1).value<SourceLocation>(), source.filteredBy.front());
+}
+
+void tst_MessagePanes::menuHeadingsHaveRoom()
+{
+    Style style;
+    QMenu menu;
+    menu.setStyle(&style);
+    QAction *heading = menu.addSection(u"D1 Archive"_s);
+    menu.addAction(u"Raw"_s);
+    QVERIFY(menu.actionGeometry(heading).height() >= menu.fontMetrics().height());
+}
+
 void tst_MessagePanes::narrowPanesShortenTheirTexts()
 {
     m_panes->resize(m_panes->minimumSizeHint().width(), 700);
     ContentText *text = m_panes->pane(1)->text();
     QVERIFY(text->find(u"TESTFAMILY"_s));
     QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, text->cursorRect().center());
-    auto *type = m_panes->pane(1)->findChild<ElidedLabel *>(u"contentType"_s);
-    auto *field = m_panes->findChild<ElidedLabel *>(u"fieldLabel"_s);
-    QVERIFY(type && field);
-    QCOMPARE(type->text(), u"HL7 v2"_s);
-    QVERIFY(field->text().startsWith(u"Family Name"_s));
+    QVERIFY2(m_panes->statusText().startsWith(u"PID-5.1 · Family Name"_s)
+                 && m_panes->statusText().contains(u"10 characters"_s),
+             qPrintable(m_panes->statusText()));
     QVERIFY(waitForIdle());
-    QVERIFY(type->isCut() && field->isCut());
-    QCOMPARE(cutTexts(*m_panes->pane(1)), QStringList());
-    // All of it is in the tooltip.
-    const QPoint middle = field->rect().center();
-    QHelpEvent asked(QEvent::ToolTip, middle, field->mapToGlobal(middle));
-    QApplication::sendEvent(field, &asked);
-    QVERIFY(QToolTip::text().contains(u"10 characters"_s));
-    QToolTip::hideText();
+    const auto *address = m_panes->pane(4)->findChild<ElidedLabel *>(u"contentType"_s);
+    QVERIFY(address->isCut());
+    QVERIFY(address->toolTip().contains(u"lab.test:7010 · HL7 v2"_s));
+    QCOMPARE(cutTexts(*m_panes->pane(4)), QStringList());
 }
 
 void tst_MessagePanes::notStoredLeadsToTheMode()

@@ -6,6 +6,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/hex_view.h"
+#include "ui/messages/viewer/pane_find_bar.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
@@ -101,10 +102,7 @@ void tst_PaneContents::differencesFromPaneOne()
     QCOMPARE(differing(3), (QStringList{u"LABSYS"_s, u"Given"_s}));
     QCOMPARE(differing(4), differing(3));
     QVERIFY(differing(5).isEmpty()); // an answer is another message
-    for (QToolButton *button : m_panes->findChildren<QToolButton *>()) {
-        if (button->text() == u"Differences"_s)
-            QTest::mouseClick(button, Qt::LeftButton);
-    }
+    action("Differences")->trigger();
     QVERIFY(differing(3).isEmpty());
 }
 
@@ -270,7 +268,7 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     QCOMPARE(label->text(), u"2 hits"_s);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton); // what is hidden is not found
     QCOMPARE(label->text(), u"No hits"_s);
-    QVERIFY(!m_panes->tools()->hitActions().first()->isEnabled());
+    QVERIFY(!m_panes->findBar()->hitActions().first()->isEnabled());
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
     QCOMPARE(label->text(), u"2 hits"_s);
     m_panes->clear(u"No message is selected."_s);
@@ -293,7 +291,7 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     // A hit is shown as text where bytes are seen.
     m_panes->pane(1)->setView(ContentPane::View::Hex);
     m_panes->focusPane(1);
-    m_panes->tools()->hitActions().last()->trigger();
+    m_panes->findBar()->hitActions().last()->trigger();
     QCOMPARE(m_panes->pane(1)->view(), ContentPane::View::Text);
     QCOMPARE(text->textCursor().selectedText(), u"needle"_s);
 }
@@ -379,13 +377,12 @@ void tst_PaneContents::savesContent()
 
 void tst_PaneContents::indentAndLineEnds()
 {
-    QVERIFY(tool("Indent") && tool("Line ends"));
-    QTest::mouseClick(tool("Indent"), Qt::LeftButton);
+    action("Indent")->trigger();
     QCOMPARE(shownText(m_panes->pane(2)), QString::fromUtf8(transformed));
-    QTest::mouseClick(tool("Indent"), Qt::LeftButton);
+    action("Indent")->trigger();
     QVERIFY(shownText(m_panes->pane(2)).contains(QLatin1Char('\n')));
     const QImage before = m_panes->pane(1)->grab().toImage();
-    QTest::mouseClick(tool("Line ends"), Qt::LeftButton);
+    action("Line ends")->trigger();
     QVERIFY(m_panes->pane(1)->grab().toImage() != before);
     QCOMPARE(shownText(m_panes->pane(1)).size(), raw.size()); // marks are painted, not text
 }

@@ -95,11 +95,10 @@ void tst_PatientMask::maskCoversTheSentPanel()
     QCOMPARE(pane->stage(), (StageKey{2, ContentType::Sent}));
     const auto told = [pane] {
         QString all;
-        const auto *panel = pane->findChild<SentPanel *>();
-        for (const QLabel *label : panel->findChildren<QLabel *>())
+        for (const QLabel *label : pane->findChildren<QLabel *>())
             all += label->text() + label->toolTip();
         for (const QTreeWidgetItem *item :
-             panel->findChild<QTreeWidget *>()->findItems({}, Qt::MatchContains))
+             pane->findChild<SentSettings *>()->findItems({}, Qt::MatchContains))
             all += item->text(1) + item->toolTip(1);
         return all;
     };

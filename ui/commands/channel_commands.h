@@ -106,7 +106,7 @@ Q_SIGNALS:
     void sendRequested(const QString &channelId);
     /// Requests the Send Message dialog with a stored message's raw content and source map.
     void resendRequested(const QString &channelId, const QByteArray &content,
-                         const millrace::ValueMap &sourceMap);
+                         const millrace::ValueMap &sourceMap, millrace::MessageId original);
     void messagesRequested(const QString &channelId);
     void editRequested(const QString &channelId);
     void renameRequested(const QString &channelId);

@@ -105,6 +105,17 @@ QString destinationsText(const MessageSummary &message)
     return text;
 }
 
+QString rulesText(const std::vector<SourceLocation> &rules)
+{
+    QStringList texts;
+    for (const SourceLocation &rule : rules) {
+        const QString number = QString::number(rule.index + 1);
+        texts += rule.name.isEmpty() ? MessageTextTr::tr("rule %1").arg(number)
+                                     : MessageTextTr::tr("rule %1 “%2”").arg(number, rule.name);
+    }
+    return texts.join(u", "_s);
+}
+
 QString attemptsText(int attempts)
 {
     return attempts == 1 ? MessageTextTr::tr("1 attempt")
@@ -123,7 +134,10 @@ QString connectorNote(const ConnectorSummary &connector)
     case MessageStatus::Received:
         return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet")
                                                         : QString();
-    case MessageStatus::Filtered: return MessageTextTr::tr("filtered");
+    case MessageStatus::Filtered:
+        return connector.filteredBy.empty()
+            ? MessageTextTr::tr("filtered")
+            : MessageTextTr::tr("filtered by %1").arg(rulesText(connector.filteredBy));
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
     }
@@ -146,10 +160,17 @@ QString messageNote(const MessageSummary &message)
         return {};
     const ConnectorSummary &source = message.connectors.front();
     if (source.status == MessageStatus::Filtered)
-        return MessageTextTr::tr("Rejected by the source filter");
-    return source.status == MessageStatus::Received && !message.processed
-        ? MessageTextTr::tr("Received, not processed yet")
-        : QString();
+        return source.filteredBy.empty()
+            ? MessageTextTr::tr("Rejected by the source filter")
+            : MessageTextTr::tr("Filtered by %1").arg(rulesText(source.filteredBy));
+    if (source.status == MessageStatus::Received && !message.processed)
+        return MessageTextTr::tr("Received, not processed yet");
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (!connector.filteredBy.empty())
+            return connectorLabel(connector.metaDataId, connector.connectorName)
+                + QLatin1String(": ") + connectorNote(connector);
+    }
+    return {};
 }
 
 } // namespace millrace::ui

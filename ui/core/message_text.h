@@ -29,8 +29,11 @@ qint64 messageDuration(const MessageSummary &message);
 /// Returns the destination statuses by chain, such as "Sent, Error | Sent", for copying and screen
 /// readers.
 QString destinationsText(const MessageSummary &message);
-/// Returns the first line of the message's error or, without one, what the message is waiting for.
+/// Returns the first line of the message's error or, without one, what the message is waiting for
+/// or which rules filtered it.
 QString messageNote(const MessageSummary &message);
+/// Returns a list such as "rule 1 “Admissions”, rule 3".
+QString rulesText(const std::vector<SourceLocation> &rules);
 /// Returns "1 attempt", "4 attempts" and so on.
 QString attemptsText(int attempts);
 /// Returns the text of the Note column for a connector row.

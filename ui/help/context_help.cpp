@@ -13,7 +13,8 @@ namespace {
 constexpr std::pair<const char *, const char *> pageHeadings[] = {
     {"start", "User interface"},
     {"dashboard", "Dashboard"},
-    {"messages", "Searching messages"},
+    {"messages", "Message Browser"},
+    {"compare", "Comparing messages"},
     {"channel/scripts", "Scripting"},
     {"channel/summary", "Summary"},
     {"channel", "Channel editor"},

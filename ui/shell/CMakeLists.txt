@@ -27,6 +27,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_start
         millrace_ui_testing
     SOURCES
+        bad_frame_dialog.cpp
         bottom_panel.cpp
         channel_dialogs.cpp
         dock_table.cpp
@@ -49,6 +50,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         phrase_match.cpp
         queues_panel.cpp
         send_dialog.cpp
+        send_options.cpp
         stall_watchdog.cpp
         state_panel.cpp
         status_line.cpp

@@ -55,9 +55,12 @@ ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &m
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
     connect(&commands, &ChannelCommands::resendRequested, this,
-            [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap) {
+            [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap,
+                   MessageId original) {
                 openSendDialog(id);
-                m_sendDialog->setContent(content, tr("the stored message"), sourceMap);
+                m_sendDialog->setContent(content, tr("message %1").arg(grouped(original)),
+                                         sourceMap);
+                m_sendDialog->setOriginal(original);
             });
     connect(&commands, &ChannelCommands::messagesRequested, this,
             [this](const QString &id) { Q_EMIT navigationRequested(targetForMessages(id)); });
@@ -247,7 +250,7 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
 void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 {
     if (!m_sendDialog) {
-        m_sendDialog = new SendDialog(m_messageService, m_channels, m_window);
+        m_sendDialog = new SendDialog(m_channelService, m_messageService, m_channels, m_window);
         connect(m_sendDialog, &SendDialog::messageRequested, this,
                 [this](const QString &id, qlonglong messageId) {
                     Q_EMIT navigationRequested(targetForMessage(id, messageId));

@@ -11,6 +11,7 @@
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
 #include "ui/help/help_page.h"
+#include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -95,6 +96,12 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                          previews.session(channel).loadSample(message);
                      });
     return page;
+}
+
+Page *makeCompare(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new ComparePage(context.services.channels, context.services.messages, context.channels,
+                           parent);
 }
 
 Page *makeChannel(const NavigationTarget &location, const PageContext &context, QWidget *parent)
@@ -220,6 +227,7 @@ const std::vector<PageType> &pageTypes()
         {u"help"_s, makeHelp},
         {u"dashboard"_s, makeDashboard},
         {u"messages"_s, makeMessages},
+        {u"compare"_s, makeCompare},
         {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {u"channel"_s, makeChannel},
         {u"tests"_s, makeTests, [] { return TestsPage::tr("Tests"); }},

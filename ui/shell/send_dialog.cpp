@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/send_dialog.h"
+
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-
+#include "engine/model/error_text.h"
 #include "ui/commands/channel_template.h"
+#include "ui/core/message_text.h"
+#include "ui/shell/send_options.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
@@ -27,13 +30,36 @@
 
 namespace millrace::ui {
 
-SendDialog::SendDialog(MessageService &messageService, const ChannelList &channels, QWidget *parent)
-    : QDialog(parent), m_messageService(messageService), m_channels(channels),
-      m_channel(new QComboBox(this)), m_editor(new QPlainTextEdit(this)),
+namespace {
+
+// Returns one line for the first connector that failed, or an empty string.
+QString firstFailure(const Message &message)
+{
+    for (const ConnectorMessage &connector : message.connectorMessages) {
+        if (connector.status != MessageStatus::Error && connector.postprocessorError.isEmpty())
+            continue;
+        QStringList errors{connector.processingError, connector.responseError,
+                           connector.postprocessorError};
+        if (connector.response)
+            errors << connector.response->error << connector.response->statusMessage;
+        errors.removeAll(QString());
+        return connectorLabel(connector.metaDataId, connector.connectorName) + u": "_s
+            + errorSummary(errors.value(0, messageStatusLabel(connector.status)));
+    }
+    return {};
+}
+
+} // namespace
+
+SendDialog::SendDialog(ChannelService &channelService, MessageService &messageService,
+                       const ChannelList &channels, QWidget *parent)
+    : QDialog(parent), m_channelService(channelService), m_messageService(messageService),
+      m_channels(channels), m_channel(new QComboBox(this)), m_editor(new QPlainTextEdit(this)),
       m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 requires"), this)),
       m_description(new QLabel(this)),
       m_send(new QPushButton(icon(u"send"_s, Token::OnAccent), tr("Send"), this)),
-      m_outcome(new MessageBar(this)), m_response(new QPlainTextEdit(this))
+      m_outcome(new MessageBar(this)), m_response(new QPlainTextEdit(this)),
+      m_options(new SendOptions(this))
 {
     setWindowTitle(tr("Send message"));
     setObjectName(u"sendDialog"_s);
@@ -77,12 +103,15 @@ SendDialog::SendDialog(MessageService &messageService, const ChannelList &channe
     buttons->addWidget(m_send);
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(makeEditorHeader());
-    layout->addWidget(m_editor, 1);
+    auto *body = new QHBoxLayout;
+    body->addWidget(m_editor, 1);
+    body->addWidget(m_options);
+    layout->addLayout(body, 1);
     layout->addLayout(options);
     layout->addWidget(m_outcome);
     layout->addWidget(m_response);
     layout->addLayout(buttons);
-    resize(scaled(760, this), scaled(520, this));
+    resize(scaled(940, this), scaled(540, this));
 
     auto *key = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this);
     connect(key, &QShortcut::activated, m_send, &QPushButton::click);
@@ -92,14 +121,17 @@ SendDialog::SendDialog(MessageService &messageService, const ChannelList &channe
             [this](int from, int removed) {
                 if (from == 0 && removed >= m_length) { // The whole text was replaced.
                     m_lineEnds = {};
-                    m_sourceMap.clear();
+                    m_original = 0;
+                    if (std::exchange(m_hasLoadedMap, false))
+                        m_options->setSourceMap({});
                 }
                 m_length = m_editor->document()->characterCount() - 1;
             });
     connect(m_editor, &QPlainTextEdit::textChanged, this, &SendDialog::edited);
     connect(m_carriageReturns, &QCheckBox::toggled, this, &SendDialog::describe);
     connect(&channels, &ChannelList::listChanged, this, &SendDialog::fillChannels);
-    connect(m_channel, &QComboBox::currentIndexChanged, this, &SendDialog::describe);
+    connect(m_channel, &QComboBox::currentIndexChanged, this, &SendDialog::channelChanged);
+    connect(m_options, &SendOptions::sourceMapChanged, this, &SendDialog::describe);
     fillChannels();
     describe();
     m_editor->setFocus();
@@ -123,14 +155,12 @@ QWidget *SendDialog::makeEditorHeader()
     samples->setText(tr("Samples"));
     samples->setIcon(icon(u"flask"_s));
     samples->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    samples->setToolTip(tr("Synthetic HL7 v2 messages"));
+    samples->setToolTip(tr("The channel's message template and synthetic HL7 v2 messages"));
     samples->setPopupMode(QToolButton::InstantPopup);
     samples->setFocusPolicy(Qt::TabFocus);
     auto *menu = new QMenu(samples);
-    for (const SampleMessage &sample : sampleMessages()) {
-        menu->addAction(sample.name, this,
-                        [this, sample] { setContent(sample.content, sample.name); });
-    }
+    fillSamples(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillSamples(menu); });
     samples->setMenu(menu);
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -143,14 +173,51 @@ QWidget *SendDialog::makeEditorHeader()
     return header;
 }
 
+void SendDialog::fillSamples(QMenu *menu)
+{
+    menu->clear();
+    std::vector<SampleMessage> samples = sampleMessages();
+    if (const Result<ChannelConfig> channel = m_channelService.channelConfig(m_channelId);
+        channel && !channel->source.transformer.inboundTemplate.trimmed().isEmpty())
+        samples.insert(
+            samples.begin(),
+            {tr("Inbound message template"), channel->source.transformer.inboundTemplate});
+    for (const SampleMessage &sample : samples) {
+        menu->addAction(sample.name, this,
+                        [this, sample] { setContent(sample.content, sample.name); });
+    }
+}
+
 void SendDialog::fillChannels()
 {
-    const QString current = m_channel->currentData().toString();
-    m_channel->clear();
-    for (const ChannelSnapshot &channel : m_channels.all())
-        m_channel->addItem(channel.name, channel.id);
-    if (const int at = m_channel->findData(current); at >= 0)
-        m_channel->setCurrentIndex(at);
+    {
+        const QSignalBlocker blocker(m_channel);
+        m_channel->clear();
+        for (const ChannelSnapshot &channel : m_channels.all())
+            m_channel->addItem(channel.name, channel.id);
+        if (const int at = m_channel->findData(m_channelId); at >= 0)
+            m_channel->setCurrentIndex(at);
+    }
+    channelChanged();
+}
+
+void SendDialog::channelChanged()
+{
+    const ChannelId id = m_channel->currentData().toString();
+    if (std::exchange(m_channelId, id) != id) {
+        m_original = 0;
+        m_options->setChannel(nullptr);
+        clearOutcome();
+    }
+    m_options->setChannel(m_channels.find(id));
+    describe();
+}
+
+void SendDialog::clearOutcome()
+{
+    ++m_generation;
+    m_outcome->dismiss();
+    m_response->hide();
 }
 
 void SendDialog::setChannel(const ChannelId &id)
@@ -160,8 +227,6 @@ void SendDialog::setChannel(const ChannelId &id)
     if (at < 0 || at == m_channel->currentIndex())
         return;
     m_channel->setCurrentIndex(at);
-    m_outcome->dismiss();
-    m_response->hide();
     m_editor->selectAll(); // Typing replaces the previous channel's message.
 }
 
@@ -196,7 +261,11 @@ void SendDialog::setContent(const QByteArray &content, const QString &name,
     m_fileBytes = content;
     m_fileName = name;
     m_lineEnds = LineEnds(isText ? text : QString());
-    m_sourceMap = sourceMap;
+    m_original = 0;
+    if (!sourceMap.isEmpty() || m_hasLoadedMap)
+        m_options->setSourceMap(sourceMap);
+    m_hasLoadedMap = !sourceMap.isEmpty();
+    clearOutcome();
     m_fromFile = true;
     m_carriageReturns->setChecked(m_lineEnds.areAllCr());
     describe();
@@ -235,7 +304,7 @@ void SendDialog::describe()
         what = tr("%1, exactly as in %2").arg(byteCount(size), m_fileName);
     else if (size > 0)
         what = tr("%1, UTF-8, %2").arg(byteCount(size), lineEndsText());
-    if (!m_sourceMap.isEmpty())
+    if (size > 0 && !m_options->sourceMap().isEmpty())
         what += tr(", with its source map");
     m_description->setText(what);
     m_carriageReturns->setEnabled(!m_fromFile);
@@ -244,39 +313,62 @@ void SendDialog::describe()
 
 void SendDialog::send()
 {
-    const ChannelId id = m_channel->currentData().toString();
+    m_send->setFocus(); // Commits a cell of the source map that is being edited.
     RawMessage message;
     message.content = content();
-    message.sourceMap = m_sourceMap;
+    message.sourceMap = m_options->sourceMap();
+    message.destinationIds = m_options->destinations();
+    if (m_original > 0)
+        message.reprocessing = Reprocessing{m_original};
+    m_editor->setFocus();
     m_send->setEnabled(false);
-    whenReady(this, m_messageService.send(id, message),
-              [this, id](const Result<SendOutcome> &result) {
-                  describe();
-                  showOutcome(id, result);
+    clearOutcome();
+    m_outcome->show(MessageBar::Kind::Info, tr("Sending…"));
+    whenReady(
+        this, m_messageService.send(m_channelId, message),
+        [this, id = m_channelId, generation = m_generation](const Result<SendOutcome> &result) {
+            describe();
+            if (generation != m_generation)
+                return;
+            if (result)
+                explain(id, *result);
+            else
+                m_outcome->show(MessageBar::Kind::Error, tr("Not sent."), result.error().message);
+        });
+}
+
+// The response does not say why a connector failed, but the stored message does.
+void SendDialog::explain(const ChannelId &id, const SendOutcome &outcome)
+{
+    whenReady(this, m_messageService.loadMessage(id, outcome.messageId),
+              [this, id, outcome, generation = m_generation](const Result<Message> &message) {
+                  if (generation == m_generation)
+                      showOutcome(id, outcome, message ? firstFailure(*message) : QString());
               });
 }
 
-void SendDialog::showOutcome(const ChannelId &id, const Result<SendOutcome> &result)
+void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, const QString &error)
 {
-    if (!result.ok()) {
-        m_response->hide();
-        m_outcome->show(MessageBar::Kind::Error, tr("Not sent."), result.error().message);
-        return;
-    }
-    const MessageId messageId = result->messageId;
-    const bool failed = result->status == MessageStatus::Error;
+    const MessageId messageId = outcome.messageId;
+    const bool failed = outcome.status == MessageStatus::Error || !error.isEmpty();
     const QString lead =
-        tr("Message %1: %2.").arg(grouped(messageId), messageStatusLabel(result->status));
+        tr("Message %1: %2.")
+            .arg(grouped(messageId),
+                 messageStatusLabel(failed ? MessageStatus::Error : outcome.status));
     QString text = tr("No response.");
-    if (result->response) {
-        text = tr("Response: %1.").arg(messageStatusLabel(result->response->status));
-        if (!result->response->statusMessage.isEmpty())
-            text += QLatin1Char(' ') + result->response->statusMessage;
+    if (outcome.response) {
+        text = tr("Response: %1.").arg(messageStatusLabel(outcome.response->status));
+        if (!outcome.response->statusMessage.isEmpty())
+            text += QLatin1Char(' ') + outcome.response->statusMessage;
     }
-    m_outcome->show(
-        failed ? MessageBar::Kind::Error : MessageBar::Kind::Good, lead, text,
-        {{tr("Show message"), [this, id, messageId] { Q_EMIT messageRequested(id, messageId); }}});
-    const QByteArray response = result->response ? result->response->message : QByteArray();
+    const auto showMessage = [this, id, messageId] {
+        hide(); // The dialog would cover the message. It keeps its content.
+        Q_EMIT messageRequested(id, messageId);
+    };
+    m_outcome->show(failed ? MessageBar::Kind::Error : MessageBar::Kind::Good, lead,
+                    error.isEmpty() ? text : error + u'\n' + text,
+                    {{tr("Show message"), showMessage}});
+    const QByteArray response = outcome.response ? outcome.response->message : QByteArray();
     m_response->setPlainText(QString::fromUtf8(response));
     m_response->setVisible(!response.isEmpty());
 }

@@ -10,12 +10,14 @@
 class QCheckBox;
 class QComboBox;
 class QLabel;
+class QMenu;
 class QPlainTextEdit;
 class QPushButton;
 
 namespace millrace::ui {
 
 class MessageBar;
+class SendOptions;
 
 /// The Send Message dialog, which sends typed, loaded or stored content to a channel.
 ///
@@ -27,14 +29,17 @@ class SendDialog : public QDialog
     Q_OBJECT
 
 public:
-    /// `messageService` and `channels` must outlive this object.
-    SendDialog(MessageService &messageService, const ChannelList &channels,
-               QWidget *parent = nullptr);
+    /// The services and `channels` must outlive this object.
+    SendDialog(ChannelService &channelService, MessageService &messageService,
+               const ChannelList &channels, QWidget *parent = nullptr);
 
     /// Selects the channel. Switching channels clears the last result and selects the text.
     void setChannel(const ChannelId &id);
     /// Loads `content`. `name` labels its origin, and `sourceMap` is sent with it.
     void setContent(const QByteArray &content, const QString &name, const ValueMap &sourceMap = {});
+    /// Links the content to the stored message of the current channel that it came from, whose
+    /// attachments it keeps. The link ends when the content is replaced or the channel changes.
+    void setOriginal(MessageId original) { m_original = original; }
     /// Returns the bytes that would be sent now.
     QByteArray content() const;
 
@@ -45,13 +50,18 @@ Q_SIGNALS:
 private:
     QWidget *makeEditorHeader();
     void fillChannels();
+    void fillSamples(QMenu *menu);
+    void channelChanged();
+    void clearOutcome();
     void openFile();
     void edited();
     QString lineEndsText() const;
     void describe();
     void send();
-    void showOutcome(const ChannelId &id, const Result<SendOutcome> &result);
+    void explain(const ChannelId &id, const SendOutcome &outcome);
+    void showOutcome(const ChannelId &id, const SendOutcome &outcome, const QString &error);
 
+    ChannelService &m_channelService;
     MessageService &m_messageService;
     const ChannelList &m_channels;
     QComboBox *m_channel;
@@ -61,10 +71,14 @@ private:
     QPushButton *m_send;
     MessageBar *m_outcome;
     QPlainTextEdit *m_response;
+    SendOptions *m_options;
+    ChannelId m_channelId;
+    MessageId m_original = 0;
+    int m_generation = 0; ///< Identifies the result of an earlier message.
     QByteArray m_fileBytes; ///< Valid until the text is edited.
     QString m_fileName;
     LineEnds m_lineEnds; ///< Those of the loaded content.
-    ValueMap m_sourceMap;
+    bool m_hasLoadedMap = false; ///< The source map came with the content.
     int m_length = 0; ///< The text length before the current edit.
     bool m_fromFile = false;
 };

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/shell/bad_frame_dialog.h"
 #include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -123,7 +124,9 @@ QVariant TailModel::data(const QModelIndex &index, int role) const
         if (isLevel && row.level == LogLevel::Error)
             return u"error"_s;
         return isLevel && row.level == LogLevel::Warning ? u"warning"_s : QString();
-    case LinkRole: return column == m_messageColumn && row.message > 0 && !row.channel.isEmpty();
+    case LinkRole:
+        return column == m_messageColumn && (row.message > 0 || row.badFrame.size > 0)
+            && !row.channel.isEmpty();
     case LevelRole: return int(row.level);
     case ChannelIdRole: return row.channel;
     case MessageIdRole: return row.message;
@@ -220,10 +223,13 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
     if (messageColumn >= 0) {
         auto *link = new CountDelegate(m_view);
         m_view->setItemDelegateForColumn(messageColumn, link);
-        connect(link, &CountDelegate::activated, this, [this](const QModelIndex &index) {
-            Q_EMIT messageRequested(index.data(TailModel::ChannelIdRole).toString(),
-                                    index.data(TailModel::MessageIdRole).toLongLong());
-        });
+        const auto open = [this, messageColumn](const QModelIndex &index) {
+            if (index.siblingAtColumn(messageColumn).data(LinkRole).toBool())
+                openLink(m_model->row(m_proxy->mapToSource(index).row()));
+        };
+        connect(link, &CountDelegate::activated, this, open);
+        connect(new QShortcut(Qt::Key_Return, m_view, nullptr, nullptr, Qt::WidgetShortcut),
+                &QShortcut::activated, this, [this, open] { open(m_view->currentIndex()); });
     }
 
     auto *layout = new QVBoxLayout(this);
@@ -267,6 +273,11 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
 TailPanel::~TailPanel()
 {
     saveDockTable(m_view, m_settingsKey);
+}
+
+void TailPanel::openLink(const TailRow &row)
+{
+    Q_EMIT messageRequested(row.channel, row.message);
 }
 
 void TailPanel::start()
@@ -395,8 +406,8 @@ void LogPanel::rowsAdded()
 
 ConnectionsPanel::ConnectionsPanel(MonitorService &monitorService, QWidget *parent)
     : TailPanel(u"connections"_s,
-                {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,
-                {104, 148, 148, 148}, parent),
+                {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Bytes"), tr("Info")},
+                4, {104, 148, 148, 148, 76}, parent),
       m_monitorService(monitorService)
 {
     view()->setAccessibleName(tr("Connections"));
@@ -412,6 +423,16 @@ void ConnectionsPanel::requestRows()
     whenReady(this, m_monitorService.connectionEvents(m_last), onResult, [this] { addRows({}); });
 }
 
+void ConnectionsPanel::openLink(const TailRow &row)
+{
+    m_monitorService.recordEvent(u"View bad frame"_s, {{u"channelId"_s, row.channel}});
+    auto *dialog = model()->isMasked()
+        ? new BadFrameDialog(row.maskedText, maskedFrame(row.badFrame), this)
+        : new BadFrameDialog(row.cells.last(), row.badFrame, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
+}
+
 void ConnectionsPanel::addEvents(const std::vector<ConnectionEvent> &events)
 {
     std::vector<TailRow> rows;
@@ -421,14 +442,16 @@ void ConnectionsPanel::addEvents(const std::vector<ConnectionEvent> &events)
                                                                        : LogLevel::Info;
         // Errors, file names and URLs may name a patient; peer addresses do not.
         const bool isConfidential = level == LogLevel::Error || event.text.contains(u'/');
-        rows.push_back({event.time,
-                        level,
-                        {connectionStateLabel(event.state), event.channelName,
-                         event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
-                         event.text},
-                        event.channelId,
-                        0,
-                        isConfidential ? masked(event.text) : event.text});
+        rows.push_back(
+            {event.time,
+             level,
+             {connectionStateLabel(event.state), event.channelName,
+              event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
+              event.badFrame.size > 0 ? grouped(event.badFrame.size) : QString(), event.text},
+             event.channelId,
+             0,
+             isConfidential ? masked(event.text) : event.text,
+             event.badFrame});
     }
     addRows(rows);
 }

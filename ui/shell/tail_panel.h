@@ -33,6 +33,7 @@ struct TailRow
     ChannelId channel;
     MessageId message = 0;
     QString maskedText = {}; ///< Replaces the last cell while patient data is masked.
+    ByteExcerpt badFrame = {}; ///< Opened from the link column if it is not empty.
 };
 
 /// A table model of log entries, oldest first. Beyond `limit` rows, the oldest are dropped. UI
@@ -51,6 +52,8 @@ public:
     void clear();
     /// Shows TailRow::maskedText instead of the last cell.
     void setMasked(bool isMasked);
+    bool isMasked() const { return m_isMasked; }
+    const TailRow &row(int number) const { return m_rows[size_t(number)]; }
     qint64 count(LogLevel level) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -90,6 +93,8 @@ protected:
     /// Completes a request. Pass no rows if it failed; the next poll retries.
     void addRows(const std::vector<TailRow> &rows);
     virtual void rowsAdded() {}
+    /// Follows the link of a row. By default, emits messageRequested().
+    virtual void openLink(const TailRow &row);
     /// Starts polling. Call this at the end of the subclass's constructor.
     void start();
     QHBoxLayout *header() const { return m_header; }
@@ -140,7 +145,7 @@ private:
     qint64 m_last = 0;
 };
 
-/// Shows the connection events of all connectors.
+/// Shows the connection events of all connectors, with links to the bytes of bad frames.
 class ConnectionsPanel : public TailPanel
 {
     Q_OBJECT
@@ -151,6 +156,7 @@ public:
 
 protected:
     void requestRows() override;
+    void openLink(const TailRow &row) override;
 
 private:
     void addEvents(const std::vector<ConnectionEvent> &events);

@@ -12,11 +12,13 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         millrace_ui_messages_filter
         millrace_ui_messages_viewer
     SOURCES
+        compare_page.cpp
         job_panel.cpp
         message_actions.cpp
         message_browser.cpp
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
+        stage_comparison.cpp
         status_legend.cpp
 )

@@ -92,9 +92,9 @@ void JobPanel::clear()
     m_body = nullptr;
     m_which = m_how = nullptr;
     m_destinations.clear();
-    m_clearCounters = m_includeCredentials = nullptr;
-    m_content = nullptr;
-    m_fileName = m_path = nullptr;
+    m_clearCounters = m_includeCredentials = m_deploysFirst = nullptr;
+    m_content = m_archive = nullptr;
+    m_fileName = m_path = m_password = nullptr;
     m_meaning = nullptr;
     m_start = nullptr;
 }
@@ -206,6 +206,13 @@ void JobPanel::addReprocess()
     m_how = addChoices(
         tr("As"), u"how"_s,
         {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
+    if (m_scope.isRunning && m_scope.isOutdated) {
+        m_deploysFirst = new QCheckBox(tr("Deploy the saved version first"));
+        m_deploysFirst->setObjectName(u"deployFirst"_s);
+        m_deploysFirst->setChecked(true);
+        connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::describe);
+        addRow(tr("Channel"), m_deploysFirst);
+    }
     if (m_channel.destinations.empty())
         return;
     // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
@@ -257,9 +264,8 @@ void JobPanel::addPath(const QString &label)
     m_path->setAccessibleName(label);
     auto *browse = new QPushButton(tr("Browse…"));
     browse->setObjectName(u"jobBrowse"_s);
-    connect(browse, &QPushButton::clicked, this, [this] {
-        Q_EMIT browseRequested(m_job, m_how && m_how->checkedId() == SingleContent);
-    });
+    connect(browse, &QPushButton::clicked, this,
+            [this] { Q_EMIT browseRequested(m_job, exportsToFolder()); });
     connect(m_path, &QLineEdit::textChanged, this, &JobPanel::describe);
     connect(m_path, &QLineEdit::returnPressed, this, [this] {
         if (replacesFile())
@@ -303,24 +309,57 @@ void JobPanel::addExport()
     layout->addWidget(m_fileName, 1);
     one->hide();
     addRow({}, one);
+    m_archive = new QComboBox;
+    m_archive->setObjectName(u"jobArchive"_s);
+    m_archive->setAccessibleName(tr("Archive"));
+    // In the order of ExportRequest::Archive. The data is the suffix of the file name.
+    m_archive->addItem(tr("None"), u".messages"_s);
+    for (const QString &format : {u"zip"_s, u"tar.gz"_s, u"tar.bz2"_s})
+        m_archive->addItem(format, QString(u'.' + format));
+    QWidget *packing = inRow(m_archive, createPassword(tr("Password (optional, zip only)")));
+    auto *packingLayout = static_cast<QBoxLayout *>(packing->layout());
+    packingLayout->setStretch(0, 0);
+    packingLayout->addStretch(1);
+    addRow(tr("Archive"), packing);
     addPath(tr("To"));
     m_includeCredentials = new QCheckBox(tr("Include credentials from HTTP headers"));
     m_includeCredentials->setObjectName(u"includeCredentials"_s);
     m_includeCredentials->setAccessibleName(m_includeCredentials->text());
     addRow({}, m_includeCredentials);
-    m_path->setText(unusedExportPath(m_channel.name, u".messages"_s));
-    connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
+    suggestExportPath();
+    connect(m_archive, &QComboBox::currentIndexChanged, this, &JobPanel::suggestExportPath);
+    connect(m_how, &QButtonGroup::idToggled, this, [this, one](int, bool isChecked) {
         one->setVisible(m_how->checkedId() == SingleContent);
-        if (isChecked) // Files and folders need different default names.
-            m_path->setText(
-                unusedExportPath(m_channel.name, id == SingleContent ? QString() : u".messages"_s));
+        if (isChecked)
+            suggestExportPath();
     });
+}
+
+// Files, archives and folders need different default names.
+void JobPanel::suggestExportPath()
+{
+    m_path->setText(unusedExportPath(
+        m_channel.name, exportsToFolder() ? QString() : m_archive->currentData().toString()));
+    describe();
+}
+
+QLineEdit *JobPanel::createPassword(const QString &placeholder)
+{
+    m_password = new QLineEdit;
+    m_password->setObjectName(u"jobPassword"_s);
+    m_password->setAccessibleName(tr("Password"));
+    m_password->setPlaceholderText(placeholder);
+    m_password->setEchoMode(QLineEdit::Password);
+    m_password->setFixedWidth(scaled(260, this));
+    connect(m_password, &QLineEdit::textChanged, this, &JobPanel::describe);
+    return m_password;
 }
 
 void JobPanel::addImport()
 {
     addPath(tr("From"));
-    m_path->setPlaceholderText(tr("Exported message files"));
+    m_path->setPlaceholderText(tr("Exported message files, an archive or a folder"));
+    addRow(tr("Password"), createPassword(tr("For an encrypted zip file")));
 }
 
 void JobPanel::addButtons()
@@ -403,7 +442,9 @@ void JobPanel::describe()
 
 QString JobPanel::describeReprocess()
 {
-    m_start->setText(tr("Reprocess %1").arg(messagesText()));
+    const bool deploys = m_deploysFirst && m_deploysFirst->isChecked();
+    m_start->setText(
+        (deploys ? tr("Deploy and reprocess %1") : tr("Reprocess %1")).arg(messagesText()));
     if (!m_destinations.empty() && chosenDestinations().empty()) {
         m_start->setEnabled(false);
         return tr("Select at least one destination.");
@@ -417,6 +458,12 @@ QString JobPanel::describeReprocess()
         text += QLatin1Char(' ') + tr("Sends to %1.").arg(destinationsText());
     if (!m_scope.isRunning)
         text += QLatin1Char('\n') + tr("The channel is not started: deploy it first.");
+    else if (m_deploysFirst)
+        text += u'\n'
+            + (deploys ? tr("The channel has changed since it was deployed. It is deployed and "
+                            "started again, so new messages get the changes too.")
+                       : tr("The version that was deployed earlier runs, without the saved "
+                            "changes."));
     return text;
 }
 
@@ -437,9 +484,20 @@ QString JobPanel::describeDelete()
              "Statistics are kept.");
 }
 
+ExportRequest::Archive JobPanel::archive() const
+{
+    return ExportRequest::Archive(m_archive->currentIndex());
+}
+
+bool JobPanel::exportsToFolder() const
+{
+    return m_job == Job::Export && m_how->checkedId() == SingleContent
+        && archive() == ExportRequest::Archive::None;
+}
+
 bool JobPanel::replacesFile() const
 {
-    return m_job == Job::Export && m_how->checkedId() == WholeMessages
+    return m_job == Job::Export && !exportsToFolder()
         && QFileInfo(m_path->text().trimmed()).isFile();
 }
 
@@ -449,22 +507,31 @@ QString JobPanel::describeExport()
     m_meaning->setColorToken(replacesFile() ? Token::Error : Token::Text);
     const QString path = m_path->text().trimmed();
     const QFileInfo target(path);
-    const bool isOneContent = m_how->checkedId() == SingleContent;
-    const bool isWrong = isOneContent ? target.isFile() || m_fileName->text().trimmed().isEmpty()
-                                      : target.isDir();
-    m_start->setEnabled(!path.isEmpty() && !isWrong);
+    const bool isFolder = exportsToFolder();
+    const bool lacksPattern = m_how->checkedId() == SingleContent
+        && m_fileName->text().trimmed().isEmpty();
+    m_start->setEnabled(!path.isEmpty() && !lacksPattern
+                        && !(isFolder ? target.isFile() : target.isDir()));
+    const bool isZip = archive() == ExportRequest::Archive::Zip;
+    m_password->setEnabled(isZip);
+    if (!isZip)
+        m_password->clear();
     if (path.isEmpty())
-        return isOneContent ? tr("Choose a folder to export to.")
-                            : tr("Choose a file to export to.");
-    if (isOneContent)
+        return isFolder ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
+    if (isFolder)
         return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
                                : tr("Writes the stored bytes, one file per message, in ID order. "
                                     "Existing files with the same name are replaced.");
     if (target.isDir())
         return tr("%1 is a folder: a file is needed.").arg(path);
-    return target.isFile()
-        ? tr("The file already exists and will be replaced.")
-        : tr("Writes complete messages, including attachments, to one file in ID order.");
+    if (target.isFile())
+        return tr("The file already exists and will be replaced.");
+    if (archive() == ExportRequest::Archive::None)
+        return tr("Writes complete messages, including attachments, to one file in ID order.");
+    return m_password->text().isEmpty()
+        ? tr("Writes one file per message into the archive, which is not encrypted.")
+        : tr("Writes one file per message into the archive and encrypts it with AES-256. File "
+             "names stay readable.");
 }
 
 QString JobPanel::describeImport()
@@ -495,6 +562,7 @@ void JobPanel::start()
         return;
     const MessageSelection messages = selection();
     const QString path = m_path ? m_path->text().trimmed() : QString();
+    const QString password = m_password ? m_password->text() : QString();
     switch (m_job) {
     case Job::Reprocess: {
         ReprocessRequest request{messages};
@@ -507,7 +575,10 @@ void JobPanel::start()
         if (!toAll)
             request.destinations = chosenDestinations();
         dismiss();
-        Q_EMIT reprocessRequested(request);
+        if (m_deploysFirst && m_deploysFirst->isChecked())
+            Q_EMIT deployAndReprocessRequested(request);
+        else
+            Q_EMIT reprocessRequested(request);
         return;
     }
     case Job::Delete: {
@@ -523,6 +594,8 @@ void JobPanel::start()
     }
     case Job::Export: {
         ExportRequest request{messages, path};
+        request.archive = archive();
+        request.password = password;
         if (m_includeCredentials->isChecked())
             request.credentials = ExportRequest::Credentials::Included;
         if (m_how->checkedId() == SingleContent) {
@@ -538,7 +611,7 @@ void JobPanel::start()
         const QStringList files = path == m_files.join(QLatin1String("; ")) ? m_files
                                                                             : QStringList(path);
         dismiss();
-        Q_EMIT importRequested(files);
+        Q_EMIT importRequested(files, password);
         return;
     }
     }

@@ -27,6 +27,7 @@ struct JobScope
     int found = 0; ///< The number of matches found so far.
     bool isCounted = false; ///< Whether `found` is the final count.
     bool isRunning = false; ///< Whether the channel is deployed and not stopped.
+    bool isOutdated = false; ///< Whether it runs something other than its saved version.
 };
 
 /// An inline form in which the user sets up and confirms a job that reprocesses, deletes, exports
@@ -55,10 +56,12 @@ public:
 
 Q_SIGNALS:
     void reprocessRequested(const millrace::ReprocessRequest &request);
+    /// The user wants the saved channel deployed before the messages are reprocessed.
+    void deployAndReprocessRequested(const millrace::ReprocessRequest &request);
     void deleteRequested(const millrace::DeleteRequest &request);
     void deleteAllRequested(const millrace::DeleteAllRequest &request);
     void exportRequested(const millrace::ExportRequest &request);
-    void importRequested(const QStringList &files);
+    void importRequested(const QStringList &files, const QString &password);
     /// The user wants a file dialog. Reply with setPath() or setFiles().
     void browseRequested(millrace::ui::JobPanel::Job job, bool isFolder);
     void dismissed();
@@ -78,11 +81,15 @@ private:
     void addExport();
     void addImport();
     void addPath(const QString &label);
+    QLineEdit *createPassword(const QString &placeholder);
     void addButtons();
     void clear();
     void describe();
     QString describeReprocess();
     QString describeDelete();
+    ExportRequest::Archive archive() const;
+    bool exportsToFolder() const;
+    void suggestExportPath();
     bool replacesFile() const;
     QString describeExport();
     QString describeImport();
@@ -104,7 +111,10 @@ private:
     std::vector<std::pair<MetaDataId, QCheckBox *>> m_destinations;
     QCheckBox *m_clearCounters = nullptr;
     QCheckBox *m_includeCredentials = nullptr;
+    QCheckBox *m_deploysFirst = nullptr;
     QComboBox *m_content = nullptr;
+    QComboBox *m_archive = nullptr;
+    QLineEdit *m_password = nullptr;
     QLineEdit *m_fileName = nullptr;
     QLineEdit *m_path = nullptr;
     ColorLabel *m_meaning = nullptr;

@@ -56,6 +56,10 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     addAction(Command::Delete, tr("De&lete…"), u"trash"_s, QKeySequence(Qt::CTRL | Qt::Key_Delete),
               tr("Delete messages permanently"));
     connect(m_panel, &JobPanel::reprocessRequested, this, &MessageActions::reprocess);
+    connect(m_panel, &JobPanel::deployAndReprocessRequested, this,
+            [this](const ReprocessRequest &request) {
+                deployThen([this, request] { reprocess(request); });
+            });
     connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
     connect(m_panel, &JobPanel::deleteAllRequested, this, &MessageActions::deleteAll);
     connect(m_panel, &JobPanel::exportRequested, this, &MessageActions::exportMessages);
@@ -149,28 +153,30 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
     whenReady(this, job, ended, cancelled);
 }
 
-void MessageActions::deploy()
+void MessageActions::deployThen(const std::function<void()> &next)
 {
-    m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
-              [this](const Result<void> &result) {
-                  if (result)
-                      m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                                  {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
-                  else
-                      m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
-                                  result.error().message);
-              });
+    whenReviewed(m_deploymentService, {m_channel.id}, this, [this, next] {
+        m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
+        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
+                  [this, next](const Result<void> &result) {
+                      if (result)
+                          next();
+                      else
+                          m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
+                                      result.error().message);
+                  });
+    });
 }
 
 void MessageActions::showFailure(const Error &error)
 {
+    const auto offerAgain = [this] {
+        m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
+                    {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
+    };
     std::vector<MessageBar::Link> links;
     if (error.code == ErrorCode::Stopped)
-        links.push_back({tr("Deploy the channel"), [this] {
-                             whenReviewed(m_deploymentService, {m_channel.id}, this,
-                                          [this] { deploy(); });
-                         }});
+        links.push_back({tr("Deploy the channel"), [this, offerAgain] { deployThen(offerAgain); }});
     m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
                 std::move(links));
 }
@@ -184,10 +190,10 @@ void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outc
     }
     constexpr size_t shown = 5;
     QStringList reasons;
-    QStringList ids;
-    for (size_t i = 0; i < std::min(shown, outcome.failures.size()); ++i)
-        reasons += tr("Message %1: %2")
-                       .arg(grouped(outcome.failures[i].messageId), outcome.failures[i].reason);
+    for (size_t i = 0; i < std::min(shown, outcome.failures.size()); ++i) {
+        const auto &[id, reason] = outcome.failures[i];
+        reasons += id > 0 ? tr("Message %1: %2").arg(grouped(id), reason) : reason;
+    }
     if (outcome.failed > qint64(shown))
         reasons += tr("and %1 more; see the log.").arg(grouped(outcome.failed - qint64(shown)));
     if (!outcome.abortReason.isEmpty())
@@ -220,17 +226,33 @@ void MessageActions::reprocess(const ReprocessRequest &request)
 
 void MessageActions::runAgain(const ReprocessRequest &request, const QString &newOnes)
 {
+    const bool isNew = request.target == ReprocessRequest::Target::NewMessages;
     run<JobOutcome>(tr("Reprocessing…"), m_messageService.reprocess(request),
-                    [this, newOnes](const JobOutcome &outcome) {
-                        const QString done = tr("%1 reprocessed.").arg(counted(outcome.done));
-                        if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0
-                            || !outcome.abortReason.isEmpty())
-                            showOutcome(done, outcome);
-                        else
-                            m_bar->show(MessageBar::Kind::Good, done, {},
-                                        {{tr("Show new messages"),
-                                          [this, newOnes] { Q_EMIT filterRequested(newOnes); }}});
+                    [this, newOnes, isNew](const JobOutcome &outcome) {
+                        showReprocessed(outcome, newOnes);
+                        if (isNew && outcome.done == 1)
+                            Q_EMIT messageCreated(outcome.lastMessageId);
                     });
+}
+
+void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &newOnes)
+{
+    QString text = tr("%1 reprocessed.").arg(counted(outcome.done));
+    if (outcome.endedInError > 0)
+        text += u' '
+            + (outcome.done == 1
+                   ? tr("It ended with an error.")
+                   : tr("%1 ended with an error.").arg(counted(outcome.endedInError)));
+    if (outcome.failed > 0 || !outcome.abortReason.isEmpty()) {
+        showOutcome(text, outcome);
+        return;
+    }
+    std::vector<MessageBar::Link> links;
+    if (!newOnes.isEmpty() && outcome.done > 0)
+        links.push_back(
+            {tr("Show new messages"), [this, newOnes] { Q_EMIT filterRequested(newOnes); }});
+    m_bar->show(outcome.endedInError > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Good, text,
+                {}, std::move(links));
 }
 
 void MessageActions::deleteMessages(const DeleteRequest &request)
@@ -257,7 +279,8 @@ void MessageActions::deleteAll(const DeleteAllRequest &request)
 
 void MessageActions::exportMessages(const ExportRequest &request)
 {
-    const QString folder = request.content ? request.path : QFileInfo(request.path).absolutePath();
+    const bool isFolder = request.content && request.archive == ExportRequest::Archive::None;
+    const QString folder = isFolder ? request.path : QFileInfo(request.path).absolutePath();
     run<qint64>(
         tr("Exporting…"), m_messageService.exportMessages(request),
         [this, path = request.path, folder](const qint64 &count) {
@@ -266,12 +289,13 @@ void MessageActions::exportMessages(const ExportRequest &request)
                                   QDesktopServices::openUrl(QUrl::fromLocalFile(folder));
                               }}});
         },
-        request.content ? tr("Files already written are kept.") : tr("The file was not written."));
+        isFolder ? tr("Files already written are kept.") : tr("The file was not written."));
 }
 
-void MessageActions::importMessages(const QStringList &files)
+void MessageActions::importMessages(const QStringList &files, const QString &password)
 {
-    run<JobOutcome>(tr("Importing…"), m_messageService.importMessages(m_channel.id, files),
+    run<JobOutcome>(tr("Importing…"),
+                    m_messageService.importMessages(m_channel.id, files, password),
                     [this](const JobOutcome &outcome) {
                         showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
                     });

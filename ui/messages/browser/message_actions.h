@@ -50,6 +50,8 @@ Q_SIGNALS:
     void resendRequested();
     /// The user wants to see the trace of the displayed message.
     void traceRequested();
+    /// Reprocessing a single message has created the message `id`.
+    void messageCreated(millrace::MessageId id);
     /// A job may have changed messages, so the browser should reload.
     void done();
     /// The user wants to save the displayed message as a test.
@@ -73,9 +75,10 @@ private:
     void deleteMessages(const DeleteRequest &request);
     void deleteAll(const DeleteAllRequest &request);
     void exportMessages(const ExportRequest &request);
-    void importMessages(const QStringList &files);
+    void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
-    void deploy();
+    void showReprocessed(const JobOutcome &outcome, const QString &newOnes);
+    void deployThen(const std::function<void()> &next);
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;

@@ -16,24 +16,23 @@
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/widgets/header_state.h"
 #include "ui/widgets/link_button.h"
-#include "ui/widgets/menu_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
-#include <QAction>
+#include <QActionGroup>
+#include <QApplication>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QItemSelectionModel>
 #include <QLabel>
 #include <QMenu>
-#include <QPushButton>
 #include <QSettings>
 #include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTimer>
+#include <QToolButton>
 
 #include <utility>
 
@@ -68,21 +67,20 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter = new QSplitter(Qt::Vertical, this);
     m_panes = new MessagePanes;
     m_panes->setConversions({authoring::serialize, authoring::deserialize, &m_conversions});
-    auto *upper = new QWidget;
-    auto *upperLayout = new QVBoxLayout(upper);
-    upperLayout->setContentsMargins(0, 0, 0, 0);
-    upperLayout->setSpacing(0);
-    upperLayout->addWidget(m_searchBar);
-    upperLayout->addWidget(m_actions->panel());
-    upperLayout->addWidget(m_actions->bar());
-    upperLayout->addWidget(buildTable(), 1);
-    m_splitter->addWidget(upper);
+    m_topBar = new QHBoxLayout;
+    m_topBar->addWidget(m_searchBar, 1, Qt::AlignTop);
+    m_topBar->addWidget(m_panes->tools(), 0, Qt::AlignTop);
+    layout->addLayout(m_topBar);
+    layout->addWidget(m_actions->panel());
+    layout->addWidget(m_actions->bar());
+    m_splitter->addWidget(buildTable());
     m_splitter->addWidget(m_panes);
-    m_splitter->setStretchFactor(0, 2);
-    m_splitter->setStretchFactor(1, 3);
-    m_splitter->setSizes({300, 450});
+    m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
-    layout->addWidget(m_splitter);
+    layout->addWidget(m_splitter, 1);
+    connect(m_splitter, &QSplitter::splitterMoved, this,
+            [this](int position) { m_tableHeight = position; });
+    addViewCommands();
     connectTable();
     connectSearchBar();
     connectActions();
@@ -148,30 +146,32 @@ void MessageBrowser::connectSearchBar()
 void MessageBrowser::connectActions()
 {
     using Command = MessageActions::Command;
-    m_table->setActions(m_actions->actions());
-    auto *more = new MenuButton(tr("More"));
+    m_compare = createCommand("messages.compare", tr("Compare…"), u"difference"_s,
+                              Qt::CTRL | Qt::SHIFT | Qt::Key_D,
+                              tr("Compare two messages stage by stage"), this);
+    connect(m_compare, &QAction::triggered, this, &MessageBrowser::compare);
+    addAction(m_compare);
+    m_table->setActions(QList{m_compare} + m_actions->actions());
+    auto *more = new QToolButton;
     more->setObjectName(u"moreActions"_s);
-    more->setAccessibleName(tr("More message actions"));
+    more->setIcon(icon(u"more"_s));
+    more->setToolTip(tr("More message actions"));
+    more->setAccessibleName(more->toolTip());
+    more->setPopupMode(QToolButton::InstantPopup);
+    more->setFocusPolicy(Qt::TabFocus);
     auto *menu = new QMenu(more);
+    menu->addAction(m_compare);
     for (const Command command :
          {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
     more->setMenu(menu);
-    auto *reprocess = new QPushButton(m_actions->action(Command::Reprocess)->icon(),
-                                      tr("Reprocess…"));
+    QToolButton *reprocess = createIconButton(m_actions->action(Command::Reprocess));
     reprocess->setObjectName(u"reprocess"_s);
-    reprocess->setToolTip(m_actions->action(Command::Reprocess)->toolTip());
-    connect(reprocess, &QPushButton::clicked, m_actions->action(Command::Reprocess),
-            &QAction::trigger);
-    connect(m_actions->action(Command::Reprocess), &QAction::changed, reprocess, [this, reprocess] {
-        reprocess->setEnabled(m_actions->action(Command::Reprocess)->isEnabled());
-    });
-    m_panes->tools()->addTool(more);
+    reprocess->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_panes->tools()->addTool(reprocess);
-    for (QAction *action : m_panes->tools()->hitActions())
-        addAction(action); // Makes the shortcuts work in the table and filter too.
+    m_panes->tools()->addTool(more);
 
     connect(m_actions, &MessageActions::resendRequested, this, [this] {
         const ConnectorMessage *source = m_panes->message()
@@ -181,12 +181,17 @@ void MessageBrowser::connectActions()
             return;
         ValueMap sourceMap = source->sourceMap;
         sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
-        Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap);
+        Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, m_shown);
     });
-    connect(m_panes, &MessagePanes::scriptRequested, this,
-            [this](MetaDataId connector, const SourceLocation &location) {
-                Q_EMIT scriptRequested(m_channelId, connector, location);
-            });
+    const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
+        Q_EMIT scriptRequested(m_channelId, connector, location);
+    };
+    connect(m_panes, &MessagePanes::scriptRequested, this, openScript);
+    connect(m_table, &MessageTableView::ruleRequested, this, openScript);
+    connect(m_actions, &MessageActions::messageCreated, this, [this](MessageId id) {
+        m_toFollow = id;
+        rowsArrived(); // Its row may be there already.
+    });
     connect(m_panes, &MessagePanes::maskBuilt, m_model, [this] {
         m_model->setPatientMask(m_panes->message()->messageId, *m_panes->patientMask());
     });
@@ -222,8 +227,91 @@ void MessageBrowser::connectActions()
     updateActions();
 }
 
+void MessageBrowser::addViewCommands()
+{
+    addActions(m_panes->actions()); // Makes the shortcuts work in the table and filter too.
+    auto *group = new QActionGroup(this);
+    group->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional);
+    const auto add = [this, group](QAction *action, QWidget *hidden) {
+        action->setCheckable(true);
+        group->addAction(action);
+        addAction(action);
+        m_panes->tools()->viewMenu()->addAction(action);
+        connect(action, &QAction::toggled, this, [this, hidden](bool isOn) {
+            const bool losesFocus = isOn && hidden->isAncestorOf(QApplication::focusWidget());
+            hidden->setHidden(isOn);
+            updateSplit();
+            if (losesFocus && hidden == m_panes)
+                m_table->setFocus();
+            else if (losesFocus)
+                m_panes->focusPane(m_panes->activePane());
+        });
+        return action;
+    };
+    m_panes->tools()->addTool(createIconButton(
+        add(createCommand("messages.maximizeViewer", tr("Maximize viewer"), u"maximize"_s,
+                          Qt::Key_F7, tr("Give the table's room to the message"), this),
+            m_splitter->widget(0))));
+    add(createCommand("messages.maximizeTable", tr("Maximize table"), {}, Qt::SHIFT | Qt::Key_F7,
+                      tr("Give the message's room to the table"), this),
+        m_panes);
+
+    QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
+    columns->setObjectName(u"columnMenu"_s);
+    connect(columns, &QMenu::aboutToShow, this, [this, columns] { fillColumnMenu(columns); });
+    QHeaderView *header = m_table->header();
+    header->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(header, &QWidget::customContextMenuRequested, columns,
+            [header, columns](const QPoint &at) { columns->popup(header->mapToGlobal(at)); });
+}
+
+void MessageBrowser::fillColumnMenu(QMenu *menu)
+{
+    menu->clear();
+    m_table->addColumnActions(menu);
+    QAction *legend = menu->addAction(tr("Legend"), m_legend, &QWidget::setVisible);
+    legend->setCheckable(true);
+    legend->setChecked(!m_legend->isHidden());
+}
+
+void MessageBrowser::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    // In a narrow window, the tools move below the filter.
+    const bool fits = width() >= m_panes->tools()->sizeHint().width() + scaled(400, this);
+    m_topBar->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_topBar->setStretch(0, fits ? 1 : 0);
+    updateSplit();
+}
+
+// Unless the user decides, the table gets four rows, and a third of any height beyond that of a
+// laptop's screen.
+void MessageBrowser::updateSplit()
+{
+    const int rowHeight = m_table->heightForRows(0);
+    const int rows = 4 + std::max(0, height() - scaled(750, this)) / 3 / rowHeight;
+    const int table = m_tableHeight > 0 ? m_tableHeight : m_table->heightForRows(rows);
+    m_splitter->setSizes({table, m_splitter->height() - m_splitter->handleWidth() - table});
+}
+
+// A single message is compared with its original, or else with the row below it.
+void MessageBrowser::compare()
+{
+    const std::vector<MessageId> selected = m_table->selectedMessages();
+    if (selected.size() > 1) {
+        Q_EMIT comparisonRequested(selected.front(), selected.back());
+        return;
+    }
+    const Message &message = *m_panes->message();
+    const int below = m_model->indexOf(m_shown).row() + 1;
+    const MessageId neighbor = below < m_model->rowCount() ? m_model->idAt(below) : m_shown;
+    Q_EMIT comparisonRequested(message.importId ? neighbor : message.originalId.value_or(neighbor),
+                               m_shown);
+}
+
 void MessageBrowser::updateActions()
 {
+    m_compare->setEnabled(m_panes->message() != nullptr);
     const ConnectorMessage *source = m_panes->message()
         ? findConnector(*m_panes->message(), sourceMetaDataId)
         : nullptr;
@@ -241,9 +329,11 @@ JobScope MessageBrowser::jobScope() const
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
     for (const ChannelSnapshot &snapshot : m_channelService.snapshots()) {
-        if (snapshot.id == m_channelId)
-            scope.isRunning = snapshot.state == ChannelState::Started
-                || snapshot.state == ChannelState::Paused;
+        if (snapshot.id != m_channelId)
+            continue;
+        scope.isRunning = snapshot.state == ChannelState::Started
+            || snapshot.state == ChannelState::Paused;
+        scope.isOutdated = snapshot.isChangedSinceDeployed();
     }
     return scope;
 }
@@ -287,14 +377,8 @@ QWidget *MessageBrowser::buildTable()
     layout->addWidget(m_tableStack, 1);
     layout->addWidget(m_legend);
     connect(m_emptyAction, &QAbstractButton::clicked, this, [this] { m_filterLine->clear(); });
-    auto *legend = new QAction(tr("Legend"), this);
-    legend->setCheckable(true);
-    legend->setChecked(true);
-    connect(legend, &QAction::toggled, m_legend, &QWidget::setVisible);
-    connect(m_legend, &StatusLegend::hideRequested, legend,
-            [legend] { legend->setChecked(false); });
-    m_table->header()->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_table->header()->addAction(legend);
+    m_legend->hide();
+    connect(m_legend, &StatusLegend::hideRequested, m_legend, &QWidget::hide);
     return box;
 }
 
@@ -328,7 +412,10 @@ void MessageBrowser::connectTable()
                 if (isWithin && !m_shownIsFinal)
                     loadAgain();
             });
-    connect(m_table, &MessageTableView::currentMessageChanged, this, &MessageBrowser::loadMessage);
+    connect(m_table, &MessageTableView::currentMessageChanged, this, [this](MessageId id) {
+        m_toFollow = 0;
+        loadMessage(id);
+    });
     connect(m_table, &MessageTableView::connectorChosen, this,
             [this](MessageId, MetaDataId connector) { m_panes->setDestination(connector); });
     connect(m_table, &MessageTableView::filterRequested, m_filterLine, &FilterLine::addTerms);
@@ -349,6 +436,10 @@ void MessageBrowser::loadChannel()
     m_actions->setChannel(m_channel);
     m_legend->setChannel(m_channel);
     m_panes->setChannel(m_channel);
+    QHash<ChannelId, QString> names;
+    for (const ChannelSnapshot &snapshot : m_channelService.snapshots())
+        names.insert(snapshot.id, snapshot.name);
+    m_panes->setChannelNames(names);
     const auto sameName = [](const MetaDataColumn &a, const MetaDataColumn &b) {
         return a.name == b.name;
     };
@@ -395,6 +486,8 @@ void MessageBrowser::showEvent(QShowEvent *event)
 void MessageBrowser::rowsArrived()
 {
     updateEmptyState();
+    if (m_model->indexOf(m_toFollow).isValid())
+        m_toSelect = std::exchange(m_toFollow, 0);
     if (m_toSelect) {
         const QModelIndex row = m_model->indexOf(m_toSelect);
         if (row.isValid()) {
@@ -468,6 +561,8 @@ void MessageBrowser::updateEmptyState()
     if (!m_shownFailed) {
         m_shown = 0;
         m_panes->clear(isFiltered ? tr("No message is selected.") : tr("Nothing to show yet."));
+        m_panes->revealErrors();
+        updateActions();
     }
 }
 
@@ -540,13 +635,15 @@ void MessageBrowser::loadAgain()
 
 void MessageBrowser::messageArrived(MessageId id, const Message &message)
 {
-    m_shown = id;
+    const bool isAnother = std::exchange(m_shown, id) != id;
     m_shownFailed = false;
     m_shownIsFinal = message.processed;
     for (const ConnectorMessage &connector : message.connectorMessages)
         m_shownIsFinal = m_shownIsFinal
             && (isCompleted(connector.status) || connector.status == MessageStatus::Error);
     m_panes->setMessage(message);
+    if (isAnother)
+        m_panes->revealErrors();
     updateActions();
     Q_EMIT shownChanged();
 }
@@ -569,16 +666,16 @@ void MessageBrowser::restoreLayout()
 {
     const QSettings settings;
     m_panes->restoreState(settings.value(settingsKey("panes")).toByteArray());
-    m_splitter->restoreState(settings.value(settingsKey("splitter")).toByteArray());
-    restoreHeader(m_table->header(), settingsKey("header"));
+    m_tableHeight = settings.value(settingsKey("tableHeight")).toInt();
+    m_table->restoreColumns(settingsKey("header"));
 }
 
 void MessageBrowser::saveLayout() const
 {
     QSettings settings;
     settings.setValue(settingsKey("panes"), m_panes->saveState());
-    settings.setValue(settingsKey("splitter"), m_splitter->saveState());
-    saveHeader(m_table->header(), settingsKey("header"));
+    settings.setValue(settingsKey("tableHeight"), m_tableHeight);
+    m_table->saveColumns(settingsKey("header"));
 }
 
 } // namespace millrace::ui

@@ -13,7 +13,9 @@
 #include <QThreadPool>
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
+class QMenu;
 class QSplitter;
 class QStackedWidget;
 class QTimer;
@@ -36,7 +38,8 @@ class StatusLegend;
 ///
 /// Messages load asynchronously, and superseded replies are ignored. A failed query or a deleted
 /// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
-/// The services must outlive the browser. UI thread only.
+/// Its QWidget::actions() are the commands of its page. The services must outlive the browser. UI
+/// thread only.
 class MessageBrowser : public QWidget
 {
     Q_OBJECT
@@ -67,9 +70,11 @@ public:
 Q_SIGNALS:
     /// shownMessage() changed.
     void shownChanged();
-    /// The user wants to edit `content` and send it as a new message.
+    /// The user wants to edit `content`, that of message `original`, and send it as a new message.
     void resendRequested(const QString &channelId, const QByteArray &content,
-                         const millrace::ValueMap &sourceMap);
+                         const millrace::ValueMap &sourceMap, millrace::MessageId original);
+    /// The user wants to compare two messages of the channel.
+    void comparisonRequested(millrace::MessageId first, millrace::MessageId second);
     /// The user wants to open the script line that an error refers to.
     void scriptRequested(const QString &channelId, millrace::MetaDataId connector,
                          const millrace::SourceLocation &location);
@@ -78,8 +83,13 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void addViewCommands();
+    void fillColumnMenu(QMenu *menu);
+    void updateSplit();
+    void compare();
     void connectSearchBar();
     void connectActions();
     void updateActions();
@@ -107,6 +117,8 @@ private:
     MessageId m_shown = 0;
     MessageId m_wanted = 0; ///< The latest request; other replies are ignored.
     MessageId m_toSelect = 0; ///< Selected when its row arrives.
+    MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.
+    int m_tableHeight = 0; ///< As the user has set it, or 0.
     bool m_isLoadingMessage = false;
     bool m_shownIsFinal = false; ///< The displayed message will not change again.
     bool m_selectFirst = false; ///< Select the first result of the filter just run.
@@ -116,6 +128,8 @@ private:
     bool m_showsProgress = false;
     QString m_ranLine; ///< The filter that the table shows.
 
+    QBoxLayout *m_topBar = nullptr;
+    QAction *m_compare = nullptr;
     SearchBar *m_searchBar;
     FilterLine *m_filterLine;
     MessageActions *m_actions;

@@ -9,8 +9,6 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/text.h"
 
-#include <QHash>
-
 #include <algorithm>
 
 namespace millrace::ui {
@@ -74,6 +72,7 @@ void MessageTableModel::setQuery(const MessageQuery &query)
     beginResetModel();
     m_query = query;
     m_query.limit = pageSize;
+    m_reprocessedAs.clear();
     m_rows.clear();
     m_loadedCount = 0;
     m_more = false;
@@ -237,6 +236,16 @@ void MessageTableModel::insertMessageRows(size_t at, std::vector<Row> rows)
 {
     if (rows.empty())
         return;
+    for (const Row &row : rows) {
+        if (!row.summary->originalId)
+            continue;
+        MessageId &newest = m_reprocessedAs[*row.summary->originalId];
+        newest = std::max(newest, row.id);
+        if (const int original = rowOf(*row.summary->originalId); original >= 0) {
+            const QModelIndex note = index(original, columnOf(Column::Note));
+            Q_EMIT dataChanged(note, note);
+        }
+    }
     beginInsertRows({}, int(at), int(at + rows.size()) - 1);
     m_loadedCount += int(rows.size());
     m_rows.insert(m_rows.begin() + std::ptrdiff_t(at), std::make_move_iterator(rows.begin()),
@@ -683,13 +692,25 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
         return duration < 0 ? u"–"_s : durationText(duration);
     }
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
-    case Column::Note:
-        if (m_texts == Texts::Shown || message.note.isEmpty())
-            return messageNote(message);
-        return message.messageId == m_maskedMessage ? m_mask.hidden(message.note)
-                                                    : maskedError(message.note);
+    case Column::Note: return noteText(message);
     }
     return {};
+}
+
+QString MessageTableModel::noteText(const MessageSummary &message) const
+{
+    QStringList parts;
+    if (message.originalId)
+        parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
+    if (const MessageId later = m_reprocessedAs.value(message.messageId); rowOf(later) >= 0)
+        parts += tr("Reprocessed as %1").arg(grouped(later));
+    if (m_texts == Texts::Shown || message.note.isEmpty())
+        parts += messageNote(message);
+    else
+        parts += message.messageId == m_maskedMessage ? m_mask.hidden(message.note)
+                                                      : maskedError(message.note);
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 QVariant MessageTableModel::connectorText(const MessageSummary &message,
@@ -721,6 +742,8 @@ QVariant MessageTableModel::headerData(int section, Qt::Orientation orientation,
         return {};
     if (role == Qt::TextAlignmentRole)
         return data(createIndex(0, section, messageRow), role);
+    if (role == Qt::ToolTipRole && kindOf(section) == Column::Destinations)
+        return tr("Destinations by chain");
     if (role == Qt::ToolTipRole && kindOf(section) == Column::Time)
         return tr("Time from receipt to the last response");
     if (role == Qt::ToolTipRole && kindOf(section) == Column::Size)
@@ -732,7 +755,7 @@ QVariant MessageTableModel::headerData(int section, Qt::Orientation orientation,
     case Column::Received: return tr("Received");
     case Column::MetaData: return m_metaDataColumns[size_t(section - 2)].name;
     case Column::Source: return tr("Source");
-    case Column::Destinations: return tr("Destinations by chain");
+    case Column::Destinations: return tr("Destinations");
     case Column::Time: return tr("Time");
     case Column::Size: return tr("Size");
     case Column::Note: return tr("Note");

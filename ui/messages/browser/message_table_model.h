@@ -9,6 +9,7 @@
 #include <QAbstractItemModel>
 #include <QElapsedTimer>
 #include <QFuture>
+#include <QHash>
 
 #include <functional>
 #include <memory>
@@ -148,6 +149,7 @@ private:
     void dropOldest();
     int rowOf(MessageId id) const; ///< Returns -1 if there is none.
     QVariant messageText(const MessageSummary &message, int column) const;
+    QString noteText(const MessageSummary &message) const;
     QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector,
                            int column) const;
     void ask(const MessageQuery &query,
@@ -159,6 +161,7 @@ private:
     PatientMask m_mask;
     MessageQuery m_query;
     std::vector<Row> m_rows; ///< By descending ID.
+    QHash<MessageId, MessageId> m_reprocessedAs; ///< The newest row made from each original.
     bool m_more = false;
     bool m_olderLoading = false;
     bool m_headLoading = false;

@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/header_state.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
 
@@ -18,7 +19,9 @@
 #include <QHelpEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QScopedValueRollback>
 #include <QScrollBar>
+#include <QSettings>
 #include <QToolTip>
 
 namespace millrace::ui {
@@ -26,6 +29,8 @@ namespace millrace::ui {
 namespace {
 
 using Column = MessageTableModel::Column;
+
+constexpr double messageRowHeight = 24; // Less than in other tables, to leave room for the panes.
 
 // The destination chips of a row, with the connector of each.
 struct Chips
@@ -62,7 +67,6 @@ QRect chipsRect(const QRect &cell, const QFont &font)
     return cell.adjusted(scaled(8, font), 0, -scaled(4, font), 0);
 }
 
-// Message rows are 26 px high, 2 px less than in the other main tables.
 template<typename Base>
 class RowDelegate : public Base
 {
@@ -70,7 +74,7 @@ public:
     using Base::Base;
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return {Base::sizeHint(option, index).width(), scaled(26, option.font)};
+        return {Base::sizeHint(option, index).width(), scaled(messageRowHeight, option.font)};
     }
 };
 
@@ -133,6 +137,10 @@ public:
     {
         setSectionsClickable(true);
     }
+    QSize sizeHint() const override
+    {
+        return {QHeaderView::sizeHint().width(), scaled(messageRowHeight, this)};
+    }
 
 protected:
     void paintSection(QPainter *painter, const QRect &rect, int section) const override
@@ -176,6 +184,73 @@ MessageTableView::MessageTableView(QWidget *parent)
     header()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     viewport()->setMouseTracking(true);
     keepSelectionHighlighted(this); // it drives the panes below
+    connect(header(), &QHeaderView::sectionResized, this, [this](int column, int before, int now) {
+        // The header also resizes a section when it hides, shows or stretches it.
+        if (!m_isApplyingMetrics && before > 0 && now > 0 && !isStretched(column))
+            m_hasUserWidths = true;
+    });
+}
+
+bool MessageTableView::isStretched(int column) const
+{
+    int last = header()->count() - 1;
+    while (last > 0 && isColumnHidden(header()->logicalIndex(last)))
+        --last;
+    return header()->visualIndex(column) == last;
+}
+
+void MessageTableView::setChannel(const ChannelConfig &channel)
+{
+    m_channel = channel;
+    if (!m_hasUserWidths)
+        applyMetrics();
+}
+
+int MessageTableView::heightForRows(int rows) const
+{
+    return (rows + 1) * scaled(messageRowHeight, this);
+}
+
+void MessageTableView::resizeEvent(QResizeEvent *event)
+{
+    QTreeView::resizeEvent(event);
+    if (!m_hasUserWidths)
+        applyMetrics();
+}
+
+void MessageTableView::addColumnActions(QMenu *menu)
+{
+    for (int column = 1; column < header()->count(); ++column) {
+        const QString title = m_messages->headerData(column, Qt::Horizontal).toString();
+        QAction *action = menu->addAction(title, this, [this, column](bool isShown) {
+            setColumnHidden(column, !isShown);
+            if (!m_hasUserWidths)
+                applyMetrics();
+        });
+        action->setCheckable(true);
+        action->setChecked(!isColumnHidden(column));
+    }
+    menu->addSeparator();
+    menu->addAction(tr("Reset columns"), this, [this] {
+        for (int column = 0; column < header()->count(); ++column) {
+            setColumnHidden(column, false);
+            header()->moveSection(header()->visualIndex(column), column);
+        }
+        m_hasUserWidths = false;
+        applyMetrics();
+    });
+}
+
+void MessageTableView::restoreColumns(const QString &key)
+{
+    restoreHeader(header(), key);
+    m_hasUserWidths = QSettings().value(key + u"Resized"_s).toBool();
+}
+
+void MessageTableView::saveColumns(const QString &key) const
+{
+    saveHeader(header(), key);
+    QSettings().setValue(key + u"Resized"_s, m_hasUserWidths);
 }
 
 void MessageTableView::setModel(QAbstractItemModel *model)
@@ -208,29 +283,47 @@ void MessageTableView::setDelegates()
     }
 }
 
+int MessageTableView::preferredWidth(int column) const
+{
+    const auto text = [this](const QString &sample) {
+        return fontMetrics().horizontalAdvance(sample) + scaled(18, this);
+    };
+    const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
+    switch (m_messages->kindOf(column)) {
+    case Column::Id: return text(grouped(8888888)) + indentation();
+    case Column::Received: return text(u"00-00 00:00:00.000"_s);
+    case Column::MetaData: return text(u"MMMMMMMM"_s);
+    case Column::Source: break;
+    case Column::Destinations:
+        return std::max(title,
+                        scaled(20 + 36 * std::min(8, int(m_channel.destinations.size())), this));
+    case Column::Time: return std::max(title, text(u"8 888 ms"_s));
+    case Column::Size: return std::max(title, text(u"888.8 MB"_s));
+    case Column::Note: return scaled(260, this);
+    }
+    return title;
+}
+
+// The metadata columns give way to the note, which stretches.
 void MessageTableView::applyMetrics()
 {
-    if (!m_messages)
+    if (!m_messages || m_isApplyingMetrics)
         return;
-    const QFontMetrics metrics(font());
-    const int padding = scaled(18, this);
-    const auto text = [&](const QString &sample) {
-        return metrics.horizontalAdvance(sample) + padding;
-    };
+    const QScopedValueRollback guard(m_isApplyingMetrics, true);
+    int lacking = -viewport()->width();
+    int narrowed = 0;
     for (int column = 0; column < m_messages->columnCount(); ++column) {
-        int width = 0;
-        switch (m_messages->kindOf(column)) {
-        case Column::Id: width = text(grouped(88888888)) + indentation(); break;
-        case Column::Received: width = text(u"00-00 00:00:00.000"_s); break;
-        case Column::MetaData: width = text(u"MMMMMMMMM"_s); break;
-        case Column::Source: width = text(tr("Source")); break;
-        case Column::Destinations:
-            width = std::max(text(tr("Destinations by chain")), scaled(170, this));
-            break;
-        case Column::Time: width = text(u"888 888 ms"_s); break;
-        case Column::Size: width = text(u"888.8 MB"_s); break;
-        case Column::Note: width = scaled(320, this); break;
-        }
+        if (isColumnHidden(column))
+            continue;
+        lacking += preferredWidth(column);
+        narrowed += m_messages->kindOf(column) == Column::MetaData ? 1 : 0;
+    }
+    for (int column = 0; column < m_messages->columnCount(); ++column) {
+        int width = preferredWidth(column);
+        if (m_messages->kindOf(column) == Column::MetaData && lacking > 0 && narrowed > 0)
+            width = std::max(width - lacking / narrowed, scaled(84, this));
+        else if (m_messages->kindOf(column) == Column::Note && isStretched(column))
+            width = scaled(100, this);
         header()->resizeSection(column, width);
     }
 }
@@ -337,7 +430,8 @@ bool MessageTableView::viewportEvent(QEvent *event)
             const QString note = connectorNote(*connector);
             QString text = connectorLabel(connector->metaDataId, connector->connectorName) + u": "_s
                 + messageStatusLabel(connector->status);
-            if (connector->status != MessageStatus::Filtered && !note.isEmpty())
+            if (!note.isEmpty()
+                && (connector->status != MessageStatus::Filtered || !connector->filteredBy.empty()))
                 text += u" · "_s + note;
             QToolTip::showText(help->globalPos(), text, this);
             return true;
@@ -463,6 +557,23 @@ void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index,
     }
 }
 
+void MessageTableView::addRuleActions(QMenu *menu, const QModelIndex &index)
+{
+    const MessageSummary *message = m_messages->summary(index);
+    if (!message)
+        return;
+    menu->addSeparator();
+    for (const ConnectorSummary &connector : message->connectors) {
+        for (const SourceLocation &rule : connector.filteredBy) {
+            menu->addAction(
+                tr("Open rule %1 of %2")
+                    .arg(rule.index + 1)
+                    .arg(connectorLabel(connector.metaDataId, connector.connectorName)),
+                this, [this, id = connector.metaDataId, rule] { Q_EMIT ruleRequested(id, rule); });
+        }
+    }
+}
+
 void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
 {
     const QModelIndex index = currentIndex();
@@ -475,6 +586,7 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
     menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
     const ConnectorSummary *connector = chipAt(viewport()->mapFromGlobal(event->globalPos()));
     addFilterActions(&menu, index, connector ? connector : m_messages->connector(index));
+    addRuleActions(&menu, index);
     if (!m_actions.isEmpty()) {
         menu.addSeparator();
         menu.addActions(m_actions);

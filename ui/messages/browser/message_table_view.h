@@ -24,13 +24,22 @@ public:
     void setModel(QAbstractItemModel *model) override;
     void reset() override;
     MessageTableModel *messages() const { return m_messages; }
-    void setChannel(const ChannelConfig &channel) { m_channel = channel; }
+    void setChannel(const ChannelConfig &channel);
     /// Appends `actions` to the context menu. They are not owned.
     void setActions(const QList<QAction *> &actions) { m_actions = actions; }
     /// Returns the sorted IDs of the messages whose own or connector rows are selected.
     std::vector<MessageId> selectedMessages() const;
     /// Returns the message ID of the current row, or 0 if there is none.
     MessageId currentMessage() const;
+    /// Adds an entry to `menu` that shows or hides each column.
+    void addColumnActions(QMenu *menu);
+    /// Restores the columns that saveColumns() saved in QSettings under `key`. Until the user
+    /// resizes one, their widths follow that of the table, so that the note stays in view.
+    void restoreColumns(const QString &key);
+    void saveColumns(const QString &key) const;
+    /// Returns the height that shows the header and `rows` rows.
+    int heightForRows(int rows) const;
+    QSize minimumSizeHint() const override { return {0, heightForRows(2)}; }
     int firstVisibleRow() const;
     /// Returns the last row that is visible or selected.
     int lastWantedRow() const;
@@ -41,8 +50,11 @@ Q_SIGNALS:
     void connectorChosen(millrace::MessageId id, millrace::MetaDataId connector);
     /// The user wants `terms` merged into the filter (see withFilterTerms()).
     void filterRequested(const QString &terms);
+    /// The user wants to open a rule that filtered a message.
+    void ruleRequested(millrace::MetaDataId connector, const millrace::SourceLocation &rule);
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
     void rowsInserted(const QModelIndex &parent, int start, int end) override;
@@ -60,6 +72,9 @@ private:
     const ConnectorSummary *chipAt(const QPoint &position) const;
     void addFilterActions(QMenu *menu, const QModelIndex &index, const ConnectorSummary *connector);
     void addFilterAction(QMenu *menu, const QString &text, const QString &terms);
+    void addRuleActions(QMenu *menu, const QModelIndex &index);
+    bool isStretched(int column) const;
+    int preferredWidth(int column) const;
     void applyMetrics();
     void setDelegates();
 
@@ -67,6 +82,8 @@ private:
     QAbstractItemDelegate *m_figures;
     MessageTableModel *m_messages = nullptr;
     MessageId m_current = 0;
+    bool m_hasUserWidths = false;
+    bool m_isApplyingMetrics = false;
     ChannelConfig m_channel;
     QList<QAction *> m_actions;
 };

@@ -5,6 +5,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/core/script_target.h"
 #include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/filter/message_filter.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -77,9 +78,14 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         Q_EMIT navigationRequested(
             {u"trace"_s, m_browser->channelId(), {QString::number(m_browser->shownMessage())}});
     });
-    for (QAction *action :
-         m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
-        addAction(action);
+    connect(m_browser, &MessageBrowser::comparisonRequested, this,
+            [this](MessageId first, MessageId second) {
+                const ChannelId &id = m_browser->channelId();
+                Q_EMIT navigationRequested(targetForComparison(
+                    {id, first}, {id, second}, isMasking() ? Masking::On : Masking::Off));
+            });
+    connect(m_browser->panes(), &MessagePanes::statusTextChanged, this, &Page::statusTextChanged);
+    addActions(m_browser->actions());
     connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
 }
 
@@ -151,6 +157,11 @@ QString MessagesPage::title() const
 QString MessagesPage::iconName() const
 {
     return u"search"_s;
+}
+
+QString MessagesPage::statusText() const
+{
+    return m_browser->panes()->statusText();
 }
 
 bool MessagesPage::isMasking() const

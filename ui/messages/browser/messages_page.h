@@ -48,6 +48,7 @@ public:
     void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
+    QString statusText() const override;
     bool isMasking() const override;
 
 Q_SIGNALS:

@@ -2,6 +2,7 @@
 #include "ui/messages/filter/filter_words.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/field_search.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -41,11 +42,14 @@ void readKey(const QString &line, int &at, FilterTerm &term)
         term.isNegated = true;
         at = ++end;
     }
-    if (end >= line.size() || !(line[end].isLetter() || line[end] == QLatin1Char('_')))
-        return;
     const int name = end;
-    while (end < line.size() && mayBeInKey(line[end]))
-        ++end;
+    end += int(FieldSelector::pathLength(line.mid(name)));
+    if (end == name) {
+        if (end >= line.size() || !(line[end].isLetter() || line[end] == QLatin1Char('_')))
+            return;
+        while (end < line.size() && mayBeInKey(line[end]))
+            ++end;
+    }
     const QStringView rest = QStringView(line).sliced(end);
     const auto found = std::find_if(std::begin(operators), std::end(operators),
                                     [&rest](const Operator &candidate) {

@@ -70,7 +70,7 @@ struct FilterTerm
     int length = 0;
     int keyLength = 0; ///< Includes the minus sign and operator; 0 for free text.
     bool isNegated = false;
-    QString key; ///< As typed; empty for free text.
+    QString key; ///< As typed: a keyword, a column or a path. Empty for free text.
     FilterOperator op = FilterOperator::None;
     QString value; ///< Without quotes.
     QStringList choices; ///< `value`, split at the commas outside quotes.

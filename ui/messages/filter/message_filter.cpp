@@ -2,6 +2,7 @@
 #include "ui/messages/filter/message_filter.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/field_search.h"
 #include "engine/model/search_pattern.h"
 #include "ui/messages/filter/filter_time.h"
 #include "ui/messages/filter/filter_words.h"
@@ -42,6 +43,8 @@ public:
     QString read(const FilterTerm &term)
     {
         m_term = &term;
+        if (FieldSelector::parse(term.key))
+            return readField();
         const FilterKeyword *keyword = filterKeyword(term.key);
         const MetaDataColumn *column = columnOf(term.key);
         const bool isPattern = term.op == FilterOperator::Matches
@@ -269,6 +272,32 @@ private:
         return {};
     }
 
+    QString readField()
+    {
+        using enum FilterOperator;
+        const FilterOperator op = m_term->op;
+        if (op == Less || op == LessOrEqual || op == Greater || op == GreaterOrEqual)
+            return MessageFilterTr::tr("Compare the field %1 with =, != or ~").arg(m_term->key);
+        ContentCondition condition{value(), ContentCondition::Kind::Pattern, fieldContentTypes(),
+                                   wanted(op == NotEqual || op == MatchesNot), m_term->key};
+        if (op == Matches || op == MatchesNot) {
+            if (const QString problem = patternProblem(); !problem.isEmpty())
+                return problem;
+        } else if (value().isEmpty()) {
+            condition.text = u"[^&^]"_s; // More than the separators of empty parts.
+            condition.wanted = wanted(op != NotEqual);
+        } else if (m_term->choices.contains(QString())) {
+            return MessageFilterTr::tr(
+                "Commas list values, as in PID-8=F,M; quote a value that contains one");
+        } else if (m_term->choices.size() > 1 || op == ExactlyEqual) {
+            condition.text = choicePattern();
+        } else {
+            condition.kind = ContentCondition::Kind::Text;
+        }
+        m_query.contents.push_back(std::move(condition));
+        return {};
+    }
+
     QString patternProblem() const
     {
         const QRegularExpression pattern = compileSearchPattern(value());
@@ -456,8 +485,8 @@ QString comparisonProblem(const QString &typed)
         uR"(^-?([A-Z]\w\w?(\[\d+\])?-\d|msg\[|tmp\[|/\w|\$\.)[-\w.\[\]()'/@]*(!?[=~]|[:<>]))"_s,
         QRegularExpression::CaseInsensitiveOption);
     if (fieldPath.match(typed).hasMatch())
-        return MessageFilterTr::tr("Fields can't be searched by path: search for the value alone "
-                                   "or add a metadata column; use quotes to search for this text");
+        return MessageFilterTr::tr("Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; "
+                                   "use quotes to search for this text");
     if (typed.startsWith(u'=') || typed.startsWith("!="_L1))
         return MessageFilterTr::tr(
             "Write a comparison without spaces, as in name=a; use quotes to search for this text");

@@ -15,6 +15,8 @@
 /// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.
 /// - `mrn=12,34`: one of several values of a text column.
 /// - `mrn==Abc` is case-sensitive, and `mrn=` matches a missing value.
+/// - `PID-5.1=smith`, `/a/b/@c~^1`, `$.a[0]=1,2`: the values at a path, compared like a text
+/// column.
 /// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
 #include "engine/model/channel_config.h"

@@ -8,7 +8,6 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
-#include "ui/widgets/menu_button.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -22,9 +21,9 @@
 namespace millrace::ui {
 
 SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_channel(channel), m_line(new FilterLine),
-      m_saved(new MenuButton(tr("Saved"))), m_savedMenu(new QMenu(this)), m_live(new QToolButton),
-      m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
+    : QWidget(parent), m_channel(channel), m_line(new FilterLine), m_saved(new QToolButton),
+      m_savedMenu(new QMenu(this)), m_live(new QToolButton), m_progress(new QProgressBar),
+      m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
       m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
 {
     m_saved->setObjectName(u"savedSearches"_s);
@@ -32,6 +31,7 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_saved->setToolTip(tr("Saved searches for this channel"));
     m_saved->setAccessibleName(tr("Saved searches"));
     m_saved->setMenu(m_savedMenu);
+    m_saved->setPopupMode(QToolButton::InstantPopup);
     m_savedMenu->setObjectName(u"savedMenu"_s);
     m_savedMenu->setToolTipsVisible(true);
     m_live->setObjectName(u"liveButton"_s);
@@ -52,10 +52,10 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_problem->setWordWrap(true);
 
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
+    layout->setContentsMargins(scaled(8, this), scaled(3, this), scaled(4, this), scaled(3, this));
     layout->setSpacing(scaled(4, this));
     auto *row = new QHBoxLayout;
-    row->setSpacing(scaled(8, this));
+    row->setSpacing(scaled(4, this));
     row->addWidget(m_line, 1);
     row->addWidget(m_saved);
     row->addWidget(m_live);

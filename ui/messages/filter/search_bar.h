@@ -9,7 +9,6 @@ class QLabel;
 class QLineEdit;
 class QMenu;
 class QProgressBar;
-class QPushButton;
 class QToolButton;
 
 namespace millrace::ui {
@@ -47,7 +46,7 @@ private:
 
     const ChannelId m_channel;
     FilterLine *m_line;
-    QPushButton *m_saved;
+    QToolButton *m_saved;
     QMenu *m_savedMenu;
     QToolButton *m_live;
     QProgressBar *m_progress;

@@ -22,6 +22,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         content_search.cpp
         content_text.cpp
         content_tree.cpp
+        destination_button.cpp
         display_text.cpp
         name_value_tree.cpp
         field_differences.cpp
@@ -30,6 +31,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         maps_page.cpp
         message_details.cpp
         message_panes.cpp
+        pane_find_bar.cpp
         pane_layout.cpp
         pane_panels.cpp
         pane_tools.cpp
@@ -40,7 +42,5 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         sent_properties.cpp
         stack_frames.cpp
         stage_content.cpp
-        stage_strip.cpp
-        tool_row.cpp
         tree_page.cpp
 )

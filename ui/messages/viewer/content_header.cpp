@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/pane_panels.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -31,7 +32,7 @@ public:
     }
     QSize sizeHint() const override
     {
-        const int side = scaled(18, this);
+        const int side = scaled(16, this);
         return {side, side};
     }
 
@@ -94,16 +95,18 @@ protected:
 
 ContentHeader::ContentHeader(QWidget *parent)
     : QWidget(parent), m_badge(new Badge(this)), m_title(new TitleButton(this)),
-      m_type(new ElidedLabel(this)),
-      m_views(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this))
+      m_status(new ChipLabel(this)), m_type(new ElidedLabel(this)),
+      m_views(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
+      m_maximize(new QToolButton(this))
 {
-    setFixedHeight(scaled(35, this));
+    setFixedHeight(scaled(26, this));
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(scaled(8, this), 2, scaled(8, this), 0);
+    layout->setContentsMargins(scaled(4, this), 2, scaled(4, this), 1);
     layout->setSpacing(scaled(4, this));
     m_title->setPopupMode(QToolButton::InstantPopup);
     m_title->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_title->setFont(semibold(font()));
+    m_title->setFixedHeight(scaled(22, this));
     m_title->setObjectName(u"stageTitle"_s);
     m_title->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     auto *menu = new QMenu(m_title);
@@ -111,14 +114,23 @@ ContentHeader::ContentHeader(QWidget *parent)
     connect(menu, &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
     m_type->setForegroundRole(QPalette::PlaceholderText);
     m_type->setObjectName(u"contentType"_s);
-    m_views->addSegment(tr("Text"));
-    m_views->addSegment(tr("Tree"));
-    m_views->addSegment(tr("Hex"));
-    m_views->setCurrent(0);
+    m_type->setFont(secondaryFont(font()));
+    for (const auto &[iconName, name] :
+         {std::pair(u"lines"_s, tr("Text")), {u"tree"_s, tr("Tree")}, {u"hex"_s, tr("Hex")}})
+        m_views->segment(m_views->addSegment({}, iconName, name))
+            ->setFixedSize(scaled(24, this), scaled(19, this));
+    m_maximize->setObjectName(u"maximizePane"_s);
+    m_maximize->setFixedSize(scaled(22, this), scaled(22, this));
+    m_maximize->setFocusPolicy(Qt::NoFocus); // The command has a shortcut.
+    connect(m_maximize, &QToolButton::clicked, this, &ContentHeader::maximizeRequested);
+    m_maximize->hide();
+    m_status->hide();
     layout->addWidget(m_badge);
     layout->addWidget(m_title);
+    layout->addWidget(m_status);
     layout->addWidget(m_type, 1);
     layout->addWidget(m_views);
+    layout->addWidget(m_maximize);
 }
 
 void ContentHeader::setChannel(const ChannelConfig &channel)
@@ -155,9 +167,39 @@ QString ContentHeader::title() const
 
 void ContentHeader::setType(const QString &text, const QString &toolTip)
 {
-    m_type->setText(text);
-    // The label may be elided.
-    m_type->setToolTip(text.isEmpty() ? toolTip : u"%1 · %2"_s.arg(text, toolTip));
+    m_typeText = text;
+    m_typeToolTip = toolTip;
+    showDescription();
+}
+
+void ContentHeader::setDetail(const QString &text, std::optional<MessageStatus> status)
+{
+    m_detail = text.left(300).simplified();
+    m_status->setVisible(status.has_value());
+    if (status)
+        m_status->setStatus(*status);
+    showDescription();
+}
+
+void ContentHeader::showDescription()
+{
+    m_type->setText(m_detail.isEmpty() ? m_typeText : m_detail);
+    QStringList parts{m_detail, m_typeText, m_typeToolTip}; // The label may be elided.
+    parts.removeAll(QString());
+    m_type->setToolTip(parts.join(u" · "_s));
+}
+
+void ContentHeader::setMaximized(bool isMaximized)
+{
+    m_maximize->setIcon(icon(isMaximized ? u"restore"_s : u"maximize"_s, Token::Text2));
+    m_maximize->setToolTip(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
+    m_maximize->setAccessibleName(m_maximize->toolTip());
+    m_maximize->show();
+}
+
+void ContentHeader::mouseDoubleClickEvent(QMouseEvent *)
+{
+    Q_EMIT maximizeRequested();
 }
 
 void ContentHeader::fillMenu()
@@ -181,6 +223,7 @@ void ContentHeader::fillMenu()
         }
     }
     menu->addSeparator();
+    menu->addActions(actions());
     menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
         ->setEnabled(m_isSavable);
     menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)

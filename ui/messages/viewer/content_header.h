@@ -13,9 +13,11 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class ChipLabel;
 class SegmentedSwitch;
 
-/// The title bar of a ContentPane: pane number, stage menu, data type and view switch.
+/// The title bar of a ContentPane: pane number, stage menu, a description of the content and the
+/// view switch. Its QWidget::actions() appear in the stage menu.
 ///
 /// It only displays values and emits the user's choices, so nothing can fail. UI thread only.
 class ContentHeader : public QWidget
@@ -33,6 +35,10 @@ public:
     QString title() const;
     /// Sets the data type label.
     void setType(const QString &text, const QString &toolTip = {});
+    /// Shows an address or a status message instead of the data type, after the chip of `status`.
+    void setDetail(const QString &text, std::optional<MessageStatus> status = {});
+    /// Shows a button that emits maximizeRequested(), with the icon for the current state.
+    void setMaximized(bool isMaximized);
     /// Sets whether the menu lets the user close the pane.
     void setClosable(bool isClosable) { m_isClosable = isClosable; }
     /// Sets whether the menu lets the user save the content.
@@ -45,8 +51,13 @@ Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
     void saveRequested();
     void closeRequested();
+    void maximizeRequested();
+
+protected:
+    void mouseDoubleClickEvent(QMouseEvent *event) override;
 
 private:
+    void showDescription();
     void showTitle();
     void fillMenu();
 
@@ -55,10 +66,15 @@ private:
     int m_number = 1;
     bool m_isClosable = true;
     bool m_isSavable = false;
+    QString m_typeText;
+    QString m_typeToolTip;
+    QString m_detail;
     QLabel *m_badge;
     QToolButton *m_title;
+    ChipLabel *m_status;
     QLabel *m_type;
     SegmentedSwitch *m_views;
+    QToolButton *m_maximize;
 };
 
 } // namespace millrace::ui

@@ -156,6 +156,14 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
         QObject::connect(action, &QAction::triggered, &menu,
                          [chosen, terms = contentTerm(word, value, wanted)] { chosen(terms); });
     };
+    if (field && !text.textCursor().hasSelection()) {
+        menu.addAction(ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->name()),
+                       &menu,
+                       [chosen, terms = field->name() + u'=' + quotedFilterValue(value)] {
+                           chosen(terms);
+                       })
+            ->setObjectName(u"filterByField"_s);
+    }
     add("filterByValue", ContentMenuTr::tr("Only messages with “%1” in %2"), Wanted::Present);
     add("excludeValue", ContentMenuTr::tr("Exclude messages with “%1” in %2"), Wanted::Absent);
     menu.addSeparator();

@@ -13,6 +13,7 @@
 #include "ui/messages/viewer/save_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
@@ -55,8 +56,8 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
     buildNotice();
     buildBody();
     layout->addWidget(m_header);
-    layout->addWidget(m_sentPanel);
-    layout->addWidget(m_responsePanel);
+    layout->addWidget(m_settings);
+    layout->addWidget(m_responseError);
     layout->addWidget(m_bar);
     layout->addWidget(m_pages, 1);
     setNotice({});
@@ -68,7 +69,8 @@ void ContentPane::buildNotice()
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setWordWrap(true);
     m_notice->setTextFormat(Qt::PlainText);
-    m_notice->setMargin(scaled(12, this));
+    m_notice->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this),
+                                 scaled(6, this));
     m_notice->setForegroundRole(QPalette::PlaceholderText);
     m_notice->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_notice->setMinimumWidth(0);
@@ -82,20 +84,33 @@ void ContentPane::buildNotice()
     noticeLayout->setContentsMargins(0, 0, 0, 0);
     noticeLayout->setSpacing(0);
     noticeLayout->addWidget(m_notice);
-    auto *linkRow = new QHBoxLayout;
-    linkRow->setContentsMargins(scaled(8, this), 0, scaled(12, this), 0);
-    linkRow->addWidget(m_storageLink);
-    linkRow->addStretch();
-    noticeLayout->addLayout(linkRow);
+    m_links = new QHBoxLayout;
+    m_links->setContentsMargins(scaled(8, this), 0, scaled(12, this), 0);
+    m_links->addWidget(m_storageLink);
+    m_links->addStretch();
+    noticeLayout->addLayout(m_links);
     noticeLayout->addStretch();
 }
 
 void ContentPane::buildBody()
 {
-    m_sentPanel = new SentPanel(this);
-    m_responsePanel = new ResponsePanel(this);
+    m_settings = new SentSettings(this);
+    m_showsSettings = new QAction(tr("All settings"), this);
+    m_showsXml = new QAction(tr("Full XML"), this);
+    for (QAction *action : {m_showsSettings, m_showsXml}) {
+        action->setCheckable(true);
+        m_header->addAction(action);
+    }
+    m_responseError = new ColorLabel(Token::Error, this);
+    m_responseError->setTextFormat(Qt::PlainText);
+    m_responseError->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_responseError->setWordWrap(true);
+    m_responseError->setContentsMargins(m_notice->contentsMargins());
+    m_responseError->setMinimumWidth(1);
+    m_responseError->setMaximumHeight(scaled(100, this));
     m_bar = new MessageBar(this);
     m_pages = new QStackedWidget(this);
+    m_pages->setMinimumSize(1, 1); // A notice needs less room than the hidden views.
     m_text = new ContentText;
     m_tree = new QTreeView;
     m_tree->setObjectName(u"contentTree"_s);
@@ -115,10 +130,10 @@ void ContentPane::buildBody()
     connect(m_header, &ContentHeader::saveRequested, this, [this] { saveAs(); });
     connect(m_header->views(), &SegmentedSwitch::currentChanged, this,
             [this](int index) { setView(View(index)); });
-    connect(m_sentPanel, &SentPanel::shownChanged, this, [this] {
-        const bool isXml = m_sentPanel->shown() == SentPanel::Shown::Xml;
-        showBytes(isXml ? m_sentXml : m_payload, {});
-    });
+    connect(m_header, &ContentHeader::maximizeRequested, this, &ContentPane::maximizeRequested);
+    connect(m_showsSettings, &QAction::toggled, m_settings, &QWidget::setVisible);
+    connect(m_showsXml, &QAction::toggled, this,
+            [this](bool isXml) { showBytes(isXml ? m_sentXml : m_payload, {}); });
     connect(m_text, &ContentText::caretMoved, this, &ContentPane::caretMoved);
     connect(m_text, &ContentText::foldChosen, this, &ContentPane::offerFold);
     connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
@@ -154,6 +169,11 @@ void ContentPane::setClosable(Closable closable)
     m_header->setClosable(closable == Closable::Yes);
 }
 
+void ContentPane::setMaximized(Maximized maximized)
+{
+    m_header->setMaximized(maximized == Maximized::Yes);
+}
+
 void ContentPane::setStage(StageKey stage)
 {
     m_stage = stage;
@@ -167,6 +187,40 @@ void ContentPane::setPage(QWidget *page)
     m_pages->setCurrentWidget(page);
     m_header->views()->setVisible(page != m_noticePage);
     m_header->setSavable(!m_bytes.isEmpty());
+    Q_EMIT noticeChanged();
+}
+
+void ContentPane::clearDetails()
+{
+    m_header->setDetail({});
+    m_showsSettings->setVisible(false);
+    m_showsXml->setVisible(false);
+    m_settings->hide();
+    m_responseError->hide();
+    m_storageLink->hide();
+    showRuleLinks({});
+}
+
+void ContentPane::showRuleLinks(const std::vector<SourceLocation> &rules)
+{
+    for (LinkButton *link : std::exchange(m_ruleLinks, {})) {
+        link->hide();
+        link->deleteLater();
+    }
+    for (const SourceLocation &rule : rules) {
+        auto *link = new LinkButton(tr("Open rule %1").arg(rule.index + 1));
+        link->setObjectName(u"ruleLink"_s);
+        connect(link, &QAbstractButton::clicked, this,
+                [this, rule] { Q_EMIT ruleRequested(rule); });
+        m_links->insertWidget(m_links->count() - 1, link);
+        link->show();
+        m_ruleLinks += link;
+    }
+}
+
+QString ContentPane::hidden(const QString &text) const
+{
+    return m_mask ? m_mask->hidden(text) : text;
 }
 
 void ContentPane::setNotice(const QString &text)
@@ -182,18 +236,26 @@ void ContentPane::setNotice(const QString &text)
     findHits();
     m_hex->setData({});
     m_treeModel->setNodes(ContentNodes(1));
-    m_sentPanel->hide();
-    m_responsePanel->hide();
+    clearDetails();
     m_bar->dismiss();
     m_header->setType({});
     m_notice->setText(text);
-    m_storageLink->hide();
     setPage(m_noticePage);
 }
 
 QString ContentPane::notice() const
 {
     return m_pages->currentWidget() == m_noticePage ? m_notice->text() : QString();
+}
+
+int ContentPane::noticeHeight(int width) const
+{
+    const int error = m_responseError->isHidden()
+        ? 0
+        : std::min(m_responseError->heightForWidth(width), m_responseError->maximumHeight());
+    const bool hasLinks = !m_storageLink->isHidden() || !m_ruleLinks.isEmpty();
+    return m_header->height() + error + m_notice->heightForWidth(width)
+        + (hasLinks ? m_storageLink->sizeHint().height() + scaled(4, this) : 0);
 }
 
 void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const PatientMask> mask)
@@ -203,8 +265,9 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
     m_messageType = stage.dataType;
     m_isSerialized = stage.isSerialized;
     if (!stage.content) {
-        setNotice(m_mask ? m_mask->hidden(stage.reason) : stage.reason); // may quote an error
+        setNotice(hidden(stage.reason)); // may quote an error
         m_storageLink->setVisible(stage.isNotStored);
+        showRuleLinks(stage.filteredBy);
         return;
     }
     if (m_stage.type != ContentType::Sent) {
@@ -235,39 +298,39 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
 
 void ContentPane::showContent(const StageContent &stage, std::optional<SentProperties> sent)
 {
-    m_responsePanel->setVisible(stage.response.has_value());
+    clearDetails();
     if (stage.response)
         showResponse(*stage.response);
     const QByteArray &data = stage.content->data;
-    m_sentPanel->setVisible(sent.has_value());
     m_sentXml = sent ? data : QByteArray();
     m_payload = sent ? sent->payload : QByteArray();
     const bool hasPayload = sent && !sent->payloadName.isEmpty();
     if (sent)
         showSent(std::move(*sent));
-    showBytes(hasPayload && m_sentPanel->shown() == SentPanel::Shown::Payload ? m_payload : data,
-              stage.content->dataType);
+    showBytes(hasPayload && !m_showsXml->isChecked() ? m_payload : data, stage.content->dataType);
 }
 
-void ContentPane::showResponse(Response response)
+void ContentPane::showResponse(const Response &response)
 {
-    if (m_mask) {
-        response.statusMessage = m_mask->hidden(response.statusMessage);
-        response.error = m_mask->hidden(response.error);
-    }
-    m_responsePanel->setResponse(response);
+    m_header->setDetail(hidden(response.statusMessage), response.status);
+    m_responseError->setText(hidden(response.error).left(4000));
+    m_responseError->setVisible(!response.error.isEmpty());
 }
 
 // A subject, file name or query can also identify the patient.
 void ContentPane::showSent(SentProperties sent)
 {
-    if (m_mask) {
-        for (std::vector<SentProperty> *properties : {&sent.addresses, &sent.all}) {
-            for (SentProperty &property : *properties)
-                property.value = m_mask->hidden(property.value);
-        }
-    }
-    m_sentPanel->setProperties(sent);
+    QStringList addresses;
+    for (const SentProperty &address : sent.addresses)
+        addresses += address.name + u": "_s
+            + hidden(m_channelNames.value(address.value, address.value));
+    m_header->setDetail(addresses.join(u", "_s));
+    for (SentProperty &property : sent.all)
+        property.value = hidden(property.value);
+    m_settings->setProperties(sent.all);
+    m_settings->setVisible(m_showsSettings->isChecked());
+    m_showsSettings->setVisible(true);
+    m_showsXml->setVisible(!sent.payloadName.isEmpty());
 }
 
 void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
@@ -313,7 +376,6 @@ void ContentPane::showEmpty()
     case ContentType::Sent: m_notice->setText(tr("The sent content is empty.")); break;
     default: m_notice->setText(tr("The content is empty.")); break;
     }
-    m_storageLink->hide();
     setPage(m_noticePage);
 }
 

@@ -10,6 +10,7 @@
 
 #include <memory>
 
+class QBoxLayout;
 class QLabel;
 class QStackedWidget;
 class QTreeView;
@@ -22,12 +23,11 @@ class LinkButton;
 class MessageBar;
 class ContentHeader;
 class PatientMask;
-class SentPanel;
-class ResponsePanel;
+class SentSettings;
 struct Conversions;
 
 /// One pane of the Message Browser. Shows one stage of a message as text, a tree or hex, with the
-/// destination address or response status above it.
+/// destination address or response status in its header.
 ///
 /// Any bytes can be shown: malformed content stays viewable and binary content appears as hex.
 /// Large content is prepared in the background and cut at 1 MiB until the user asks for the rest.
@@ -45,14 +45,21 @@ public:
     /// Whether the user may close the pane.
     enum class Closable { No, Yes };
 
+    /// Whether the pane is the only one of its group that is visible.
+    enum class Maximized { No, Yes };
+
     explicit ContentPane(QWidget *parent = nullptr);
 
     void setChannel(const ChannelConfig &channel);
     /// Sets the conversions for "Copy content as". They must outlive the pane.
     void setConversions(const Conversions *conversions) { m_conversions = conversions; }
+    /// Sets the names that replace channel IDs in the address of Sent content.
+    void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
     void setNumber(int number);
     void setActive(Active active);
     void setClosable(Closable closable);
+    /// Shows the state on a button that emits maximizeRequested(). There is none before this call.
+    void setMaximized(Maximized maximized);
     void setStage(StageKey stage);
     StageKey stage() const { return m_stage; }
     /// Shows `content`, with patient data hidden if `mask` is not null.
@@ -80,6 +87,8 @@ public:
     ContentText *text() const { return m_text; }
     /// Returns the text shown instead of content, or an empty string if content is shown.
     QString notice() const;
+    /// Returns the height that the pane needs to show notice() at `width`.
+    int noticeHeight(int width) const;
     /// Returns the unmasked bytes on display: the payload of Sent, the message of a response, or
     /// else the stage's content.
     const QByteArray &bytes() const { return m_bytes; }
@@ -90,7 +99,13 @@ public:
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
     void closeRequested();
+    /// The user wants the pane maximized, or restored if it is.
+    void maximizeRequested();
     void caretMoved();
+    /// notice() may have changed.
+    void noticeChanged();
+    /// The user wants to open a rule that filtered the message.
+    void ruleRequested(const millrace::SourceLocation &rule);
     /// The user wants to open the channel's message storage settings.
     void storageRequested();
     /// The user wants `terms` added to the filter.
@@ -106,8 +121,11 @@ private:
     void buildNotice();
     void buildBody();
     void showContent(const StageContent &stage, std::optional<SentProperties> sent);
-    void showResponse(Response response);
+    void showResponse(const Response &response);
     void showSent(SentProperties sent);
+    void clearDetails();
+    void showRuleLinks(const std::vector<SourceLocation> &rules);
+    QString hidden(const QString &text) const;
     void showBytes(const QByteArray &bytes, const QString &dataType);
     void showEmpty();
     void showText();
@@ -125,6 +143,7 @@ private:
     QByteArray m_bytes;
     QByteArray m_sentXml; ///< The complete Sent content.
     QByteArray m_payload; ///< The payload within m_sentXml.
+    QHash<ChannelId, QString> m_channelNames;
     QString m_dataType;
     TextFormat m_format;
     Indent m_indent = Indent::On;
@@ -149,13 +168,17 @@ private:
     size_t m_hitsInRemainder = 0;
 
     ContentHeader *m_header;
-    SentPanel *m_sentPanel = nullptr;
-    ResponsePanel *m_responsePanel = nullptr;
+    QAction *m_showsSettings = nullptr;
+    QAction *m_showsXml = nullptr; ///< Shows all of the Sent content instead of its payload.
+    SentSettings *m_settings = nullptr;
+    QLabel *m_responseError = nullptr;
     MessageBar *m_bar = nullptr;
     QStackedWidget *m_pages = nullptr;
     QWidget *m_noticePage = nullptr;
     QLabel *m_notice = nullptr;
+    QBoxLayout *m_links = nullptr;
     LinkButton *m_storageLink = nullptr;
+    QList<LinkButton *> m_ruleLinks;
     ContentText *m_text = nullptr;
     QTreeView *m_tree = nullptr;
     ContentTreeModel *m_treeModel = nullptr;

@@ -86,6 +86,10 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
         Term term{condition, {}};
         if (condition.kind == ContentCondition::Kind::Pattern)
             term.pattern = compileSearchPattern(condition.text);
+        if (const Result<FieldSelector> field = FieldSelector::parse(condition.field)) {
+            term.field = *field;
+            term.pattern = fieldValuePattern(condition);
+        }
         m_terms.push_back(std::move(term));
     }
 }
@@ -107,6 +111,34 @@ bool ContentSearch::appliesTo(StageKey stage) const
                        [stage](const Term &term) { return appliesTo(term, stage); });
 }
 
+std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, const QString &text,
+                                                             qsizetype from)
+{
+    constexpr size_t maxNodes = 200000;
+    const QByteArray bytes = text.toUtf8();
+    const FieldSelector::Syntax syntax = term.field->syntax();
+    Outline outline;
+    if (syntax == FieldSelector::Syntax::Hl7)
+        outline.fields = authoring::hl7Fields(bytes, authoring::textKindOf(bytes, {}));
+    else
+        outline = authoring::outline(
+            bytes, syntax == FieldSelector::Syntax::Xml ? TextKind::Xml : TextKind::Json, maxNodes);
+    const auto characters = [&bytes](int start, int end) {
+        return QString::fromUtf8(QByteArrayView(bytes).sliced(start, end - start)).size();
+    };
+    std::vector<Span> spans;
+    int offset = 0; // Values come in the order of their starts.
+    qsizetype position = 0;
+    for (const FieldSelector::Selected &selected : term.field->select(bytes, outline)) {
+        if (selected.start < offset || !term.pattern.match(selected.value).hasMatch())
+            continue;
+        position += characters(std::exchange(offset, selected.start), selected.start);
+        if (position >= from && selected.end > selected.start && spans.size() < maxHits)
+            spans.push_back({position, position + characters(selected.start, selected.end)});
+    }
+    return spans;
+}
+
 std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsizetype from,
                                                       StageKey stage) const
 {
@@ -116,6 +148,10 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
     for (const Term &term : m_terms) {
         if (!appliesTo(term, stage))
             continue;
+        if (term.field) {
+            std::ranges::copy(foundInField(term, text, from), std::back_inserter(spans));
+            continue;
+        }
         const size_t maxCount = spans.size() + maxHits;
         if (term.condition.kind == ContentCondition::Kind::Text) {
             const QString &wanted = term.condition.text;

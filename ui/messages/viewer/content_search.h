@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message_query.h"
+#include "engine/model/field_search.h"
 #include "ui/messages/viewer/field_differences.h"
 #include "ui/messages/viewer/stage_content.h"
 
@@ -11,7 +11,7 @@
 
 namespace millrace::ui {
 
-/// Finds a message filter's text and regular expression terms in displayed content, for
+/// Finds a message filter's text, regular expression and field terms in displayed content, for
 /// highlighting.
 ///
 /// It matches as the store does (see MessageQuery): case-insensitively, with ^ and $ at every line,
@@ -39,7 +39,8 @@ private:
     struct Term
     {
         ContentCondition condition;
-        QRegularExpression pattern; ///< Only for regular expression terms.
+        QRegularExpression pattern; ///< Only for regular expression and field terms.
+        std::optional<FieldSelector> field = {};
     };
     struct Span
     {
@@ -47,6 +48,7 @@ private:
         qsizetype end = 0;
     };
     static bool appliesTo(const Term &term, StageKey stage);
+    static std::vector<Span> foundInField(const Term &term, const QString &text, qsizetype from);
     std::vector<Span> found(const QString &text, qsizetype from, StageKey stage) const;
 
     std::vector<Term> m_terms;

@@ -156,10 +156,14 @@ void ContentText::setContent(PreparedText text)
     m_hitIsToBeSeen = false;
     m_isFilling = true;
     setPlainText({});
+    // Structured content has no words, and breaking at spaces would strand its indentation.
+    setWordWrapMode(kind() == TextKind::Plain ? QTextOption::WrapAtWordBoundaryOrAnywhere
+                                              : QTextOption::WrapAnywhere);
     m_nextSlice = 0;
     appendSlice();
     m_isFilling = false;
     setViewportMargins(gutterWidth(), 0, 0, 0);
+    m_gutter->resize(gutterWidth(), m_gutter->height());
     verticalScrollBar()->setValue(0);
     horizontalScrollBar()->setValue(0);
     updateSelections();
@@ -198,6 +202,11 @@ void ContentText::setLineEnds(LineEnds lineEnds)
     viewport()->update();
 }
 
+void ContentText::setWrap(Wrap wrap)
+{
+    setLineWrapMode(wrap == Wrap::On ? WidgetWidth : NoWrap);
+}
+
 const FieldRange *ContentText::fieldAtCaret() const
 {
     return fields().at(textCursor().position());
@@ -231,12 +240,23 @@ void ContentText::bringIntoView(int position)
 {
     QTextCursor cursor(document());
     cursor.setPosition(std::min(position, int(document()->characterCount()) - 1));
+    const QTextBlock block = cursor.block();
     const QRect at = cursorRect(cursor);
-    if (at.top() < 0 || at.bottom() > viewport()->height())
-        verticalScrollBar()->setValue(
-            std::max(0,
-                     cursor.block().firstLineNumber()
-                         - (viewport()->height() / std::max(1, at.height())) / 2));
+    // The rectangle of a block far from the viewport is only an estimate.
+    const int rows = viewport()->height() / std::max(1, at.height());
+    const bool isNear = std::abs(block.blockNumber() - firstVisibleBlock().blockNumber()) <= rows;
+    if (!isNear || at.top() < 0 || at.bottom() > viewport()->height()) {
+        // A wrapped block counts as one row until it is laid out.
+        int rowsAbove = 0;
+        for (QTextBlock above = block.previous(); above.isValid() && rowsAbove < rows / 2;
+             above = above.previous()) {
+            blockBoundingRect(above);
+            rowsAbove += above.lineCount();
+        }
+        blockBoundingRect(block);
+        const QTextLine row = block.layout()->lineForTextPosition(cursor.positionInBlock());
+        verticalScrollBar()->setValue(block.firstLineNumber() + row.lineNumber() - rows / 2);
+    }
     if (at.left() < 0 || at.right() > viewport()->width() - 24)
         horizontalScrollBar()->setValue(
             std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
@@ -343,8 +363,8 @@ int ContentText::gutterWidth() const
             break;
         }
     }
-    const qsizetype digits = std::max<qsizetype>(2, QString::number(last).size());
-    return fontMetrics().horizontalAdvance(QLatin1Char('9')) * int(digits) + scaled(14, this);
+    const qsizetype digits = QString::number(last).size();
+    return fontMetrics().horizontalAdvance(QLatin1Char('9')) * int(digits) + scaled(10, this);
 }
 
 void ContentText::paintGutter(QPaintEvent *event)
@@ -354,14 +374,14 @@ void ContentText::paintGutter(QPaintEvent *event)
     painter.fillRect(event->rect(), tokens[Token::Alternate]);
     painter.setFont(font());
     painter.setPen(tokens[Token::Text2]);
-    const int right = m_gutter->width() - scaled(7, this);
+    const int right = m_gutter->width() - scaled(5, this);
     for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
         const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
         if (rect.top() > event->rect().bottom())
             break;
         const auto number = size_t(block.blockNumber());
         if (number < m_numbers.size() && m_numbers[number] > 0)
-            painter.drawText(QRectF(0, rect.top(), right, rect.height() - lineGap()),
+            painter.drawText(QRectF(0, rect.top(), right, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignVCenter, QString::number(m_numbers[number]));
     }
 }
@@ -407,11 +427,9 @@ void ContentText::paintFolds(QPainter &painter)
     for (const TextFold &fold : m_content.folds) {
         if (fold.end >= document()->characterCount())
             return; // Its slice is not inserted yet.
-        if (const auto rect = rangeInLine(document()->findBlock(fold.start),
-                                          {fold.start, fold.end}))
-            painter.drawRoundedRect(QRectF(rect->left() - 1.5, rect->top() - 0.5, rect->width() + 3,
-                                           rect->height() + 1),
-                                    3, 3);
+        for (const QRectF &rect :
+             rangeInLine(document()->findBlock(fold.start), {fold.start, fold.end}))
+            painter.drawRoundedRect(rect.adjusted(-1.5, -0.5, 1.5, 0.5), 3, 3);
     }
 }
 
@@ -431,25 +449,33 @@ void ContentText::paintLineEnds(QPainter &painter)
                                                             : QString();
         if (mark.isEmpty() || block.layout()->lineCount() == 0)
             continue;
-        const double x = rect.left() + block.layout()->lineAt(0).naturalTextWidth()
-            + document()->documentMargin() + 2;
-        painter.drawText(QRectF(x, rect.top(), 60, rect.height() - lineGap()),
+        const QTextLine last = block.layout()->lineAt(block.layout()->lineCount() - 1);
+        const double x = rect.left() + last.naturalTextWidth() + document()->documentMargin() + 2;
+        painter.drawText(QRectF(x, rect.top() + last.y(), 60, last.height()),
                          Qt::AlignLeft | Qt::AlignVCenter, mark);
     }
 }
 
-std::optional<QRectF> ContentText::rangeInLine(const QTextBlock &block, TextRange range) const
+std::vector<QRectF> ContentText::rangeInLine(const QTextBlock &block, TextRange range) const
 {
     const QRectF rect = blockBoundingGeometry(block).translated(contentOffset());
     const int from = std::max(0, range.start - block.position());
     const int to = std::min(range.end - block.position(), block.length() - 1);
-    if (from > to || !block.isVisible() || block.layout()->lineCount() == 0 || rect.bottom() < 0
-        || rect.top() > viewport()->height())
-        return std::nullopt;
-    const QTextLine line = block.layout()->lineAt(0);
-    const double left = rect.left() + line.cursorToX(from);
-    return QRectF(left, rect.top(), rect.left() + line.cursorToX(to) - left,
-                  rect.height() - lineGap());
+    const QTextLayout *layout = block.layout();
+    std::vector<QRectF> rects;
+    if (from > to || !block.isVisible() || layout->lineCount() == 0)
+        return rects;
+    const int lastRow = layout->lineForTextPosition(std::max(from, to - 1)).lineNumber();
+    for (int number = layout->lineForTextPosition(from).lineNumber(); number <= lastRow; ++number) {
+        const QTextLine row = layout->lineAt(number);
+        const double top = rect.top() + row.y();
+        if (top + row.height() < 0 || top > viewport()->height())
+            continue;
+        const double left = row.cursorToX(std::max(from, row.textStart()));
+        const double right = row.cursorToX(std::min(to, row.textStart() + row.textLength()));
+        rects.emplace_back(rect.left() + left, top, right - left, row.height());
+    }
+    return rects;
 }
 
 std::vector<QRectF> ContentText::visibleRects(const std::vector<TextRange> &ranges) const
@@ -463,8 +489,8 @@ std::vector<QRectF> ContentText::visibleRects(const std::vector<TextRange> &rang
             ranges.begin(), ranges.end(),
             [&block](const TextRange &candidate) { return candidate.end < block.position(); });
         for (; range != ranges.end() && range->start <= end; ++range) {
-            if (const std::optional<QRectF> rect = rangeInLine(block, *range))
-                rects.push_back(*rect);
+            for (const QRectF &rect : rangeInLine(block, *range))
+                rects.push_back(rect);
         }
     }
     return rects;
@@ -528,9 +554,9 @@ void ContentText::paintMark(QPainter &painter)
     painter.setBrush(Qt::NoBrush);
     for (QTextBlock block = document()->findBlock(m_markStart);
          block.isValid() && block.position() <= m_markEnd; block = block.next()) {
-        if (const auto rect = rangeInLine(block, {m_markStart, m_markEnd}))
-            painter.drawRect(QRectF(rect->left() - 0.5, rect->top() - 0.5,
-                                    std::max(3.0, rect->width()), rect->height() + 1));
+        for (const QRectF &rect : rangeInLine(block, {m_markStart, m_markEnd}))
+            painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5,
+                                    std::max(3.0, rect.width()), rect.height() + 1));
     }
 }
 

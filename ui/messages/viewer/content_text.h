@@ -37,6 +37,8 @@ class ContentText : public QPlainTextEdit
 public:
     /// Whether CR and LF are drawn as marks.
     enum class LineEnds { Hidden, Shown };
+    /// Whether lines continue on the next row instead of extending beyond the right edge.
+    enum class Wrap { Off, On };
     /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
     enum class FieldMark { Own, Linked };
 
@@ -49,6 +51,8 @@ public:
     const TextFormat &format() const { return m_format; }
     TextKind kind() const { return m_format.kind; }
     void setLineEnds(LineEnds lineEnds);
+    /// Wrapping is off by default. It stays fast because DisplayText limits the length of a line.
+    void setWrap(Wrap wrap);
     /// Returns false while slices of a large text remain to be inserted.
     bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
 
@@ -109,8 +113,8 @@ private:
     /// Scrolls to `position` without moving the caret.
     void bringIntoView(int position);
     void bringHitIntoView();
-    /// Returns the viewport rectangle of the part of `range` that is in `block`, if any.
-    std::optional<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
+    /// Returns a viewport rectangle for each visible row of `block` that `range` covers.
+    std::vector<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
 
     DisplayText m_content;
     TextFormat m_format;

@@ -3,65 +3,36 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/content_tree.h"
+#include "ui/messages/viewer/destination_button.h"
 #include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/pane_find_bar.h"
 #include "ui/messages/viewer/patient_mask.h"
-#include "ui/messages/viewer/stage_strip.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/widgets/menu_button.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
 #include <QDataStream>
-#include <QHBoxLayout>
 #include <QIODevice>
 #include <QMenu>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QScrollBar>
 #include <QShortcut>
 #include <QSplitter>
 #include <QTextBlock>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <array>
+#include <set>
 
 namespace millrace::ui {
 
 namespace {
 
-// In the order of the stored state.
-constexpr std::array savedToggles{PaneTools::Toggle::Selection, PaneTools::Toggle::Differences,
-                                  PaneTools::Toggle::LineEnds,  PaneTools::Toggle::Indent,
-                                  PaneTools::Toggle::Details,   PaneTools::Toggle::Mask};
+constexpr int stateVersion = 3;
 constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
-
-// The strip scrolls sideways where it is wider than the window.
-class StripArea : public QScrollArea
-{
-public:
-    explicit StripArea(QWidget *strip)
-    {
-        setWidget(strip);
-        setWidgetResizable(true);
-        setFrameShape(NoFrame);
-        setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        setFixedHeight(scaled(38, this));
-        setFocusPolicy(Qt::NoFocus);
-        viewport()->setAutoFillBackground(false);
-        strip->setAutoFillBackground(false);
-    }
-
-protected:
-    void wheelEvent(QWheelEvent *event) override
-    {
-        horizontalScrollBar()->setValue(horizontalScrollBar()->value() - event->angleDelta().y());
-    }
-};
 
 qsizetype contentSize(const Message &message)
 {
@@ -78,18 +49,13 @@ qsizetype contentSize(const Message &message)
 } // namespace
 
 MessagePanes::MessagePanes(QWidget *parent)
-    : QWidget(parent), m_strip(new StageStrip), m_layoutButton(new MenuButton(this)),
-      m_body(new QSplitter(Qt::Horizontal, this)), m_grid(new PaneGrid),
-      m_details(new MessageDetails), m_tools(new PaneTools(this))
+    : QWidget(parent), m_body(new QSplitter(Qt::Horizontal, this)), m_grid(new PaneGrid),
+      m_details(new MessageDetails), m_tools(new PaneTools(this)), m_findBar(new PaneFindBar(this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    auto *top = new QHBoxLayout;
-    top->setContentsMargins(0, 0, scaled(8, this), 0);
-    top->addWidget(new StripArea(m_strip), 1);
-    top->addWidget(m_layoutButton);
-    layout->addLayout(top);
+    layout->addWidget(m_tools);
     m_body->addWidget(m_grid);
     m_body->addWidget(m_details);
     m_body->setStretchFactor(0, 1);
@@ -97,16 +63,12 @@ MessagePanes::MessagePanes(QWidget *parent)
     m_body->setSizes({scaled(1040, this), scaled(360, this)});
     m_body->setChildrenCollapsible(false);
     layout->addWidget(m_body, 1);
-    layout->addWidget(m_tools);
-    buildLayoutMenu();
+    layout->addWidget(m_findBar);
+    m_details->hide();
+    addCommands();
+    buildViewMenu();
     connectTools();
 
-    connect(m_strip, &StageStrip::stageChosen, this,
-            [this](StageKey stage, Qt::KeyboardModifiers modifiers) {
-                showStage(stage,
-                          modifiers & Qt::ControlModifier ? Where::NewPane : Where::FocusedPane);
-            });
-    connect(m_strip, &StageStrip::destinationChosen, this, &MessagePanes::setDestination);
     connect(qApp, &QApplication::focusChanged, this,
             [this](QWidget *, QWidget *now) { focusMoved(now); });
     for (int number = 1; number <= maxPanes; ++number) {
@@ -123,21 +85,135 @@ MessagePanes::~MessagePanes()
     disconnect(qApp, nullptr, this, nullptr);
 }
 
-void MessagePanes::buildLayoutMenu()
+void MessagePanes::addCommands()
 {
-    m_layoutButton->setObjectName(u"layoutButton"_s);
-    m_layoutButton->setIcon(icon(u"columns"_s));
-    auto *menu = new QMenu(m_layoutButton);
+    QAction *find = createCommand("messages.find", tr("Find in message"), u"search"_s,
+                                  QKeySequence::Find, tr("Find text in the panes"), this);
+    connect(find, &QAction::triggered, this, [this] {
+        const QTextCursor cursor = pane(m_active)->text()->textCursor();
+        const bool isShort = cursor.selectionEnd() - cursor.selectionStart() <= 200;
+        m_findBar->open(isShort ? cursor.selectedText().section(QChar::ParagraphSeparator, 0, 0)
+                                : QString());
+    });
+    m_tools->addTool(createIconButton(find));
+    m_maximize = createCommand("messages.maximizePane", tr("Maximize pane"), {}, Qt::Key_F4,
+                               tr("Show only the active pane"), this);
+    m_maximize->setCheckable(true);
+    connect(m_maximize, &QAction::toggled, this, &MessagePanes::updateMaximized);
+    addAction(find);
+    addActions(m_findBar->hitActions());
+    addAction(m_maximize);
+    for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
+        addAction(m_tools->action(PaneTools::Toggle(toggle)));
+}
+
+void MessagePanes::buildViewMenu()
+{
+    QMenu *menu = m_tools->viewMenu();
+    QAction *options = menu->insertSeparator(menu->actions().first());
     for (const PaneLayout kind : {PaneLayout::SourceStages, PaneLayout::DestinationStages,
-                                  PaneLayout::BeforeAndAfter, PaneLayout::Everything})
-        menu->addAction(paneLayoutName(kind), this, [this, kind] { setPaneLayout(kind); });
-    m_layoutButton->setMenu(menu);
+                                  PaneLayout::BeforeAndAfter, PaneLayout::Everything}) {
+        auto *action = new QAction(paneLayoutName(kind), menu);
+        action->setCheckable(true);
+        connect(action, &QAction::triggered, this, [this, kind] { setPaneLayout(kind); });
+        connect(this, &MessagePanes::stagesChanged, action,
+                [this, action, kind] { action->setChecked(kind == m_layoutKind); });
+        menu->insertAction(options, action);
+    }
+    auto *stages = new QMenu(tr("Stages"), menu);
+    stages->setObjectName(u"stageMenu"_s);
+    stages->setToolTipsVisible(true);
+    connect(stages, &QMenu::aboutToShow, this, [this, stages] { fillStageMenu(stages); });
+    menu->insertMenu(options, stages);
+    menu->addSeparator();
+    menu->addAction(m_maximize);
+}
+
+void MessagePanes::fillStageMenu(QMenu *menu)
+{
+    menu->clear();
+    const std::vector<StageKey> shown = stages();
+    for (const MetaDataId connector : std::set{sourceMetaDataId, destination()}) {
+        const ConnectorConfig *config = m_channel ? m_channel->connector(connector) : nullptr;
+        menu->addSection(connectorLabel(connector, config ? config->name : QString()));
+        for (const ContentType type : stagesOf(connector)) {
+            const StageKey stage{connector, type};
+            const bool isShown = std::ranges::find(shown, stage) != shown.end();
+            QAction *action = menu->addAction(contentLabel(type), this, [this, stage, isShown] {
+                isShown ? closeStage(stage) : showStage(stage, Where::NewPane);
+            });
+            action->setCheckable(true);
+            action->setChecked(isShown);
+            action->setEnabled(isShown ? paneCount() > 1 : paneCount() < maxPanes);
+        }
+    }
+}
+
+void MessagePanes::closeStage(StageKey stage)
+{
+    std::vector<StageKey> left = stages();
+    std::erase(left, stage);
+    m_layoutKind = PaneLayout::Custom;
+    setStages(left);
+}
+
+bool MessagePanes::isPaneMaximized() const
+{
+    return m_maximize->isChecked();
+}
+
+void MessagePanes::updateMaximized()
+{
+    ContentPane *active = pane(m_active);
+    const QWidget *focus = QApplication::focusWidget();
+    const bool losesFocus = isPaneMaximized() && focus && m_grid->isAncestorOf(focus)
+        && !active->isAncestorOf(focus);
+    if (losesFocus) // Hiding that pane would pass the focus on to any other, and activate it.
+        setFocus();
+    m_grid->setMaximized(isPaneMaximized() ? active : nullptr);
+    for (ContentPane *each : m_panes)
+        each->setMaximized(isPaneMaximized() ? ContentPane::Maximized::Yes
+                                             : ContentPane::Maximized::No);
+    if (losesFocus)
+        active->focusContent();
+}
+
+void MessagePanes::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && isPaneMaximized())
+        m_maximize->setChecked(false);
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void MessagePanes::revealErrors()
+{
+    const bool hasErrors = m_message
+        && std::ranges::any_of(m_message->connectorMessages, [](const ConnectorMessage &connector) {
+                               return connector.status == MessageStatus::Error
+                                   || (connector.errorCode() != 0
+                                       && connector.status != MessageStatus::Queued);
+                           });
+    const bool isOpenByUser = m_tools->isOn(PaneTools::Toggle::Details) && !m_revealsErrors;
+    if (hasErrors && (!isOpenByUser || m_details->page() == MessageDetails::Page::Tree))
+        m_details->setPage(MessageDetails::Page::Errors);
+    if (isOpenByUser)
+        return;
+    m_tools->setOn(PaneTools::Toggle::Details, hasErrors);
+    m_revealsErrors = hasErrors;
 }
 
 void MessagePanes::connectTools()
 {
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
-    connect(m_tools, &PaneTools::hitRequested, this, &MessagePanes::goToHit);
+    connect(m_tools->destination(), &DestinationButton::destinationChosen, this,
+            &MessagePanes::setDestination);
+    connect(m_findBar, &PaneFindBar::hitRequested, this, &MessagePanes::goToHit);
+    connect(m_findBar, &PaneFindBar::textChanged, this, &MessagePanes::updateSearch);
+    connect(m_findBar, &PaneFindBar::closed, this, [this] {
+        pane(m_active)->focusContent();
+        setSearch({});
+    });
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
     connect(m_details, &MessageDetails::scriptRequested, this, &MessagePanes::scriptRequested);
     connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
@@ -152,12 +228,10 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
     case PaneTools::Toggle::Selection: updateLinks(); return;
     case PaneTools::Toggle::Differences: updateDifferences(); return;
     case PaneTools::Toggle::LineEnds:
-        for (ContentPane *pane : m_panes)
-            pane->setLineEnds(isOn ? ContentText::LineEnds::Shown : ContentText::LineEnds::Hidden);
-        return;
+    case PaneTools::Toggle::Wrap:
     case PaneTools::Toggle::Indent:
         for (ContentPane *pane : m_panes)
-            pane->setIndent(isOn ? Indent::On : Indent::Off);
+            applyOptions(pane);
         updateLinks();
         updateDifferences();
         updateTree();
@@ -166,24 +240,44 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
         updateMask();
         Q_EMIT maskChanged(isOn);
         return;
-    case PaneTools::Toggle::Details: m_details->setVisible(isOn); updateTree();
+    case PaneTools::Toggle::Details:
+        m_revealsErrors = false;
+        m_details->setVisible(isOn);
+        updateTree();
     }
+}
+
+void MessagePanes::applyOptions(ContentPane *pane) const
+{
+    using Toggle = PaneTools::Toggle;
+    pane->setIndent(m_tools->isOn(Toggle::Indent) ? Indent::On : Indent::Off);
+    pane->setLineEnds(m_tools->isOn(Toggle::LineEnds) ? ContentText::LineEnds::Shown
+                                                      : ContentText::LineEnds::Hidden);
+    pane->text()->setWrap(m_tools->isOn(Toggle::Wrap) ? ContentText::Wrap::On
+                                                      : ContentText::Wrap::Off);
 }
 
 void MessagePanes::setChannel(const ChannelConfig &channel)
 {
     m_channel = channel;
-    m_strip->setChannel(channel);
+    m_tools->destination()->setChannel(channel);
     for (ContentPane *pane : m_panes)
         pane->setChannel(channel);
     if (m_layoutKind != PaneLayout::Custom)
-        setStages(stagesOfLayout(m_layoutKind, m_strip->destination()));
+        setStages(stagesOfLayout(m_layoutKind, destination()));
+}
+
+void MessagePanes::setChannelNames(const QHash<ChannelId, QString> &names)
+{
+    m_channelNames = names;
+    for (ContentPane *pane : m_panes)
+        pane->setChannelNames(names);
 }
 
 void MessagePanes::setMessage(Message message)
 {
     m_message = std::move(message);
-    m_strip->setMessage(&*m_message);
+    m_tools->destination()->setMessage(&*m_message);
     updateMask();
 }
 
@@ -191,7 +285,7 @@ void MessagePanes::clear(const QString &notice)
 {
     m_message.reset();
     m_notice = notice;
-    m_strip->setMessage(nullptr);
+    m_tools->destination()->setMessage(nullptr);
     updateMask();
 }
 
@@ -245,16 +339,15 @@ void MessagePanes::fillPane(ContentPane *pane)
 void MessagePanes::setPaneLayout(PaneLayout layout)
 {
     m_layoutKind = layout;
-    setStages(stagesOfLayout(layout, m_strip->destination()));
+    setStages(stagesOfLayout(layout, destination()));
 }
 
 ContentPane *MessagePanes::addPane()
 {
     auto *pane = new ContentPane(this);
-    pane->setIndent(m_tools->isOn(PaneTools::Toggle::Indent) ? Indent::On : Indent::Off);
-    pane->setLineEnds(m_tools->isOn(PaneTools::Toggle::LineEnds) ? ContentText::LineEnds::Shown
-                                                                 : ContentText::LineEnds::Hidden);
+    applyOptions(pane);
     pane->setConversions(&m_conversions);
+    pane->setChannelNames(m_channelNames);
     if (m_channel)
         pane->setChannel(*m_channel);
     connect(pane, &ContentPane::stageChosen, this, [this, pane](StageKey stage) {
@@ -262,17 +355,15 @@ ContentPane *MessagePanes::addPane()
         showStage(stage, Where::FocusedPane);
     });
     connect(
-        pane, &ContentPane::closeRequested, this,
-        [this, pane] {
-            std::vector<StageKey> left;
-            for (ContentPane *other : m_panes) {
-                if (other != pane)
-                    left.push_back(other->stage());
-            }
-            m_layoutKind = PaneLayout::Custom;
-            setStages(left);
-        },
+        pane, &ContentPane::closeRequested, this, [this, pane] { closeStage(pane->stage()); },
         Qt::QueuedConnection);
+    connect(pane, &ContentPane::maximizeRequested, this, [this, pane] {
+        focusPane(int(std::ranges::find(m_panes, pane) - m_panes.begin()) + 1);
+        m_maximize->toggle();
+    });
+    connect(pane, &ContentPane::ruleRequested, this, [this, pane](const SourceLocation &rule) {
+        Q_EMIT scriptRequested(pane->stage().connector, rule);
+    });
     connect(pane, &ContentPane::contentArrived, this, [this, pane] {
         updateLinks();
         updateDifferences();
@@ -292,14 +383,12 @@ void MessagePanes::setStages(const std::vector<StageKey> &stages)
 {
     const int wanted = std::clamp(int(stages.size()), 1, maxPanes);
     const int before = int(m_panes.size());
-    while (int(m_panes.size()) > wanted) {
-        m_panes.back()->hide();
-        m_panes.back()->deleteLater();
-        m_panes.pop_back();
-    }
+    m_active = std::clamp(m_active, 1, wanted);
+    const int active = m_active; // Rearranging the panes can move the focus.
+    m_grid->setMaximized(nullptr); // That pane may be removed.
+    m_panes.resize(size_t(std::min(before, wanted)));
     while (int(m_panes.size()) < wanted)
         addPane();
-    m_active = std::clamp(m_active, 1, wanted);
     for (size_t i = 0; i < m_panes.size() && i < stages.size(); ++i) {
         const bool isNew = int(i) >= before || m_panes[i]->stage() != stages[i];
         m_panes[i]->setNumber(int(i) + 1);
@@ -309,11 +398,8 @@ void MessagePanes::setStages(const std::vector<StageKey> &stages)
         if (isNew || !m_message)
             fillPane(m_panes[i]);
     }
-    if (wanted != before)
-        m_grid->setPanes({m_panes.begin(), m_panes.end()});
-    setActive(m_active);
-    m_strip->setPanes(stages);
-    m_layoutButton->setText(tr("Layout: %1").arg(paneLayoutName(m_layoutKind)));
+    m_grid->setPanes(m_panes);
+    setActive(active);
     updateLinks();
     updateDifferences();
     updateHits();
@@ -348,21 +434,21 @@ void MessagePanes::showStage(StageKey stage, Where where)
 
 void MessagePanes::setDestination(MetaDataId destination)
 {
-    if (destination == sourceMetaDataId || destination == m_strip->destination())
+    if (destination == sourceMetaDataId || destination == this->destination())
         return;
-    const MetaDataId old = m_strip->destination();
-    m_strip->setDestination(destination);
+    const MetaDataId old = this->destination();
+    m_tools->destination()->setDestination(destination);
     std::vector<StageKey> all = stages();
     for (StageKey &stage : all) {
         if (stage.connector == old)
-            stage.connector = m_strip->destination();
+            stage.connector = this->destination();
     }
     setStages(all);
 }
 
 MetaDataId MessagePanes::destination() const
 {
-    return m_strip->destination();
+    return m_tools->destination()->destination();
 }
 
 void MessagePanes::focusPane(int number)
@@ -381,6 +467,7 @@ void MessagePanes::setActive(int number)
         m_panes[i]->setActive(int(i) + 1 == number ? ContentPane::Active::Yes
                                                    : ContentPane::Active::No);
     m_details->setConnector(pane(number)->stage().connector);
+    updateMaximized();
     updateTree();
 }
 
@@ -458,12 +545,15 @@ void MessagePanes::updateLinks()
         label = tr("not in this pane");
     }
     const QTextCursor cursor = text->textCursor();
-    m_tools->showField(name, label,
-                       pane(m_active)->notice().isEmpty() && m_message
-                           ? tr("Line %1, column %2")
-                                 .arg(cursor.blockNumber() + 1)
-                                 .arg(cursor.positionInBlock() + 1)
-                           : QString());
+    m_fieldName = name;
+    QStringList parts{name, label};
+    if (pane(m_active)->notice().isEmpty() && m_message && (place || cursor.position() > 0))
+        parts += tr("Line %1, column %2")
+                     .arg(cursor.blockNumber() + 1)
+                     .arg(cursor.positionInBlock() + 1);
+    parts.removeAll(QString());
+    m_statusText = parts.join(u" · "_s);
+    Q_EMIT statusTextChanged();
 }
 
 // Compares each pane with pane 1, except for responses, which are different messages.
@@ -500,7 +590,15 @@ void MessagePanes::updateDifferences()
 
 void MessagePanes::setSearch(const ContentSearch &search)
 {
-    m_search = std::make_shared<const ContentSearch>(search);
+    m_filterSearch = search;
+    updateSearch();
+}
+
+void MessagePanes::updateSearch()
+{
+    const QString text = m_findBar->text();
+    m_search = std::make_shared<const ContentSearch>(
+        text.isEmpty() ? m_filterSearch : ContentSearch({ContentCondition{text}}, {}));
     for (ContentPane *pane : m_panes)
         pane->setSearch(m_search);
 }
@@ -523,7 +621,7 @@ void MessagePanes::updateHits()
         isMore = isMore || hits.size() == ContentSearch::maxHits || each->hitsInRemainder() > 0;
         isSearched = isSearched || m_search->appliesTo(each->stage());
     }
-    m_tools->showHits(m_message && isSearched ? found : -1, current, isMore);
+    m_findBar->showHits(m_message && isSearched ? found : -1, current, isMore);
 }
 
 // Searches from the caret, then through the other panes, wrapping around.
@@ -563,13 +661,16 @@ QByteArray MessagePanes::saveState() const
 {
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
-    out << int(2) << int(m_layoutKind) << int(m_strip->destination()) << int(m_panes.size());
+    out << stateVersion << int(m_layoutKind) << int(destination()) << int(m_panes.size());
     for (const ContentPane *pane : m_panes)
         out << int(pane->stage().connector) << int(pane->stage().type);
     out << m_body->saveState();
-    for (const PaneTools::Toggle toggle : savedToggles)
-        out << m_tools->isOn(toggle);
-    out << int(m_details->page());
+    for (int i = 0; i < PaneTools::toggleCount; ++i) {
+        const auto toggle = PaneTools::Toggle(i);
+        out << (m_tools->isOn(toggle)
+                && !(toggle == PaneTools::Toggle::Details && m_revealsErrors));
+    }
+    out << int(m_revealsErrors ? MessageDetails::Page::Tree : m_details->page());
     return state;
 }
 
@@ -578,7 +679,7 @@ void MessagePanes::restoreState(const QByteArray &state)
     QDataStream in(state);
     int version = 0, layout = 0, destination = 0, count = 0;
     in >> version >> layout >> destination >> count;
-    if (version != 2 || layout < 0 || layout > int(PaneLayout::Custom) || count < 1
+    if (version != stateVersion || layout < 0 || layout > int(PaneLayout::Custom) || count < 1
         || count > maxPanes)
         return;
     std::vector<StageKey> stages;
@@ -592,7 +693,7 @@ void MessagePanes::restoreState(const QByteArray &state)
         stages.push_back({connector, ContentType(type)});
     }
     QByteArray body;
-    std::array<bool, savedToggles.size()> toggles{};
+    std::array<bool, PaneTools::toggleCount> toggles{};
     int page = 0;
     in >> body;
     for (bool &isOn : toggles)
@@ -600,12 +701,12 @@ void MessagePanes::restoreState(const QByteArray &state)
     in >> page;
     if (in.status() != QDataStream::Ok)
         return;
-    m_strip->setDestination(destination);
+    m_tools->destination()->setDestination(destination);
     m_layoutKind = PaneLayout(layout);
     setStages(stages);
     m_body->restoreState(body);
     for (size_t i = 0; i < toggles.size(); ++i)
-        m_tools->setOn(savedToggles[i], toggles[i]);
+        m_tools->setOn(PaneTools::Toggle(i), toggles[i]);
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));
 }
 

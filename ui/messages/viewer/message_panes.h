@@ -9,17 +9,18 @@
 
 #include <QWidget>
 
-class QPushButton;
+class QMenu;
 class QSplitter;
 
 namespace millrace::ui {
 
 class MessageDetails;
-class StageStrip;
+class PaneFindBar;
 
-/// The lower half of the Message Browser: the stage strip, up to six ContentPanes for one message,
-/// and MessageDetails beside them. It keeps field highlights, differences, search hits and patient
-/// masking consistent across the panes.
+/// The viewer of the Message Browser: up to six ContentPanes for one message, MessageDetails beside
+/// them, and a toolbar that the owner may move elsewhere. It keeps field highlights, differences,
+/// search hits and patient masking consistent across the panes. Its QWidget::actions() are
+/// commands for the page.
 ///
 /// It loads nothing itself; the owner reports load errors through clear(). Panes are numbered from
 /// 1. UI thread only.
@@ -36,6 +37,8 @@ public:
     ~MessagePanes() override;
 
     void setChannel(const ChannelConfig &channel);
+    /// See ContentPane::setChannelNames().
+    void setChannelNames(const QHash<ChannelId, QString> &names);
     void setConversions(const Conversions &conversions) { m_conversions = conversions; }
     void setMessage(Message message);
     /// Returns the displayed message, or null.
@@ -54,7 +57,7 @@ public:
     void setStages(const std::vector<StageKey> &stages);
     std::vector<StageKey> stages() const;
     void showStage(StageKey stage, Where where);
-    /// Selects the destination that the stage strip and the predefined layouts use.
+    /// Selects the destination whose stages are shown.
     void setDestination(MetaDataId destination);
     MetaDataId destination() const;
 
@@ -63,10 +66,17 @@ public:
     ContentPane *pane(int number) const { return m_panes[size_t(number - 1)]; }
     int activePane() const { return m_active; }
     void focusPane(int number);
-    StageStrip *strip() const { return m_strip; }
+    /// Whether only the active pane is visible.
+    bool isPaneMaximized() const;
+    PaneFindBar *findBar() const { return m_findBar; }
     MessageDetails *details() const { return m_details; }
+    /// Opens the details at the errors if the message has any. Otherwise, closes the details if
+    /// that is how they were opened.
+    void revealErrors();
     /// Returns the name of the HL7 field at the active pane's caret, such as "PID-5.1".
-    QString fieldText() const { return m_tools->fieldName(); }
+    QString fieldText() const { return m_fieldName; }
+    /// Describes the caret position and the field there.
+    QString statusText() const { return m_statusText; }
 
     /// Returns the layout, stages and toggles for restoreState().
     QByteArray saveState() const;
@@ -76,6 +86,7 @@ public:
 
 Q_SIGNALS:
     void stagesChanged();
+    void statusTextChanged();
     void filterRequested(const QString &terms);
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
     /// An attachment is needed. Reply with details()->attachments()->showContent().
@@ -86,8 +97,17 @@ Q_SIGNALS:
     /// The user wants to open the channel's message storage settings.
     void storageRequested();
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
-    void buildLayoutMenu();
+    void buildViewMenu();
+    void fillStageMenu(QMenu *menu);
+    void addCommands();
+    void closeStage(StageKey stage);
+    void applyOptions(ContentPane *pane) const;
+    void updateMaximized();
+    void updateSearch();
     void connectTools();
     void toolToggled(PaneTools::Toggle toggle, bool isOn);
     ContentPane *addPane();
@@ -104,6 +124,7 @@ private:
     void focusMoved(QWidget *now);
 
     std::optional<ChannelConfig> m_channel;
+    QHash<ChannelId, QString> m_channelNames;
     std::optional<Message> m_message;
     QString m_notice;
     PaneLayout m_layoutKind = PaneLayout::Everything;
@@ -111,15 +132,20 @@ private:
     int m_active = 1;
     Conversions m_conversions;
     std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
+    QString m_fieldName;
+    QString m_statusText;
+    bool m_revealsErrors = false; ///< The details are open only because of revealErrors().
 
+    ContentSearch m_filterSearch;
+    /// The text in the find bar, or else m_filterSearch.
     std::shared_ptr<const ContentSearch> m_search = std::make_shared<const ContentSearch>();
 
-    StageStrip *m_strip;
-    QPushButton *m_layoutButton;
     QSplitter *m_body;
     PaneGrid *m_grid;
     MessageDetails *m_details;
     PaneTools *m_tools;
+    PaneFindBar *m_findBar;
+    QAction *m_maximize = nullptr;
     std::shared_ptr<const PatientMask> m_mask; ///< Null while masking is off.
     bool m_awaitsMask = false;
     // These identify stale background results.

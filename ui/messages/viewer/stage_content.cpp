@@ -221,6 +221,13 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.dataType = dataTypeOf(*connector, *config, key.type);
         return stage;
     }
+    const bool followsFilter = key.type != ContentType::Raw && key.type != ContentType::ProcessedRaw
+        && !(connector->isSource() && comesAfterSending(key.type));
+    if (followsFilter && !connector->filteredBy.empty()) {
+        stage.filteredBy = connector->filteredBy;
+        stage.reason = StageContentTr::tr("Filtered by %1.").arg(rulesText(stage.filteredBy));
+        return stage;
+    }
     const bool isRemoved = message.processed
         && (channel.removeContentOnCompletion
             && (!channel.removeOnlyFilteredOnCompletion

@@ -31,6 +31,7 @@ struct StageContent
     bool isNotStored = false; ///< Whether another storage mode would have kept it.
     std::optional<DataTypeConfig> dataType = {}; ///< The data type configured for the stage.
     bool isSerialized = false; ///< Whether this is the form that scripts see.
+    std::vector<SourceLocation> filteredBy = {}; ///< The rules that `reason` names.
 };
 
 /// Returns the content at `key`. If it is missing, the result's `reason` is inferred from the

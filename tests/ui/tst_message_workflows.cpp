@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the Message Browser in the main window, on the example from the start page.
+#include "engine/authoring/documents.h"
+#include "engine/base/literals.h"
+#include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/cut_texts.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/command_registry.h"
+#include "ui/messages/browser/compare_page.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/hex_view.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/page_area.h"
+#include "ui/shell/send_dialog.h"
+#include "ui/shell/tail_panel.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QComboBox>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QMenu>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTableWidget>
+#include <QToolButton>
+#include <QTreeWidget>
+
+namespace tst_message_workflows {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+using Column = MessageTableModel::Column;
+
+class tst_MessageWorkflows : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void cleanup();
+    void contentGetsTheRoom_data();
+    void contentGetsTheRoom();
+    void maximizesViewerAndTable();
+    void choosesColumns();
+    void searchesByField();
+    void opensTheRejectingRule();
+    void comparesMessages();
+    void sendsWithOptionsAndExplainsFailure();
+    void showsBadFrames();
+
+private:
+    template<typename T>
+    T *find(const char *name) const
+    {
+        return m_window->findChild<T *>(QLatin1String(name));
+    }
+    void saveExample(const std::function<void(PropertyTree &)> &change);
+    MessageTableModel *model() const { return m_browser->table()->messages(); }
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<MainWindow> m_window;
+    MessageBrowser *m_browser = nullptr;
+};
+
+void tst_MessageWorkflows::init()
+{
+    m_workspace = std::make_unique<Workspace>();
+    QSettings().setValue(u"theme"_s, qEnvironmentVariable("MILLRACE_THEME", u"light"_s));
+    m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
+    m_window->resize(1440, 900);
+    m_window->show();
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    find<QAbstractButton>("startExample")->click();
+    QVERIFY(waitForIdle());
+    find<MessageBar>("notice")->dismiss();
+    m_window->navigateTo(targetForMessages(exampleChannelId()));
+    QVERIFY(waitForIdle());
+    m_browser = m_window->findChild<MessageBrowser *>();
+    QCOMPARE(m_browser->shownMessage(), MessageId(5));
+}
+
+void tst_MessageWorkflows::cleanup()
+{
+    m_window.reset();
+    m_workspace.reset();
+}
+
+void tst_MessageWorkflows::saveExample(const std::function<void(PropertyTree &)> &change)
+{
+    ChannelService &channels = m_workspace->engine().channels();
+    PropertyTree document = channels.channelConfig(exampleChannelId())->document;
+    change(document);
+    QVERIFY(await(channels.saveChannel(*authoring::readChannel(document))));
+    QVERIFY(waitForIdle());
+}
+
+void tst_MessageWorkflows::contentGetsTheRoom_data()
+{
+    QTest::addColumn<QSize>("size");
+    QTest::addColumn<double>("leastShare");
+    QTest::newRow("1440") << QSize(1440, 900) << 0.45;
+    QTest::newRow("1280") << QSize(1280, 720) << 0.35;
+    QTest::newRow("1920") << QSize(1920, 1080) << 0.45;
+}
+
+// The share is that of the text viewports, which exclude headers, line numbers and scroll bars, in
+// the area of the window.
+void tst_MessageWorkflows::contentGetsTheRoom()
+{
+    QFETCH(QSize, size);
+    QFETCH(double, leastShare);
+    m_window->resize(size);
+    m_browser->showMessage(3);
+    QVERIFY(waitForIdle());
+    keepScreen(*m_window, u"browser-%1"_s.arg(size.width()));
+    QCOMPARE(m_window->size(), size);
+    const MessagePanes *panes = m_browser->panes();
+    const QStringList expected{u"MSH|"_s, u"<HL7Message>"_s, u"MSH|"_s, u"|LABSYS|LAB|2026"_s,
+                               u"MSA|AA|"_s};
+    QCOMPARE(panes->paneCount(), expected.size());
+    double area = 0;
+    for (int number = 1; number <= panes->paneCount(); ++number) {
+        const ContentText *text = panes->pane(number)->text();
+        QVERIFY(text->toPlainText().contains(expected[number - 1]));
+        QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
+        const QRect viewport = text->viewport()->visibleRegion().boundingRect();
+        area += viewport.width() * viewport.height();
+    }
+    const double share = area / (size.width() * size.height());
+    qInfo("Content covers %.1f%% of the window", share * 100);
+    QVERIFY(share >= leastShare);
+    const MessageTableView *table = m_browser->table();
+    QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
+    QVERIFY(table->columnWidth(model()->columnOf(Column::Note)) >= 200);
+    QVERIFY(table->viewport()->height() >= 4 * table->visualRect(model()->index(0, 0)).height());
+    QCOMPARE(cutTexts(*m_browser), QStringList());
+}
+
+void tst_MessageWorkflows::maximizesViewerAndTable()
+{
+    const int height = m_browser->panes()->height();
+    m_browser->table()->setFocus();
+    QTest::keyClick(m_window.get(), Qt::Key_F7);
+    QVERIFY(waitForIdle());
+    QVERIFY(!m_browser->table()->isVisible() && m_browser->panes()->height() > height);
+    QVERIFY(m_browser->panes()->pane(1)->text()->hasFocus());
+    QTest::keyClick(m_window.get(), Qt::Key_F7, Qt::ShiftModifier);
+    QVERIFY(m_browser->table()->hasFocus() && !m_browser->panes()->isVisible());
+    QTest::keyClick(m_window.get(), Qt::Key_F7, Qt::ShiftModifier);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->panes()->height(), height);
+    m_window->registry()->run(u"messages.details"_s);
+    m_browser->panes()->focusPane(1);
+    QVERIFY(m_browser->panes()->pane(1)->text()->find(u"Fictum"_s));
+    QTest::keyClick(m_window.get(), Qt::Key_F, Qt::ControlModifier);
+    QCOMPARE(find<QLineEdit>("findInPanes")->text(), u"Fictum"_s);
+    keepScreen(*m_window, u"browser-details"_s);
+}
+
+void tst_MessageWorkflows::choosesColumns()
+{
+    const int size = model()->columnOf(Column::Size);
+    auto *menu = find<QMenu>("columnMenu");
+    Q_EMIT menu->aboutToShow();
+    QCOMPARE(menu->actions().at(size - 1)->text(), u"Size"_s);
+    menu->actions().at(size - 1)->trigger();
+    QVERIFY(m_browser->table()->isColumnHidden(size));
+    m_window->registry()->run(u"window.closeTab"_s);
+    QVERIFY(waitForIdle());
+    m_window->navigateTo(targetForMessages(exampleChannelId()));
+    QVERIFY(m_window->findChild<MessageBrowser *>()->table()->isColumnHidden(size));
+}
+
+void tst_MessageWorkflows::searchesByField()
+{
+    const auto found = [this](const QString &filter) {
+        m_browser->setFilterText(filter);
+        return waitForIdle() ? model()->rowCount() : -1;
+    };
+    QCOMPARE(found(u"PID-5.1=Sampleson"_s), 1);
+    QCOMPARE(m_browser->shownMessage(), MessageId(1));
+    QCOMPARE(m_browser->panes()->pane(1)->text()->hits().size(), 1u);
+    QCOMPARE(found(u"PID-5.2=Sampleson"_s), 0);
+    QCOMPARE(found(u"MSH-9=ADT^A01,ADT^A03"_s), 2);
+    QCOMPARE(found(u"PID-5.1==sampleson"_s), 0);
+    QCOMPARE(found(u"PID-5.1!=Sampleson PID-6="_s), 4);
+}
+
+void tst_MessageWorkflows::opensTheRejectingRule()
+{
+    const QModelIndex note = model()->index(0, model()->columnOf(Column::Note));
+    const QString expected = u"D3 Ward list: filtered by rule 1 “Only admissions and discharges”"_s;
+    QCOMPARE(note.data().toString(), expected);
+    saveExample([](PropertyTree &channel) {
+        auto &rules =
+            channel.child("destinationConnectors")->children[2].find("filter/elements")->children;
+        rules.push_back(rules.front());
+        rules.front().set("name", "Inserted later");
+        rules.back().set("sequenceNumber", "1");
+        rules.back().set("operator", "AND");
+    });
+    m_browser->panes()->setDestination(3);
+    keepScreen(*m_window, u"browser-filtered"_s);
+    QCOMPARE(note.data().toString(), expected);
+    QSignalSpy opened(m_window->pages()->current(), &Page::navigationRequested);
+    QVERIFY(waitForIdle());
+    m_browser->panes()->pane(4)->findChild<LinkButton *>(u"ruleLink"_s)->click();
+    QCOMPARE(opened.at(0).at(0).value<NavigationTarget>().toString(),
+             u"steps/%1/3/filter/1/1"_s.arg(exampleChannelId()));
+}
+
+void tst_MessageWorkflows::comparesMessages()
+{
+    m_browser->table()->selectionModel()->select(
+        model()->indexOf(1), QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
+    QVERIFY(waitForIdle());
+    const auto *page = qobject_cast<ComparePage *>(m_window->pages()->current());
+    QVERIFY(page);
+    auto *differences = find<QTreeWidget>("differences");
+    const auto row = [differences](const QString &field) {
+        const QTreeWidgetItem *item = differences->findItems(field, Qt::MatchExactly).value(0);
+        return item ? QStringList{item->text(1), item->text(2), item->text(3)} : QStringList();
+    };
+    QCOMPARE(row(u"PID-5.1"_s), (QStringList{u"Family Name"_s, u"Sampleson"_s, u"Fictum"_s}));
+    QCOMPARE(row(u"MSH-3"_s), QStringList());
+    differences->setCurrentItem(differences->findItems(u"PID-5.1"_s, Qt::MatchExactly).first());
+    QStringList selected;
+    for (const ContentText *text : page->findChildren<ContentText *>())
+        selected += text->textCursor().selectedText();
+    QCOMPARE(selected, (QStringList{u"Sampleson"_s, u"Fictum"_s}));
+    keepScreen(*m_window, u"compare"_s);
+    auto *stages = find<QTreeWidget>("comparedStages");
+    QCOMPARE(stages->topLevelItem(3)->text(1), u"Sent / Filtered"_s);
+    stages->setCurrentItem(stages->findItems(u"Sent"_s, Qt::MatchRecursive).first());
+    QCOMPARE(row(u"PID-5.1"_s).value(1), u"SAMPLESON"_s);
+
+    m_window->registry()->run(u"compare.mask"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(row(u"PID-5.1"_s).value(1), QString(9, QChar(0x2022)));
+    for (const ContentText *text : page->findChildren<ContentText *>())
+        QVERIFY(!text->toPlainText().contains(u"SAMPLESON"_s));
+
+    m_window->navigateTo(
+        targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 1}, Masking::Off));
+    QVERIFY(waitForIdle());
+    stages->setCurrentItem(stages->topLevelItem(0)->child(0));
+    QCOMPARE(row(u"MSH-5"_s).mid(1), (QStringList{u"MILLRACE"_s, u"LABSYS"_s}));
+    m_window->navigateTo(
+        targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 99}, Masking::Off));
+    QVERIFY(waitForIdle());
+    QVERIFY(
+        page->findChildren<ContentPane *>().last()->notice().contains(u"99 could not be read"_s));
+    QCOMPARE(differences->topLevelItemCount(), 0);
+}
+
+void tst_MessageWorkflows::sendsWithOptionsAndExplainsFailure()
+{
+    const QByteArray sample = sampleMessages().front().content;
+    saveExample([&sample](PropertyTree &channel) {
+        channel.set("preprocessingScript", "if ($('fail')) throw 'told to fail'; return message;");
+        channel.set("sourceConnector/transformer/inboundTemplate", sample);
+    });
+    QVERIFY(
+        await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, exampleChannelId())));
+    m_window->registry()->run(u"channel.sendMessage"_s);
+    QMenu *samples = find<QToolButton>("sendSamples")->menu();
+    Q_EMIT samples->aboutToShow();
+    QCOMPARE(samples->actions().first()->text(), u"Inbound message template"_s);
+    samples->actions().first()->trigger();
+    find<QListWidget>("sendDestinations")->item(1)->setCheckState(Qt::Unchecked);
+    find<QToolButton>("sendAddVariable")->click();
+    auto *map = find<QTableWidget>("sendSourceMap");
+    map->item(0, 0)->setText(u"ward"_s);
+    map->item(0, 1)->setText(u"7"_s);
+    find<QAbstractButton>("sendButton")->click();
+    QVERIFY(waitForIdle());
+    const Message sent = *await(
+        m_workspace->engine().messages().loadMessage(exampleChannelId(), 6));
+    QCOMPARE(sent.connectorMessages.front().sourceMap.value(u"ward"_s).toText(), u"7"_s);
+    QVERIFY(findConnector(sent, 1) && !findConnector(sent, 2) && findConnector(sent, 3));
+
+    map->item(0, 0)->setText(u"fail"_s);
+    find<QAbstractButton>("sendButton")->click();
+    auto *outcome = find<MessageBar>("sendOutcome");
+    QCOMPARE(outcome->text().trimmed(), u"Sending…"_s);
+    QVERIFY(waitForIdle());
+    QVERIFY2(outcome->text().contains(u"told to fail"_s), qPrintable(outcome->text()));
+    auto *dialog = find<SendDialog>("sendDialog");
+    keepScreen(*dialog, u"send-failed"_s);
+    outcome->findChildren<LinkButton *>().last()->click();
+    QVERIFY(waitForIdle());
+    QVERIFY(!dialog->isVisible());
+    QCOMPARE(m_browser->shownMessage(), MessageId(7));
+    QVERIFY(m_browser->panes()->details()->errors()->isVisible());
+    keepScreen(*m_window, u"browser-failed"_s);
+    dialog->setContent(sample, u"another"_s);
+    QVERIFY(outcome->isHidden());
+}
+
+void tst_MessageWorkflows::showsBadFrames()
+{
+    const ChannelConfig channel = *m_workspace->engine().channels().channelConfig(
+        exampleChannelId());
+    MllpClient client(
+        quint16(channel.source.properties.number("listenerConnectorProperties/port", 0)));
+    QVERIFY(client.sendRaw("\013MSH|^~\\&|Doe"));
+    client.finishSending();
+    QVERIFY(client.waitForClose());
+    m_window->registry()->run(u"view.panel.connections"_s);
+    auto *panel = m_window->findChild<ConnectionsPanel *>();
+    QTableView *view = panel->view();
+    const auto link = [view] {
+        return view->model()->match(view->model()->index(0, 4), Qt::DisplayRole, u"13"_s).value(0);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(link().isValid(), pollTimeoutMs);
+    keepScreen(*m_window, u"connections"_s);
+    for (const char *expected : {"0b 4d 53 48 7c", "0b 2a 2a 2a 7c"}) {
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->visualRect(link()).center());
+        auto *dialog = find<QDialog>("badFrameDialog");
+        QVERIFY(dialog);
+        QVERIFY(dialog->findChild<HexView *>()->line(0).contains(QLatin1String(expected)));
+        keepScreen(*dialog, u"bad-frame"_s);
+        delete dialog;
+        m_window->registry()->run(u"messages.mask"_s);
+    }
+}
+
+MILLRACE_GUI_TEST(tst_MessageWorkflows)
+
+} // namespace tst_message_workflows
+
+#include "tst_message_workflows.moc"

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/stage_comparison.h"
+
+#include "engine/base/literals.h"
+#include "ui/messages/viewer/sent_properties.h"
+
+#include <QRegularExpression>
+
+#include <set>
+
+namespace millrace::ui {
+
+namespace {
+
+QByteArray comparedBytes(const Content &content, ContentType type)
+{
+    const auto sent = type == ContentType::Sent ? readSentProperties(content.data) : std::nullopt;
+    return sent && !sent->payloadName.isEmpty() ? sent->payload : content.data;
+}
+
+void hideValues(authoring::ContentDifference &difference, const PatientMask &mask)
+{
+    static const QRegularExpression hl7Name(uR"(^(\w{3})(?:\[\d+\])?-(\d+))"_s);
+    const QRegularExpressionMatch name = hl7Name.match(difference.field);
+    const bool isPatient = name.hasMatch()
+        && isPatientField(name.captured(1), name.captured(2).toInt());
+    for (QString *value : {&difference.before, &difference.after})
+        *value = isPatient ? masked(*value) : mask.hidden(*value);
+}
+
+StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, StageKey stage)
+{
+    const StageContent first = stageContent(messages[0].message, messages[0].channel, stage);
+    const StageContent second = stageContent(messages[1].message, messages[1].channel, stage);
+    StageComparison result{stage, {first.content.has_value(), second.content.has_value()}, {}};
+    if (!first.content || !second.content)
+        return result;
+    TextFormat format;
+    format.dataType = {first.content->dataType, {}};
+    if (first.dataType && first.dataType->name == format.dataType.name)
+        format.dataType = *first.dataType;
+    if (stage.type == ContentType::Encoded || stage.type == ContentType::ProcessedResponse)
+        format.direction = ContentDirection::Outbound;
+    result.differences = authoring::compareContents(comparedBytes(*first.content, stage.type),
+                                                    comparedBytes(*second.content, stage.type),
+                                                    format);
+    for (authoring::ContentDifference &difference : result.differences) {
+        for (const ComparedMessage &side : messages) {
+            if (side.mask)
+                hideValues(difference, *side.mask);
+        }
+    }
+    return result;
+}
+
+} // namespace
+
+std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> &messages)
+{
+    std::set<MetaDataId> connectors;
+    for (const ComparedMessage &side : messages) {
+        for (const ConnectorMessage &connector : side.message.connectorMessages)
+            connectors.insert(connector.metaDataId);
+    }
+    std::vector<StageComparison> stages;
+    for (const MetaDataId connector : connectors) {
+        for (const ContentType type : stagesOf(connector)) {
+            const StageKey stage{connector, type};
+            if (storedAs(stage) != stage)
+                continue;
+            StageComparison compared = compareStage(messages, stage);
+            if (compared.hasContent[0] || compared.hasContent[1])
+                stages.push_back(std::move(compared));
+        }
+    }
+    return stages;
+}
+
+std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
+                                           const std::array<TextFormat, 2> &formats)
+{
+    const std::array sources{OutlineSource(texts[0], formats[0].kind),
+                             OutlineSource(texts[1], formats[1].kind)};
+    const auto before = authoring::contentFields(sources[0].bytes(), formats[0]);
+    const auto after = authoring::contentFields(sources[1].bytes(), formats[1]);
+    std::array<ChangedRanges, 2> changed;
+    for (const authoring::FieldChange &change : authoring::changedFields(before, after)) {
+        for (const size_t side : {0u, 1u}) {
+            const authoring::ContentField *field = side == 0 ? change.before : change.after;
+            if (!field)
+                continue;
+            FieldRange range = field->range;
+            range.start = sources[side].positionOf(range.start);
+            range.end = sources[side].positionOf(range.end);
+            changed[side].ranges.push_back({range.start, range.end});
+            changed[side].byName.insert(field->name(), range);
+        }
+    }
+    for (ChangedRanges &side : changed)
+        std::ranges::sort(side.ranges, {}, &TextRange::start);
+    return changed;
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Compares two stored messages. The functions cannot fail and are thread-safe.
+
+#include "engine/authoring/field_comparison.h"
+#include "ui/messages/viewer/content_text.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/stage_content.h"
+
+#include <array>
+
+namespace millrace::ui {
+
+/// A message with the channel that it belongs to.
+struct ComparedMessage
+{
+    ChannelConfig channel;
+    Message message;
+    std::shared_ptr<const PatientMask> mask = {}; ///< Null if nothing is to be hidden.
+};
+
+/// The result of comparing one stage.
+struct StageComparison
+{
+    StageKey stage;
+    std::array<bool, 2> hasContent{};
+    /// Empty unless both messages have content. Of Sent, the payload is compared.
+    std::vector<authoring::ContentDifference> differences;
+};
+
+/// Compares each stage that either message has. Connectors correspond by their metadata IDs. The
+/// masks hide the values of the differences, but do not change which are found.
+std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> &messages);
+
+/// The fields of a displayed text that differ from those of another one.
+struct ChangedRanges
+{
+    std::vector<TextRange> ranges; ///< Sorted.
+    QHash<QString, FieldRange> byName; ///< With positions in the display text.
+};
+/// Returns the changed fields of each of two displayed texts.
+std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
+                                           const std::array<TextFormat, 2> &formats);
+
+} // namespace millrace::ui

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_state.h"
+
+#include <QDialog>
+
+namespace millrace::ui {
+
+/// Shows the received bytes that a connection failure is about. It cannot fail. UI thread only.
+class BadFrameDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    BadFrameDialog(const QString &reason, const ByteExcerpt &bytes, QWidget *parent);
+};
+
+/// Returns `bytes` with everything but ASCII control characters and punctuation replaced by
+/// asterisks, which leaves only the framing.
+ByteExcerpt maskedFrame(ByteExcerpt bytes);
+
+} // namespace millrace::ui
