@@ -23,6 +23,8 @@ millrace_add_module(millrace_app AUTOMOC
         commands/connector_action.cpp
         commands/console.cpp
         commands/events.cpp
+        commands/folder_workspace.cpp
+        commands/history.cpp
         commands/import.cpp
         commands/java.cpp
         commands/message_jobs.cpp
@@ -41,6 +43,7 @@ millrace_add_module(millrace_app AUTOMOC
         control_server.cpp
         desktop_keyring.cpp
         engine_process.cpp
+        history_requests.cpp
         message_selection.cpp
         monitor_json.cpp
         workspace_actions.cpp

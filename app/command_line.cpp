@@ -185,6 +185,7 @@ private:
     void addCertificateCommands();
     void addJavaCommands();
     void addTestPeerCommands();
+    void addHistoryCommands();
     QString selectedCommand() const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
@@ -212,6 +213,7 @@ CommandParser::CommandParser()
     addCertificateCommands();
     addJavaCommands();
     addTestPeerCommands();
+    addHistoryCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
 
@@ -292,6 +294,8 @@ void CommandParser::addMessageCommands()
         .flag("--values", "Print the values of each line to standard error");
     add("test", "Run the saved tests of all channels, or of one")
         .channelOrEdited()
+        .option("--folder", "DIR", "Test these plain files; by default, those in this directory")
+        .exclusive("--folder", "--data-dir")
         .option("--junit", "FILE", "Also write the results as JUnit XML")
         .allow();
     add("check-history", "Run a channel over its stored messages and print what changes")
@@ -426,6 +430,29 @@ void CommandParser::addTestPeerCommands()
         .option("--delay", "MS", "Wait before replying or dropping the connection")
         .option("--count", "N", "Exit after this many messages")
         .exclusive("--reply", "--reply-file");
+}
+
+void CommandParser::addHistoryCommands()
+{
+    add("history", "List, compare or restore revisions")
+        .option("--channel", "NAME", "The revisions of this channel, which may be deleted")
+        .option("--library", "NAME", "The revisions of this code template library")
+        .flag("--global-scripts", "The revisions of the global scripts")
+        .option("--diff", "N", "Print the changes since this revision")
+        .option("--to", "N", "With --diff: up to this revision instead of the newest")
+        .option("--revert", "N", "Save this revision as a new one")
+        .flag("--clear", "Delete the revisions")
+        .exclusive("--channel", "--library")
+        .exclusive("--channel", "--global-scripts")
+        .exclusive("--library", "--global-scripts")
+        .exclusive("--diff", "--revert")
+        .exclusive("--diff", "--clear")
+        .exclusive("--revert", "--clear");
+    add("folder", "Synchronize the workspace with a folder of plain files")
+        .option("--link", "DIR", "Keep the files in this folder from now on")
+        .flag("--unlink", "Stop synchronizing, and leave the files")
+        .option("--take", "ITEM", "Replace this item with its version in the files")
+        .option("--keep", "ITEM", "Replace the files of this item with the workspace's version");
 }
 
 QString CommandParser::selectedCommand() const

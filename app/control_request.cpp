@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/control_request.h"
 
+#include "app/history_requests.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_status.h"
@@ -147,6 +148,16 @@ std::map<QString, RequestMembers> membersByCommand()
          {"mode", javaMode},
          {"add", nonEmptyListOf(name)},
          {"remove", nonEmptyListOf(name)}});
+    const JsonTest subjectKind = [](const QJsonValue &value) {
+        return historyKindNames().contains(value.toString());
+    };
+    add("revert",
+        {{"kind", subjectKind, required}, {"id", text, required}, {"revision", int64, required}});
+    add("clear-history", {{"kind", subjectKind, required}, {"id", text, required}});
+    for (const char *command : {"synchronize-folder", "unlink-folder"})
+        add(command, {});
+    for (const char *command : {"link-folder", "take-folder", "keep-folder"})
+        add(command, {{"argument", name, required}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

@@ -4,6 +4,7 @@
 #include "app/action_request.h"
 #include "app/control_protocol.h"
 #include "app/control_request.h"
+#include "app/history_requests.h"
 #include "app/message_selection.h"
 #include "app/monitor_json.h"
 #include "app/workspace_actions.h"
@@ -234,6 +235,14 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
         replyWhenDone(changeCertificates(m_services.configuration, request), reply);
     } else if (command.endsWith(QLatin1String("-resource"))) {
         replyWhenDone(changeResources(m_services.configuration, request), reply);
+    } else if (command == QLatin1String("revert") || command == QLatin1String("clear-history")) {
+        replyWhenDone(changeHistory(m_services.history, request), reply);
+    } else if (command.endsWith(QLatin1String("-folder"))) {
+        whenReady(this, changeFolder(m_services.folder, request),
+                  [this, reply](const Result<void> &changed) {
+                      reply(changed ? successResponse(folderStatusJson(m_services.folder.status()))
+                                    : errorResponse(changed.error()));
+                  });
     } else if (command == QLatin1String("java")) {
         replyWhenDone(changeChannelJava(m_services.channels, m_services.configuration, request),
                       reply);

@@ -63,6 +63,8 @@ Command findCommand(const QString &name)
         {u"add-resource"_s, commands::addResource},
         {u"remove-resource"_s, commands::removeResource},
         {u"java"_s, commands::java},
+        {u"history"_s, commands::history},
+        {u"folder"_s, commands::folder},
         {u"backup"_s, commands::backup},
         {u"restore"_s, commands::restore},
         {u"check"_s, commands::check},

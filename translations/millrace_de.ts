@@ -3752,6 +3752,110 @@
         <source>On</source>
         <translation>An</translation>
     </message>
+    <message>
+        <source>The hidden value differs.</source>
+        <translation>Der verborgene Wert ist verschieden.</translation>
+    </message>
+    <message>
+        <source>Only the line endings differ.</source>
+        <translation>Nur die Zeilenenden sind verschieden.</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Code</translation>
+    </message>
+    <message>
+        <source>Context</source>
+        <translation>Kontext</translation>
+    </message>
+    <message>
+        <source>Default value</source>
+        <translation>Standardwert</translation>
+    </message>
+    <message>
+        <source>Deploy script</source>
+        <translation>Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>Aktiviert</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Inbound data type</source>
+        <translation>Eingehender Datentyp</translation>
+    </message>
+    <message>
+        <source>Inbound message template</source>
+        <translation>Eingehende Nachrichtenvorlage</translation>
+    </message>
+    <message>
+        <source>Initial state</source>
+        <translation>Anfangszustand</translation>
+    </message>
+    <message>
+        <source>Mapping</source>
+        <translation>Zuordnung</translation>
+    </message>
+    <message>
+        <source>Message segment</source>
+        <translation>Nachrichtensegment</translation>
+    </message>
+    <message>
+        <source>Message storage</source>
+        <translation>Nachrichtenspeicherung</translation>
+    </message>
+    <message>
+        <source>Custom metadata</source>
+        <translation>Eigene Metadaten</translation>
+    </message>
+    <message>
+        <source>Outbound data type</source>
+        <translation>Ausgehender Datentyp</translation>
+    </message>
+    <message>
+        <source>Outbound message template</source>
+        <translation>Ausgehende Nachrichtenvorlage</translation>
+    </message>
+    <message>
+        <source>Preprocessor</source>
+        <translation>Preprocessor</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Transformer</source>
+        <translation>Transformer</translation>
+    </message>
+    <message>
+        <source>Connector type</source>
+        <translation>Konnektortyp</translation>
+    </message>
+    <message>
+        <source>Undeploy script</source>
+        <translation>Undeploy-Skript</translation>
+    </message>
+    <message>
+        <source>Variable</source>
+        <translation>Variable</translation>
+    </message>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation>Reihenfolge</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -5236,6 +5340,13 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ChangesView</name>
+    <message>
+        <source>No settings or scripts differ.</source>
+        <translation>Keine Unterschiede in Einstellungen oder Skripten.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ChannelCommands</name>
     <message>
         <source>&amp;Deploy</source>
@@ -5942,6 +6053,10 @@
     <message>
         <source>to %1.</source>
         <translation>nach %1.</translation>
+    </message>
+    <message>
+        <source>Show differences</source>
+        <translation>Unterschiede anzeigen</translation>
     </message>
 </context>
 <context>
@@ -7777,6 +7892,169 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::FilesPage</name>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>Code templates</source>
+        <translation>Codevorlagen</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>Gruppen</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Conflict</source>
+        <translation>Konflikt</translation>
+    </message>
+    <message>
+        <source>This is no longer in the workspace, but still in the files.</source>
+        <translation>Nicht mehr im Arbeitsbereich, aber noch in den Dateien.</translation>
+    </message>
+    <message>
+        <source>This was changed in the workspace and deleted in the files.</source>
+        <translation>Im Arbeitsbereich geändert und in den Dateien gelöscht.</translation>
+    </message>
+    <message>
+        <source>This was changed both in the workspace and in the files.</source>
+        <translation>Im Arbeitsbereich und in den Dateien geändert.</translation>
+    </message>
+    <message>
+        <source>Needs review</source>
+        <translation>Prüfung nötig</translation>
+    </message>
+    <message>
+        <source>The change in the files can affect other channels.</source>
+        <translation>Die Änderung in den Dateien kann andere Kanäle betreffen.</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>This was deleted in the files.</source>
+        <translation>In den Dateien gelöscht.</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Link a folder…</source>
+        <translation>Ordner verknüpfen…</translation>
+    </message>
+    <message>
+        <source>Synchronize now</source>
+        <translation>Jetzt abgleichen</translation>
+    </message>
+    <message>
+        <source>Unlink</source>
+        <translation>Verknüpfung lösen</translation>
+    </message>
+    <message>
+        <source>Items that differ</source>
+        <translation>Abweichende Elemente</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Element</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Link a folder</source>
+        <translation>Ordner verknüpfen</translation>
+    </message>
+    <message>
+        <source>The files were not synchronized.</source>
+        <translation>Die Dateien wurden nicht abgeglichen.</translation>
+    </message>
+    <message>
+        <source>The folder is still linked.</source>
+        <translation>Der Ordner ist weiterhin verknüpft.</translation>
+    </message>
+    <message>
+        <source>Use the files (+)</source>
+        <translation>Dateien übernehmen (+)</translation>
+    </message>
+    <message>
+        <source>Use the workspace (−)</source>
+        <translation>Arbeitsbereich behalten (−)</translation>
+    </message>
+    <message>
+        <source>The folder was not linked.</source>
+        <translation>Der Ordner wurde nicht verknüpft.</translation>
+    </message>
+    <message>
+        <source>Synchronizing…</source>
+        <translation>Abgleich läuft…</translation>
+    </message>
+    <message>
+        <source>Nothing is synchronized with %1.</source>
+        <translation>Mit %1 wird nichts abgeglichen.</translation>
+    </message>
+    <message>
+        <source>Link a folder to keep the channels, scripts, code templates and tests as plain files, for git or another editor. Changes on either side reach the other within seconds, and nothing is deployed.
+
+Passwords in settings, the configuration map and stored messages stay in the workspace. Message templates and the messages of saved tests are written to the files.
+
+Choose an empty folder, or a clone of one that Millrace wrote.</source>
+        <translation>Ein verknüpfter Ordner enthält Kanäle, Skripte, Codevorlagen und Tests als einfache Dateien, für Git oder einen anderen Editor. Änderungen erreichen die jeweils andere Seite in Sekunden, und nichts wird bereitgestellt.
+
+Passwörter in Einstellungen, die Konfigurations-Map und gespeicherte Nachrichten bleiben im Arbeitsbereich. Nachrichtenvorlagen und die Nachrichten gespeicherter Tests werden in die Dateien geschrieben.
+
+Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>The workspace and the files in %1 are the same.</source>
+        <translation>Der Arbeitsbereich und die Dateien in %1 stimmen überein.</translation>
+    </message>
+    <message>
+        <source>These items differ from the files in %1.</source>
+        <translation>Diese Elemente weichen von den Dateien in %1 ab.</translation>
+    </message>
+    <message>
+        <source>The workspace is unchanged. Correct the file to continue.</source>
+        <translation>Der Arbeitsbereich ist unverändert. Zum Fortfahren die Datei korrigieren.</translation>
+    </message>
+    <message>
+        <source>Test files that differ</source>
+        <translation>Abweichende Testdateien</translation>
+    </message>
+    <message>
+        <source>Delete the channel %1?</source>
+        <translation>Den Kanal %1 löschen?</translation>
+    </message>
+    <message>
+        <source>It is undeployed, and its stored messages are deleted too.</source>
+        <translation>Er wird zurückgezogen, und seine gespeicherten Nachrichten werden ebenfalls gelöscht.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>%1 still differs.</source>
+        <translation>%1 weicht weiterhin ab.</translation>
+    </message>
+    <message>
+        <source>Files for git</source>
+        <translation>Dateien für Git</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FilterEdit</name>
     <message>
         <source>Clear (Esc)</source>
@@ -8002,6 +8280,10 @@
         <source>Reload</source>
         <translation>Neu laden</translation>
     </message>
+    <message>
+        <source>Show differences</source>
+        <translation>Unterschiede anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::HelpPage</name>
@@ -8200,6 +8482,133 @@
     <message>
         <source>%1: before (-) and after (+)</source>
         <translation>%1: vorher (-) und nachher (+)</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::HistoryPage</name>
+    <message>
+        <source>Imported</source>
+        <translation>Importiert</translation>
+    </message>
+    <message>
+        <source>From files</source>
+        <translation>Aus Dateien</translation>
+    </message>
+    <message>
+        <source>Reverted to %1</source>
+        <translation>Zurück auf %1</translation>
+    </message>
+    <message>
+        <source>Earlier version</source>
+        <translation>Frühere Fassung</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>Gespeichert</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>Revision %1</translation>
+    </message>
+    <message>
+        <source>Revisions</source>
+        <translation>Revisionen</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>History of</source>
+        <translation>Verlauf von</translation>
+    </message>
+    <message>
+        <source>Revert to this revision</source>
+        <translation>Auf diese Revision zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Clear history…</source>
+        <translation>Verlauf löschen…</translation>
+    </message>
+    <message>
+        <source>Compare with</source>
+        <translation>Vergleichen mit</translation>
+    </message>
+    <message>
+        <source>Previous revision</source>
+        <translation>Vorherige Revision</translation>
+    </message>
+    <message>
+        <source>Current version, as edited</source>
+        <translation>Aktuelle Fassung im Editor</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>%1 (deleted)</source>
+        <translation>%1 (gelöscht)</translation>
+    </message>
+    <message>
+        <source>Restore this revision</source>
+        <translation>Diese Revision wiederherstellen</translation>
+    </message>
+    <message>
+        <source>There are no revisions yet. Each save adds one.</source>
+        <translation>Es gibt noch keine Revisionen. Jedes Speichern fügt eine hinzu.</translation>
+    </message>
+    <message>
+        <source>Changes from %1 (−) to %2 (+)</source>
+        <translation>Änderungen von %1 (−) zu %2 (+)</translation>
+    </message>
+    <message>
+        <source>the editor</source>
+        <translation>Editor</translation>
+    </message>
+    <message>
+        <source>The content of the first revision</source>
+        <translation>Inhalt der ersten Revision</translation>
+    </message>
+    <message>
+        <source>The content of revision %1 is saved.</source>
+        <translation>Der Inhalt von Revision %1 ist gespeichert.</translation>
+    </message>
+    <message>
+        <source>Changes apply when a channel is next deployed.</source>
+        <translation>Kanäle erhalten sie mit ihrer nächsten Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>The revision was not restored.</source>
+        <translation>Die Revision wurde nicht wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The history was not cleared.</source>
+        <translation>Der Verlauf wurde nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Delete all revisions of %1?</source>
+        <translation>Alle Revisionen von %1 löschen?</translation>
+    </message>
+    <message>
+        <source>This can&apos;t be undone.</source>
+        <translation>Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
@@ -11872,6 +12281,100 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SearchPage</name>
+    <message>
+        <source>%1 was not saved.</source>
+        <translation>%1 wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Search scripts, steps and settings</source>
+        <translation>Skripte, Schritte und Einstellungen durchsuchen</translation>
+    </message>
+    <message>
+        <source>Match case</source>
+        <translation>Groß-/Kleinschreibung</translation>
+    </message>
+    <message>
+        <source>Whole words</source>
+        <translation>Ganze Wörter</translation>
+    </message>
+    <message>
+        <source>Regular expression</source>
+        <translation>Regulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>Only code, without comments and strings</source>
+        <translation>Nur Code, ohne Kommentare und Zeichenketten</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Ersetzen…</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replace checked matches</source>
+        <translation>Markierte Treffer ersetzen</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1</source>
+        <translation>Ungültiger regulärer Ausdruck: %1</translation>
+    </message>
+    <message>
+        <source>Unsaved edits are included, passwords are not.</source>
+        <translation>Mit ungespeicherten Änderungen, ohne Passwörter.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 matches are listed.</source>
+        <translation>Nur die ersten %1 Treffer werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Keine Treffer</translation>
+    </message>
+    <message>
+        <source>Matches: %1</source>
+        <translation>Treffer: %1</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Scripts and settings changed: %1.</source>
+        <translation>Geänderte Skripte und Einstellungen: %1.</translation>
+    </message>
+    <message>
+        <source>Skipped, because they have changed or would lose a password: %1</source>
+        <translation>Übersprungen, weil inzwischen geändert oder ein Passwort verloren ginge: %1</translation>
+    </message>
+    <message>
+        <source>Use File &gt; Save all to keep the changes.</source>
+        <translation>Datei &gt; Alle speichern übernimmt die Änderungen.</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suche</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SearchResults</name>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>Fundstelle</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SendDialog</name>
     <message>
         <source>Send line breaks as CR, as HL7 v2 requires</source>
@@ -13026,6 +13529,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Save and deploy the channel</source>
         <translation>Den Kanal speichern und in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Show differences</source>
+        <translation>Unterschiede anzeigen</translation>
     </message>
 </context>
 <context>
@@ -14241,6 +14748,64 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::WorkspaceCommands</name>
+    <message>
+        <source>&amp;Search in workspace…</source>
+        <translation>Im Arbeitsbereich &amp;suchen…</translation>
+    </message>
+    <message>
+        <source>Find and replace text in all scripts and settings</source>
+        <translation>Text in allen Skripten und Einstellungen suchen und ersetzen</translation>
+    </message>
+    <message>
+        <source>Go to &amp;definition</source>
+        <translation>Zur &amp;Definition</translation>
+    </message>
+    <message>
+        <source>Show where the function at the cursor is defined</source>
+        <translation>Zeigen, wo die Funktion am Cursor definiert ist</translation>
+    </message>
+    <message>
+        <source>&amp;Find usages</source>
+        <translation>Verwendungen &amp;finden</translation>
+    </message>
+    <message>
+        <source>List all code that uses the name at the cursor</source>
+        <translation>Allen Code auflisten, der den Namen am Cursor verwendet</translation>
+    </message>
+    <message>
+        <source>Show &amp;history</source>
+        <translation>&amp;Verlauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Compare or revert the revisions of the current channel or scripts</source>
+        <translation>Revisionen des aktuellen Kanals oder der Skripte vergleichen oder zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Place the cursor on a name in a script first.</source>
+        <translation>Zuerst den Cursor auf einen Namen in einem Skript setzen.</translation>
+    </message>
+    <message>
+        <source>%1 is not a function of this script or of a code template.</source>
+        <translation>%1 ist keine Funktion dieses Skripts oder einer Codevorlage.</translation>
+    </message>
+    <message>
+        <source>The workspace and its files differ.</source>
+        <translation>Der Arbeitsbereich und seine Dateien weichen voneinander ab.</translation>
+    </message>
+    <message>
+        <source>Show files</source>
+        <translation>Dateien anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::WorkspaceEdits</name>
+    <message>
+        <source>Replace in workspace</source>
+        <translation>Im Arbeitsbereich ersetzen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::WorkspaceModel</name>
     <message>
         <source>Group name</source>
@@ -14380,6 +14945,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Edit tag names and colors</source>
         <translation>Namen und Farben der Tags</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::WorkspaceText</name>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,8 @@ ExitCode resources(const CommandLine &line);
 ExitCode addResource(const CommandLine &line);
 ExitCode removeResource(const CommandLine &line);
 ExitCode java(const CommandLine &line);
+ExitCode history(const CommandLine &line);
+ExitCode folder(const CommandLine &line);
 ExitCode backup(const CommandLine &line);
 ExitCode restore(const CommandLine &line);
 ExitCode check(const CommandLine &line);

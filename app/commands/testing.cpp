@@ -2,6 +2,7 @@
 // The commands that run saved tests and the check against history.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/folder_workspace.h"
 #include "app/commands/open_workspace.h"
 #include "app/commands/preview_options.h"
 #include "app/commands/test_report.h"
@@ -108,7 +109,7 @@ ExitCode runTests(const CommandLine &line)
         printError(allowed.error().message);
         return ExitCode::Usage;
     }
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    const auto engine = openWorkspaceOrFolder(line);
     if (!engine)
         return failed(engine.error());
     const Result<std::vector<ChannelConfig>> channels = channelsToTest(line, **engine);

@@ -8,6 +8,8 @@ millrace_add_module(millrace_api AUTOMOC
         configuration_service.h
         deployment_service.h
         engine_services.h
+        folder_service.h
+        history_service.h
         message_service.h
         monitor_service.h
         storage_service.h

@@ -4,6 +4,8 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/deployment_service.h"
+#include "engine/api/folder_service.h"
+#include "engine/api/history_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/monitor_service.h"
 #include "engine/api/preview_service.h"
@@ -33,6 +35,8 @@ struct EngineServices
     DeploymentService &deployment;
     MessageService &messages;
     ConfigurationService &configuration;
+    HistoryService &history;
+    FolderService &folder;
     MonitorService &monitor;
     StorageService &storage;
     PreviewService &preview;

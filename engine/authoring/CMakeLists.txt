@@ -14,9 +14,12 @@ millrace_add_module(millrace_authoring
         connector_forms.cpp
         connector_types.cpp
         data_types.cpp
+        document_changes.cpp
+        document_fields.cpp
         documents.cpp
         field_comparison.cpp
         indentation.cpp
+        line_diff.cpp
         outline.cpp
         patient_fields.cpp
         scripts.cpp

@@ -7,6 +7,7 @@ millrace_add_module(millrace_channel_xml
     SOURCES
         channel_reader.cpp
         channel_writer.cpp
+        document_parts.cpp
         message_xml.cpp
         migration/format_change.cpp
         migration/migration.cpp
@@ -15,6 +16,8 @@ millrace_add_module(millrace_channel_xml
         migration/version2.cpp
         migration/version2_connectors.cpp
         millrace_settings.cpp
+        plain_files.cpp
+        secrets.cpp
         server_configuration.cpp
         workspace_parts.cpp
         workspace_xml.cpp

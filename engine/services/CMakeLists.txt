@@ -35,11 +35,17 @@ millrace_add_module(millrace_services
         engine.cpp
         event_export.cpp
         event_log.cpp
+        folder_items.cpp
+        folder_layout.cpp
+        folder_sync.cpp
+        folder_tree.cpp
         global_scripts.cpp
         import_screen.cpp
         local_channel_service.cpp
         local_configuration_service.cpp
         local_deployment_service.cpp
+        local_folder_service.cpp
+        local_history_service.cpp
         local_message_service.cpp
         local_monitor_service.cpp
         local_preview_service.cpp
@@ -53,11 +59,13 @@ millrace_add_module(millrace_services
         message_jobs.cpp
         message_router.cpp
         message_tracer.cpp
+        missing_secrets.cpp
         portability_check.cpp
         preview_runner.cpp
         prune_scheduler.cpp
         reader_thread.cpp
         reserved_files.cpp
+        revision_log.cpp
         script_channels.cpp
         shared_code.cpp
         status_reporter.cpp

@@ -9,6 +9,7 @@
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/missing_secrets.h"
 #include "engine/services/portability_check.h"
 #include "engine/services/workspace_repository.h"
 
@@ -74,6 +75,8 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
         std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
     for (ChannelProblem &problem : checkChannelConflicts(config, services.connectors, context))
         output.build.problems.push_back(std::move(problem));
+    std::ranges::move(checkMissingSecrets(config, services.connectors),
+                      std::back_inserter(output.build.problems));
     return output;
 }
 
@@ -81,6 +84,8 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
 {
     const ChannelServices services = servicesFor(config);
     std::vector<ChannelProblem> problems = checkChannel(config, services, contextFor(config.id));
+    std::ranges::move(checkMissingSecrets(config, services.connectors),
+                      std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings) {
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
         std::ranges::move(

@@ -239,6 +239,33 @@ Result<void> ChannelRepository::clearReviewMark(const ChannelId &id)
 Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin)
 {
     const std::lock_guard saving(m_saveMutex);
+    return saveRevision(
+        std::move(config), origin,
+        {origin == Origin::User ? RevisionCause::Kind::Saved : RevisionCause::Kind::Imported});
+}
+
+Result<void> ChannelRepository::replace(const ConfigPtr &expected, ChannelConfig config,
+                                        Origin origin, RevisionCause cause)
+{
+    const std::lock_guard saving(m_saveMutex);
+    if (find(config.id) != expected)
+        return Error{ErrorCode::Busy, u"Channel \"%1\" has just been changed"_s.arg(config.name)};
+    const Result<QStringList> saved = saveRevision(std::move(config), origin, cause);
+    return saved ? Result<void>() : saved.error();
+}
+
+RevisionLog::Version ChannelRepository::versionOf(const ChannelConfig &config) const
+{
+    return {{HistorySubject::Kind::Channel, config.id},
+            config.name,
+            config.document,
+            needsReview(config.id)};
+}
+
+// Requires m_saveMutex.
+Result<QStringList> ChannelRepository::saveRevision(ChannelConfig config, Origin origin,
+                                                    RevisionCause cause)
+{
     if (const ChannelId other = idByName(config.name); !other.isEmpty() && other != config.id)
         return Error{ErrorCode::Invalid,
                      u"There is already a channel named \"%1\" (id %2)"_s.arg(config.name, other)};
@@ -249,19 +276,27 @@ Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin)
     auto warnings = unbundle(config);
     if (!warnings)
         return warnings;
+    std::optional<RevisionLog::Version> before;
     if (const ConfigPtr old = find(config.id)) {
+        before = versionOf(*old);
         setNextMetaDataId(config, std::max(config.nextMetaDataId, old->nextMetaDataId));
         setRevision(config, old->revision);
         if (config.document == old->document)
             return warnings;
         setRevision(config, nextRevision(old->revision));
+    } else if (const auto last = m_log.lastNumber({HistorySubject::Kind::Channel, config.id});
+               last && *last >= config.revision) { // Continue the history of a deleted channel.
+        setRevision(config, int(std::min<qint64>(*last + 1, std::numeric_limits<int>::max())));
     }
     // The mark comes first, so that a crash cannot leave an imported channel trusted.
     if (origin == Origin::UntrustedFile) {
         if (auto marked = markForReview(config.id, trusted(config.id)); !marked)
             return marked.error();
     }
-    if (auto stored = store(std::move(config)); !stored)
+    StoredSettings history;
+    if (auto added = m_log.add(before, versionOf(config), cause, history); !added)
+        return added.error();
+    if (auto stored = store(std::move(config), history); !stored)
         return stored.error();
     return warnings;
 }
@@ -286,10 +321,10 @@ Result<void> ChannelRepository::setEnabled(const ChannelId &id, bool enabled)
 }
 
 // Requires m_saveMutex.
-Result<void> ChannelRepository::store(ChannelConfig config)
+Result<void> ChannelRepository::store(ChannelConfig config, const StoredSettings &history)
 {
     if (auto saved = m_store.saveChannel(
-            {config.id, config.name, config.revision, writeChannel(config)});
+            {config.id, config.name, config.revision, writeChannel(config)}, history);
         !saved)
         return saved;
     config.lastModified = QDateTime::currentMSecsSinceEpoch();
@@ -301,12 +336,21 @@ Result<void> ChannelRepository::store(ChannelConfig config)
     const auto channel = std::make_shared<const ChannelConfig>(std::move(config));
     const std::lock_guard lock(m_mutex);
     m_channels[channel->id] = channel;
+    ++m_version;
     return {};
 }
 
 Result<void> ChannelRepository::remove(const ChannelId &id)
 {
     const std::lock_guard saving(m_saveMutex);
+    if (const ConfigPtr channel = find(id)) {
+        StoredSettings history;
+        Result<void> kept = m_log.preserve(versionOf(*channel), history);
+        if (kept)
+            kept = m_store.saveSettings(history);
+        if (!kept)
+            return kept;
+    }
     if (auto removed = TestRepository::removeChannel(m_store, id); !removed)
         return removed;
     if (auto removed = m_store.removeStoredChannel(id); !removed)
@@ -316,6 +360,7 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
     {
         const std::lock_guard lock(m_mutex);
         m_channels.erase(id);
+        ++m_version;
     }
     if (auto removed = m_store.removeSetting(modifiedCategory, id); !removed)
         return removed;

@@ -3,8 +3,9 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_dependencies.h"
-#include "engine/store/configuration_store.h"
+#include "engine/services/revision_log.h"
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -40,6 +41,8 @@ public:
     std::vector<ChannelId> ids() const;
     std::vector<ChannelId> enabledIds() const;
     ChannelDependencies dependencies() const;
+    /// Returns a counter that increases with each change.
+    int version() const { return m_version; }
 
     /// Returns whether the saved version came from an untrusted file and has not been approved.
     bool needsReview(const ChannelId &id) const;
@@ -57,8 +60,12 @@ public:
     enum class Origin { User, UntrustedFile };
     /// Adds or replaces a channel, incrementing its revision if it changed and never lowering its
     /// nextMetaDataId. Moves bundled libraries and tags to the workspace and returns warnings about
-    /// them. Fails with Invalid if the name is taken or the dependencies would form a cycle.
+    /// them. Fails with Invalid if the name is taken or the dependencies would form a cycle. A
+    /// change is added to the channel's history in the same transaction.
     Result<QStringList> save(ChannelConfig config, Origin origin = Origin::User);
+    /// Like save(), but fails with Busy unless `expected` is what find() returns.
+    Result<void> replace(const ConfigPtr &expected, ChannelConfig config, Origin origin,
+                         RevisionCause cause);
     /// Enables or disables a channel without changing its revision. Fails with NotFound.
     Result<void> setEnabled(const ChannelId &id, bool enabled);
     /// Deletes an undeployed channel and removes it from groups, tags and libraries.
@@ -68,12 +75,16 @@ private:
     Result<void> loadReviewMarks();
     Result<void> markForReview(const ChannelId &id, const ConfigPtr &replaced);
     Result<void> clearReviewMark(const ChannelId &id);
-    Result<void> store(ChannelConfig config);
+    Result<QStringList> saveRevision(ChannelConfig config, Origin origin, RevisionCause cause);
+    RevisionLog::Version versionOf(const ChannelConfig &config) const;
+    Result<void> store(ChannelConfig config, const StoredSettings &history = {});
     Result<QStringList> unbundle(ChannelConfig &config);
     Result<QStringList> migrate(ChannelConfig &config, const StoredChannel &row);
 
     ConfigurationStore &m_store;
     WorkspaceRepository &m_workspace;
+    const RevisionLog m_log{m_store};
+    std::atomic<int> m_version = 0;
     /// Serializes changes. Held while writing; locked before the workspace's locks and m_mutex.
     std::mutex m_saveMutex;
     mutable std::mutex m_mutex;

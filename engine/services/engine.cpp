@@ -25,6 +25,8 @@
 #include "engine/services/local_channel_service.h"
 #include "engine/services/local_configuration_service.h"
 #include "engine/services/local_deployment_service.h"
+#include "engine/services/local_folder_service.h"
+#include "engine/services/local_history_service.h"
 #include "engine/services/local_message_service.h"
 #include "engine/services/local_monitor_service.h"
 #include "engine/services/local_preview_service.h"
@@ -237,6 +239,13 @@ struct Engine::Components
                                        jobs,   messageFiles, pruner, *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
                                                    mailer, certificates, workspaceFiles, compiler};
+    LocalHistoryService historyService{runner, store->configuration(), repository, workspace,
+                                       globalScripts};
+    LocalFolderService folderService{runner,
+                                     {store->configuration(), repository, testRepository, workspace,
+                                      globalScripts, alerts, workspaceFiles, channelService},
+                                     events,
+                                     options.dataDir};
     LocalMonitorService monitorService{
         runner, reader, status,       deployer, globalMap, connections, store->eventStore(),
         alerts, tracer, reservedFiles};
@@ -248,7 +257,7 @@ struct Engine::Components
     const EngineServices services{channelService,
                                   deploymentService,
                                   messageService,
-                                  configurationService,
+                                  configurationService, historyService, folderService,
                                   monitorService,
                                   storageService,
                                   previewService,
@@ -308,6 +317,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                                             components->repository, components->deployments,
                                             components->events);
         }
+        components->folderService.start(options.folderPollInterval);
         components->notifier.start();
     } else {
         components->recordEventsWhileReadOnly(*database);
@@ -343,6 +353,7 @@ Engine::~Engine()
     d->pruner.close();
     d->mailer.close();
     d->runner.shutDown();
+    d->folderService.stop();
     deployment().undeployAll().waitForFinished();
 }
 

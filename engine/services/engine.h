@@ -32,6 +32,8 @@ struct EngineOptions
     int lowestSuggestedPort = 0;
     /// How long Halt waits for a channel's threads before it reports them as left behind.
     std::chrono::milliseconds haltTimeout = std::chrono::minutes(1);
+    /// How often a linked folder is checked for changes. If zero, that happens only on request.
+    std::chrono::milliseconds folderPollInterval = std::chrono::seconds(1);
     /// With ReadOnly, passes an audit event to the running engine, whose writes could otherwise
     /// keep the database locked. If it is unset or fails, the event is written
     /// directly. Called on a background thread.
@@ -64,6 +66,8 @@ public:
     DeploymentService &deployment() const { return services().deployment; }
     MessageService &messages() const { return services().messages; }
     ConfigurationService &configuration() const { return services().configuration; }
+    HistoryService &history() const { return services().history; }
+    FolderService &folder() const { return services().folder; }
     MonitorService &monitor() const { return services().monitor; }
     StorageService &storage() const { return services().storage; }
     PreviewService &preview() const { return services().preview; }

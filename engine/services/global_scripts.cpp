@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/channel/global_script.h"
+#include "engine/channel_xml/document_parts.h"
 #include "engine/model/script_text.h"
 
 #include <QDateTime>
@@ -63,17 +64,29 @@ int GlobalScripts::version() const
     return m_version;
 }
 
-Result<QStringList> GlobalScripts::save(const ChannelScripts &texts)
+Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCause cause)
 {
+    const auto versionOf = [](const ChannelScripts &scripts) {
+        return RevisionLog::Version{
+            {HistorySubject::Kind::GlobalScripts}, {}, globalScriptsDocument(scripts)};
+    };
+    const std::lock_guard saving(m_saveMutex);
+    const RevisionLog::Version before = versionOf(this->texts());
+    const RevisionLog::Version after = versionOf(texts);
+    StoredSettings changes;
+    if (before.document != after.document) {
+        if (auto added = RevisionLog(m_store).add(before, after, cause, changes); !added)
+            return added.error();
+    }
     QStringList problems;
     const auto pool = ScriptPool::create(u"Global scripts"_s, m_workspace.scriptLimits());
     for (const GlobalScriptSlot &place : scriptSlots()) {
         if (const auto compiled = pool->compileScript(place.place, texts.*place.text); !compiled)
             problems << compiled.error().message;
-        if (auto saved = m_store.saveSetting(storeCategory, place.storeName, texts.*place.text);
-            !saved)
-            return saved.error();
+        changes.push_back({storeCategory, place.storeName, texts.*place.text});
     }
+    if (auto saved = m_store.saveSettings(changes); !saved)
+        return saved.error();
     const std::lock_guard lock(m_mutex);
     m_texts = texts;
     ++m_version;

@@ -38,8 +38,9 @@ public:
     /// Returns a counter that increases with each save.
     int version() const;
     /// Saves the scripts, even if they are invalid, and returns one message per syntax error. No
-    /// channel deploys while the preprocessor or postprocessor is invalid. Fails with Io.
-    Result<QStringList> save(const ChannelScripts &texts);
+    /// channel deploys while the preprocessor or postprocessor is invalid. A change is added to
+    /// their history in the same transaction. Fails with Io.
+    Result<QStringList> save(const ChannelScripts &texts, RevisionCause cause = {});
 
     /// Runs the deploy script on the calling thread. An error is logged and published for alerts,
     /// but does not prevent deployment.
@@ -60,6 +61,7 @@ private:
     ScriptServices m_services;
     ConnectorHost *m_router = nullptr;
 
+    std::mutex m_saveMutex; ///< Serializes saves. Locked before m_mutex.
     mutable std::mutex m_mutex;
     ChannelScripts m_texts; ///< Guarded by m_mutex.
     int m_version = 0; ///< Guarded by m_mutex.

@@ -43,13 +43,15 @@ public:
     WorkspaceSettings settings(WorkspaceSettings current, const WorkspaceSettings &proposed);
     PrunerSettings pruner(const PrunerSettings &current, const PrunerSettings &proposed);
 
+    /// Returns whether a trusted channel, or one created later, would run other code templates.
+    bool changesTrustedCode(const Libraries &before, const Libraries &after,
+                            const ChannelScripts &scripts) const;
+
     const std::vector<HeldChange> &held() const { return m_held; }
 
 private:
     bool allows(const HeldChange &change);
     void confine(CodeTemplateLibrary &library, const CodeTemplateLibrary *known) const;
-    bool changesTrustedCode(const Libraries &before, const Libraries &after,
-                            const ChannelScripts &scripts) const;
 
     const ImportParts m_accepted;
     const std::set<ChannelId> m_trusted;

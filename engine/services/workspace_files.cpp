@@ -44,6 +44,14 @@ QStringList namesOf(const std::vector<T> &items)
     return names;
 }
 
+template<typename T>
+bool lacksAnyOf(const std::vector<T> &items, const std::vector<T> &others)
+{
+    return std::ranges::any_of(others, [&items](const T &other) {
+        return std::ranges::count(items, other.id, &T::id) == 0;
+    });
+}
+
 bool importedNothing(const ImportOutcome &outcome)
 {
     return outcome.channels.empty() && outcome.alerts.isEmpty() && outcome.groups.isEmpty()
@@ -143,7 +151,8 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
     if (const auto scripts = file->globalScripts
             ? screen.globalScripts(m_globalScripts.texts(), *file->globalScripts)
             : std::nullopt) {
-        if (const auto saved = m_globalScripts.save(*scripts); succeeded(saved)) {
+        if (const auto saved = m_globalScripts.save(*scripts, {RevisionCause::Kind::Imported});
+            succeeded(saved)) {
             outcome.globalScripts = true;
             outcome.warnings << *saved;
         }
@@ -189,6 +198,33 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
     if (lastError && importedNothing(outcome))
         return *lastError;
     return outcome;
+}
+
+Result<bool> WorkspaceFiles::admitReplacement(const ImportFile &file, ImportPart part,
+                                              const ImportParts &accepted)
+{
+    const std::lock_guard importing(m_importMutex);
+    ImportScreen screen = screenFor(file, accepted);
+    const ChannelScripts scripts = m_globalScripts.texts();
+    bool goesBeyondImport = false;
+    if (part == ImportPart::GlobalScripts) {
+        screen.globalScripts(scripts, file.globalScripts.value_or(ChannelScripts()));
+    } else if (part == ImportPart::Alerts) {
+        for (const Alert &alert : file.alerts)
+            screen.alert(m_alerts.alerts(), alert);
+        goesBeyondImport = lacksAnyOf(file.alerts, m_alerts.alerts());
+    } else {
+        const std::vector<CodeTemplateLibrary> current = m_workspace.libraries();
+        for (const CodeTemplateLibrary &library : file.libraries)
+            screen.library(current, library, scripts);
+        goesBeyondImport = screen.changesTrustedCode(current, file.libraries, scripts)
+            || lacksAnyOf(file.libraries, current)
+            || lacksAnyOf(codeTemplatesOf(file.libraries), codeTemplatesOf(current));
+    }
+    if (!accepted.contains(part) && (goesBeyondImport || !screen.held().empty()))
+        return false;
+    const Result<void> tracked = trackUnreviewedCode(file, accepted);
+    return tracked ? Result<bool>(true) : tracked.error();
 }
 
 ImportScreen WorkspaceFiles::screenFor(const ImportFile &file, const ImportParts &accepted) const

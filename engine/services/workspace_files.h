@@ -35,6 +35,11 @@ public:
     /// Changes to parts that are not `accepted` are held back as ImportScreen decides.
     Result<ImportOutcome> importXml(const QByteArray &xml, ChannelRepository::Origin origin,
                                     const ImportParts &accepted);
+    /// Returns whether the code templates, global scripts or alerts of an untrusted `file`, as
+    /// `part` says, may replace all those of the workspace: the part is `accepted`, or nothing is
+    /// deleted and an import would hold nothing back. If so, the caller stores them. Fails with Io.
+    Result<bool> admitReplacement(const ImportFile &file, ImportPart part,
+                                  const ImportParts &accepted);
 
     Result<QByteArray> exportChannel(const ChannelId &id) const;
     Result<QByteArray> exportGroup(const QString &id) const;

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/revision.h"
 
 #include <QDir>
@@ -20,6 +21,8 @@ const QString tagsName = u"channelTags"_s;
 const QString librariesName = u"codeTemplateLibraries"_s;
 const QString resourcesName = u"resources"_s;
 const QString configurationName = u"configurationMap"_s;
+// One setting per deleted channel, which lists what it belonged to, one on each line.
+const QString membershipsCategory = u"deletedChannelMemberships"_s;
 
 ValueMap valuesOf(const ConfigurationMap &map)
 {
@@ -44,6 +47,38 @@ void countRevision(T &item, const std::vector<T> &old)
         item.revision, compared == *before ? before->revision : nextRevision(before->revision));
 }
 
+RevisionLog::Version libraryVersion(const CodeTemplateLibrary &library)
+{
+    return {{HistorySubject::Kind::Library, library.id},
+            library.name,
+            writeCodeTemplateLibrary(library)};
+}
+
+// Returns the revisions to store when the libraries `before` are replaced with `after`.
+Result<StoredSettings> libraryHistory(const RevisionLog &log,
+                                      const std::vector<CodeTemplateLibrary> &before,
+                                      const std::vector<CodeTemplateLibrary> &after,
+                                      RevisionCause cause)
+{
+    std::map<QString, std::optional<RevisionLog::Version>> replaced;
+    for (const CodeTemplateLibrary &library : before)
+        replaced[library.id] = libraryVersion(library);
+    StoredSettings history;
+    for (const CodeTemplateLibrary &library : after) {
+        const RevisionLog::Version version = libraryVersion(library);
+        const auto old = std::exchange(replaced[library.id], std::nullopt);
+        if (old && withoutRevisions(old->document) == withoutRevisions(version.document))
+            continue;
+        if (auto added = log.add(old, version, cause, history); !added)
+            return added.error();
+    }
+    for (const auto &[id, deleted] : replaced) {
+        if (auto kept = deleted ? log.preserve(*deleted, history) : Result<void>(); !kept)
+            return kept.error();
+    }
+    return history;
+}
+
 } // namespace
 
 template<typename T>
@@ -55,15 +90,15 @@ std::vector<T> WorkspaceRepository::get(StoredList<T> Parts::*part) const
 
 template<typename T>
 Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<T> items,
-                                        const QString &name)
+                                        const QString &name, StoredSettings history)
 {
     StoredList<T> list{std::move(items)};
     {
         const std::lock_guard lock(m_mutex);
         list.unread = (m_parts.*part).unread;
     }
-    if (auto saved = m_store.saveSetting(partsCategory, name, QString::fromUtf8(writeStored(list)));
-        !saved)
+    history.push_back({partsCategory, name, QString::fromUtf8(writeStored(list))});
+    if (auto saved = m_store.saveSettings(history); !saved)
         return saved;
     const std::lock_guard lock(m_mutex);
     m_parts.*part = std::move(list);
@@ -204,7 +239,8 @@ Result<void> WorkspaceRepository::put(std::vector<ChannelTag> tags)
     return tags == this->tags() ? Result<void>() : store(&Parts::tags, std::move(tags), tagsName);
 }
 
-Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries)
+Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries,
+                                      RevisionCause cause)
 {
     if (auto checked = checkLibraries(libraries); !checked)
         return checked;
@@ -219,8 +255,11 @@ Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries
         }
         countRevision(library, old);
     }
-    return libraries == old ? Result<void>()
-                            : store(&Parts::libraries, std::move(libraries), librariesName);
+    if (libraries == old)
+        return {};
+    const auto history = libraryHistory(RevisionLog(m_store), old, libraries, cause);
+    return history ? store(&Parts::libraries, std::move(libraries), librariesName, *history)
+                   : history.error();
 }
 
 Result<void> WorkspaceRepository::put(std::vector<LibraryResource> resources)
@@ -255,10 +294,21 @@ Result<void> WorkspaceRepository::saveTags(std::vector<ChannelTag> tags)
     return put(std::move(tags));
 }
 
-Result<void> WorkspaceRepository::saveLibraries(std::vector<CodeTemplateLibrary> libraries)
+Result<void> WorkspaceRepository::saveLibraries(std::vector<CodeTemplateLibrary> libraries,
+                                                RevisionCause cause)
 {
     const std::lock_guard saving(m_saveMutex);
-    return put(std::move(libraries));
+    return put(std::move(libraries), cause);
+}
+
+Result<void> WorkspaceRepository::saveLibrary(const CodeTemplateLibrary &library,
+                                              RevisionCause cause)
+{
+    const std::lock_guard saving(m_saveMutex);
+    std::vector<CodeTemplateLibrary> all = libraries();
+    const auto known = std::ranges::find(all, library.id, &CodeTemplateLibrary::id);
+    (known == all.end() ? all.emplace_back() : *known) = library;
+    return put(std::move(all), cause);
 }
 
 Result<void> WorkspaceRepository::saveResources(std::vector<LibraryResource> resources)
@@ -294,7 +344,7 @@ Result<void> WorkspaceRepository::importLibraries(const std::vector<CodeTemplate
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
     mergeLibraries(all, others);
-    return put(std::move(all));
+    return put(std::move(all), {RevisionCause::Kind::Imported});
 }
 
 Result<QStringList> WorkspaceRepository::importBundledLibraries(
@@ -303,7 +353,7 @@ Result<QStringList> WorkspaceRepository::importBundledLibraries(
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
     QStringList notes = mergeBundledLibraries(all, others);
-    if (auto stored = put(std::move(all)); !stored)
+    if (auto stored = put(std::move(all), {RevisionCause::Kind::Imported}); !stored)
         return stored.error();
     return notes;
 }
@@ -313,7 +363,7 @@ Result<QStringList> WorkspaceRepository::importReviewedLibrary(const CodeTemplat
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
     QStringList notes = mergeReviewedLibrary(all, library);
-    if (auto stored = put(std::move(all)); !stored)
+    if (auto stored = put(std::move(all), {RevisionCause::Kind::Imported}); !stored)
         return stored.error();
     return notes;
 }
@@ -350,21 +400,65 @@ Result<void> WorkspaceRepository::importConfigurationMap(const ConfigurationMap 
 Result<void> WorkspaceRepository::removeChannel(const ChannelId &channel)
 {
     const std::lock_guard saving(m_saveMutex);
+    QStringList memberships;
     std::vector<ChannelGroup> allGroups = groups();
+    if (const ChannelGroup *group = groupOf(allGroups, channel))
+        memberships << u"group "_s + group->id;
     moveToGroup(allGroups, {channel}, {});
     std::vector<ChannelTag> allTags = tags();
-    for (ChannelTag &tag : allTags)
-        tag.channels.erase(channel);
+    for (ChannelTag &tag : allTags) {
+        if (tag.channels.erase(channel) > 0)
+            memberships << u"tag "_s + tag.id;
+    }
     std::vector<CodeTemplateLibrary> allLibraries = libraries();
     for (CodeTemplateLibrary &library : allLibraries) {
-        library.enabledChannels.erase(channel);
-        library.disabledChannels.erase(channel);
+        if (library.enabledChannels.erase(channel) > 0)
+            memberships << u"enabled "_s + library.id;
+        if (library.disabledChannels.erase(channel) > 0)
+            memberships << u"disabled "_s + library.id;
     }
-    if (auto saved = put(std::move(allGroups)); !saved)
+    if (auto saved = m_store.saveSetting(membershipsCategory, channel, memberships.join(u'\n'));
+        !saved)
         return saved;
-    if (auto saved = put(std::move(allTags)); !saved)
+    return put(std::move(allGroups), std::move(allTags), std::move(allLibraries));
+}
+
+Result<void> WorkspaceRepository::restoreChannel(const ChannelId &channel)
+{
+    const std::lock_guard saving(m_saveMutex);
+    const auto stored = m_store.setting(membershipsCategory, channel);
+    if (!stored)
+        return stored.error();
+    const QStringList memberships = stored->value_or(QString()).split(u'\n');
+    std::vector<ChannelGroup> allGroups = groups();
+    for (const ChannelGroup &group : groups()) {
+        if (memberships.contains(QString(u"group "_s + group.id)))
+            moveToGroup(allGroups, {channel}, group.id);
+    }
+    std::vector<ChannelTag> allTags = tags();
+    for (ChannelTag &tag : allTags) {
+        if (memberships.contains(QString(u"tag "_s + tag.id)))
+            tag.channels.insert(channel);
+    }
+    std::vector<CodeTemplateLibrary> allLibraries = libraries();
+    for (CodeTemplateLibrary &library : allLibraries) {
+        if (memberships.contains(QString(u"enabled "_s + library.id)))
+            library.enabledChannels.insert(channel);
+        if (memberships.contains(QString(u"disabled "_s + library.id)))
+            library.disabledChannels.insert(channel);
+    }
+    return put(std::move(allGroups), std::move(allTags), std::move(allLibraries));
+}
+
+Result<void> WorkspaceRepository::put(std::vector<ChannelGroup> groups,
+                                      std::vector<ChannelTag> tags,
+                                      std::vector<CodeTemplateLibrary> libraries)
+{
+    if (auto saved = put(std::move(groups)); !saved)
         return saved;
-    return put(std::move(allLibraries));
+    if (auto saved = put(std::move(tags)); !saved)
+        return saved;
+    return put(std::move(libraries), {});
 }
 
 } // namespace millrace

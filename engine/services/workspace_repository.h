@@ -8,7 +8,7 @@
 #include "engine/model/workspace.h"
 #include "engine/script/script_context.h"
 #include "engine/script/script_pool.h"
-#include "engine/store/configuration_store.h"
+#include "engine/services/revision_log.h"
 
 #include <mutex>
 
@@ -54,9 +54,13 @@ public:
     // These methods replace the whole list and increment the revisions of changed items.
     Result<void> saveGroups(std::vector<ChannelGroup> groups);
     Result<void> saveTags(std::vector<ChannelTag> tags);
-    Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries);
+    Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries,
+                               RevisionCause cause = {});
     Result<void> saveResources(std::vector<LibraryResource> resources);
     Result<void> saveConfigurationMap(ConfigurationMap map);
+
+    /// Replaces the library that has the same ID, or adds it.
+    Result<void> saveLibrary(const CodeTemplateLibrary &library, RevisionCause cause);
 
     // These methods merge imported items into the existing ones.
     Result<void> importGroups(const std::vector<ChannelGroup> &groups);
@@ -71,6 +75,8 @@ public:
     Result<void> importConfigurationMap(const ConfigurationMap &map);
     /// Removes a deleted channel from all groups, tags and libraries.
     Result<void> removeChannel(const ChannelId &channel);
+    /// Reverses removeChannel() for the groups, tags and libraries that still exist.
+    Result<void> restoreChannel(const ChannelId &channel);
 
     /// Returns the digests of imported code that no user has accepted. Reads from the store.
     Result<QStringList> unreviewedCode() const;
@@ -81,9 +87,11 @@ private:
     // These methods require m_saveMutex.
     Result<void> put(std::vector<ChannelGroup> groups);
     Result<void> put(std::vector<ChannelTag> tags);
-    Result<void> put(std::vector<CodeTemplateLibrary> libraries);
+    Result<void> put(std::vector<CodeTemplateLibrary> libraries, RevisionCause cause);
     Result<void> put(std::vector<LibraryResource> resources);
     Result<void> put(ConfigurationMap map);
+    Result<void> put(std::vector<ChannelGroup> groups, std::vector<ChannelTag> tags,
+                     std::vector<CodeTemplateLibrary> libraries);
 
     struct Parts
     {
@@ -97,7 +105,8 @@ private:
     template<typename T>
     std::vector<T> get(StoredList<T> Parts::*part) const;
     template<typename T>
-    Result<void> store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name);
+    Result<void> store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name,
+                       StoredSettings history = {});
     template<typename T>
     void loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored,
                   const QString &name, StoredList<T> (*read)(const QByteArray &));

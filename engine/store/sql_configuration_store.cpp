@@ -22,6 +22,12 @@ Result<QString> decodeSetting(const ContentCodec &codec, const QString &category
     return QString::fromUtf8(*value);
 }
 
+Result<void> runStatement(SqlConnection &connection, const QString &sql, const QVariantList &values)
+{
+    const Result<QSqlQuery> query = connection.query(sql, values);
+    return query ? Result<void>() : Result<void>(query.error());
+}
+
 } // namespace
 
 Result<void> clearEngineRun(SqlConnection &connection)
@@ -86,7 +92,8 @@ Result<std::vector<StoredChannel>> SqlConfigurationStore::channels()
     return channels;
 }
 
-Result<void> SqlConfigurationStore::saveChannel(const StoredChannel &channel)
+Result<void> SqlConfigurationStore::saveChannel(const StoredChannel &channel,
+                                                const StoredSettings &settings)
 {
     const Result<QByteArray> xml = m_codec.encode(
         channel.xml, RowIdentity::channelDefinition(channel.id), Protection::Encryption);
@@ -96,7 +103,7 @@ Result<void> SqlConfigurationStore::saveChannel(const StoredChannel &channel)
         u"INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT "
         "(id) DO UPDATE"
         " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"_s,
-        {channel.id, channel.name, channel.revision, *xml});
+        {channel.id, channel.name, channel.revision, *xml}, settings);
 }
 
 Result<void> SqlConfigurationStore::removeStoredChannel(const ChannelId &id)
@@ -144,9 +151,27 @@ Result<std::map<QString, QString>> SqlConfigurationStore::settings(const QString
     return values;
 }
 
+Result<QStringList> SqlConfigurationStore::settingNames(const QString &category)
+{
+    QStringList names;
+    const Result<void> read = m_writers.read([&](SqlConnection &connection) -> Result<void> {
+        Result<QSqlQuery> rows = connection.query(
+            u"SELECT name FROM configuration WHERE category = ?"_s, {category});
+        while (rows && rows->next())
+            names << rows->value(0).toString();
+        return rows ? Result<void>() : rows.error();
+    });
+    return read ? Result<QStringList>(names) : read.error();
+}
+
+Result<void> SqlConfigurationStore::saveSettings(const StoredSettings &settings)
+{
+    return settings.empty() ? Result<void>() : write({}, {}, settings);
+}
+
 Result<void> SqlConfigurationStore::removeSetting(const QString &category, const QString &name)
 {
-    return write(u"DELETE FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
+    return saveSettings({{category, name, std::nullopt}});
 }
 
 Result<void> SqlConfigurationStore::saveSetting(const QString &category, const QString &name,
@@ -157,11 +182,24 @@ Result<void> SqlConfigurationStore::saveSetting(const QString &category, const Q
     });
 }
 
-Result<void> SqlConfigurationStore::write(const QString &sql, const QVariantList &values)
+Result<void> SqlConfigurationStore::write(const QString &sql, const QVariantList &values,
+                                          const StoredSettings &settings)
 {
-    return m_writers.write([&sql, &values](SqlConnection &connection) -> Result<void> {
-        const Result<QSqlQuery> query = connection.query(sql, values);
-        return query ? Result<void>() : Result<void>(query.error());
+    return m_writers.write([&](SqlConnection &connection) {
+        SqlTransaction transaction(connection);
+        Result<void> state = transaction.begin();
+        if (state && !sql.isEmpty())
+            state = runStatement(connection, sql, values);
+        for (const auto &[category, name, value] : settings) {
+            if (!state)
+                break;
+            state = value
+                ? upsertSetting(connection, m_codec, category, name, *value)
+                : runStatement(connection,
+                               u"DELETE FROM configuration WHERE category = ? AND name = ?"_s,
+                               {category, name});
+        }
+        return state ? transaction.commit() : state;
     });
 }
 

@@ -34,16 +34,20 @@ public:
     {}
 
     Result<std::vector<StoredChannel>> channels() override;
-    Result<void> saveChannel(const StoredChannel &channel) override;
+    Result<void> saveChannel(const StoredChannel &channel, const StoredSettings &settings) override;
     Result<void> removeStoredChannel(const ChannelId &id) override;
     Result<std::optional<QString>> setting(const QString &category, const QString &name) override;
     Result<std::map<QString, QString>> settings(const QString &category) override;
+    Result<QStringList> settingNames(const QString &category) override;
+    Result<void> saveSettings(const StoredSettings &settings) override;
     Result<void> removeSetting(const QString &category, const QString &name) override;
     Result<void> saveSetting(const QString &category, const QString &name,
                              const QString &value) override;
 
 private:
-    Result<void> write(const QString &sql, const QVariantList &values);
+    /// Runs `sql`, unless it is empty, and changes `settings` in one transaction.
+    Result<void> write(const QString &sql, const QVariantList &values,
+                       const StoredSettings &settings = {});
 
     WriterPool &m_writers;
     const ContentCodec m_codec;

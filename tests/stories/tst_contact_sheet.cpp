@@ -372,6 +372,9 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"events", {u"events"_s, {}, {}}},
         {"test-peer", {u"testPeer"_s, {}, {}}},
         {"trace", {u"trace"_s, channel, {u"1"_s}}},
+        {"history", {u"history"_s, {}, {u"0"_s, channel}}},
+        {"files", {u"files"_s, {}, {}}},
+        {"search", {u"search"_s, {}, {u"usages"_s, u"msg"_s}}},
         {"settings", {u"settings"_s, {}, {}}},
         {"keys", {u"keys"_s, {}, {}}},
     };

@@ -14,6 +14,7 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/export_notice.h"
+#include "ui/core/history_target.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
 #include "ui/document/channel_documents.h"
@@ -125,11 +126,16 @@ void ChannelPage::connectParts()
     });
     connect(m_document.get(), &ChannelDocument::saved, this, &ChannelPage::syncWithEngine);
     connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
+        const auto compare = [this] {
+            Q_EMIT navigationRequested(targetForHistory(
+                {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
+        };
         m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
-                    tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
-                                                                  m_bar->dismiss();
-                                                                  m_document->reload();
-                                                              }}});
+                    tr("Saving overwrites those changes."),
+                    {{tr("Show differences"), compare}, {tr("Reload"), [this] {
+                                                             m_bar->dismiss();
+                                                             m_document->reload();
+                                                         }}});
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);

@@ -290,6 +290,11 @@ void ScriptEditor::insertAtCaret(const QString &text)
                          m_area->send(CodeArea::SCI_GETSELECTIONEND), text);
 }
 
+void ScriptEditor::editText(const QString &text)
+{
+    m_area->replaceText(text);
+}
+
 void ScriptEditor::caretMoved()
 {
     if (m_popup->isVisible())

@@ -71,6 +71,8 @@ public:
     int column() const;
     /// Replaces the selection as if the user had typed `text`.
     void insertAtCaret(const QString &text);
+    /// Changes the whole text as if the user had edited it.
+    void editText(const QString &text);
 
 Q_SIGNALS:
     /// Emitted when the user changes the text.

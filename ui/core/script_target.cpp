@@ -12,14 +12,21 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId connector,
                             const SourceLocation &location)
 {
     const std::vector<ScriptElement> *elements = elementsAt(channel, connector, location);
-    if (!elements || location.index < 0 || size_t(location.index) >= elements->size())
+    if (!elements)
+        return {};
+    auto element = size_t(location.index) < elements->size() ? elements->begin() + location.index : elements->end();
+    // A rule may have moved since. Its stored name may be truncated.
+    const auto isMeant = [&location](const ScriptElement &rule) { return rule.name.startsWith(location.name); };
+    if (location.kind == SourceLocation::Kind::Rule && !location.name.isEmpty() && (element == elements->end() || !isMeant(*element)))
+        element = std::ranges::find_if(*elements, isMeant);
+    if (element == elements->end())
         return {};
     const QString part = location.kind == SourceLocation::Kind::Rule ? u"filter"_s
         : location.context == CodeContext::ResponseTransformer       ? u"response"_s
                                                                      : u"transformer"_s;
     return {u"steps"_s,
             channel.id,
-            {QString::number(connector), part, (*elements)[size_t(location.index)].sequenceNumber,
+            {QString::number(connector), part, element->sequenceNumber,
              QString::number(location.line)}};
 }
 

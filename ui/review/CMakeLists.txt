@@ -3,6 +3,7 @@ millrace_add_module(millrace_ui_review
     DEPENDS
         millrace_base
         millrace_model
+        millrace_authoring
         millrace_api
         millrace_ui_theme
     SOURCES

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/line_diff.h"
+
 #include <QCoreApplication>
 #include <QPlainTextEdit>
 
 namespace millrace::ui {
-
-/// Compares two texts by line. Returns all lines, each prefixed with "- " (only in `before`), "+ "
-/// (only in `after`) or two spaces. A very large change is shown as one block. Thread-safe.
-QStringList diffLines(const QString &before, const QString &after);
 
 /// Shows differences between texts, read-only. No operation can fail. UI thread only.
 class DiffView : public QPlainTextEdit
@@ -20,6 +18,8 @@ public:
 
     /// Appends a heading and the result of diffLines().
     void addDiff(const QString &title, const QString &before, const QString &after);
+    /// Appends a heading and lines in the format of diffLines().
+    void addLines(const QString &title, const QStringList &lines);
 };
 
 } // namespace millrace::ui

@@ -125,6 +125,13 @@ const CodeTemplateLibrary *CodeLibraries::libraryOf(const QString &templateId) c
     return nullptr;
 }
 
+QString CodeLibraries::outdatedLibraryId() const
+{
+    const Libraries now = m_configurationService.codeTemplateLibraries();
+    const auto [loaded, stored] = std::ranges::mismatch(m_stored, now);
+    return loaded != m_stored.end() ? loaded->id : stored != now.end() ? stored->id : QString();
+}
+
 void CodeLibraries::edit(const QString &text, const Change &change, const QString &mergeKey)
 {
     Libraries edited = m_libraries;

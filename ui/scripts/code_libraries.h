@@ -36,6 +36,8 @@ public:
     bool isSaving() const { return m_isSaving; }
     /// Returns true if the stored libraries have changed since they were loaded.
     bool isOutdated() const { return m_configurationService.codeTemplateLibraries() != m_stored; }
+    /// Returns the ID of the first library whose stored version has changed, or an empty string.
+    QString outdatedLibraryId() const;
 
     using Change = std::function<void(Libraries &libraries)>;
     /// Applies `change` as one undo step named `text`. Consecutive edits with the same non-empty

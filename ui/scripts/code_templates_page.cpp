@@ -8,6 +8,7 @@
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/export_notice.h"
+#include "ui/core/history_target.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/preview/previews.h"
@@ -306,12 +307,18 @@ void CodeTemplatesPage::followWorkspace()
 {
     if (m_libraries.isSaving() || !m_libraries.isOutdated())
         return;
+    const auto compare = [this] {
+        Q_EMIT navigationRequested(
+            targetForHistory({HistorySubject::Kind::Library, m_libraries.outdatedLibraryId()},
+                             HistoryComparison::Editor));
+    };
     if (!m_libraries.isModified())
         m_libraries.reload();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."),
-                    tr("Saving overwrites those changes."),
-                    {{tr("Reload"), [this] { m_libraries.reload(); }}});
+        m_bar->show(
+            MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."),
+            tr("Saving overwrites those changes."),
+            {{tr("Show differences"), compare}, {tr("Reload"), [this] { m_libraries.reload(); }}});
 }
 
 NavigationTarget CodeTemplatesPage::location() const

@@ -52,6 +52,8 @@ public:
     void save() override { m_libraries.save(); }
     QUndoStack *undoStack() const override { return m_libraries.undoStack(); }
 
+    /// Returns the libraries as they are being edited.
+    CodeLibraries &libraries() { return m_libraries; }
     /// Imports libraries or templates from an OIE export file.
     void importFile(const QString &path);
     /// Exports the selected library, or the library of the selected template.

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/history_target.h"
 #include "ui/core/save_bar.h"
 #include "ui/preview/previews.h"
 #include "ui/scripts/script_set.h"
@@ -124,6 +125,12 @@ ChannelScripts GlobalScriptsPage::texts() const
     return scripts;
 }
 
+void GlobalScriptsPage::edit(const ChannelScripts &scripts)
+{
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i)
+        m_scripts->editor(int(i))->editText(scripts.*globalScriptMembers[i]);
+}
+
 void GlobalScriptsPage::showScripts(const ChannelScripts &scripts)
 {
     for (size_t i = 0; i < globalScriptMembers.size(); ++i)
@@ -153,11 +160,16 @@ void GlobalScriptsPage::followWorkspace()
         edited();
         m_bar->dismiss();
     };
+    const auto compare = [this] {
+        Q_EMIT navigationRequested(
+            targetForHistory({HistorySubject::Kind::GlobalScripts}, HistoryComparison::Editor));
+    };
     if (!m_isModified)
         take();
     else
         m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."),
-                    tr("Saving overwrites those changes."), {{tr("Reload"), take}});
+                    tr("Saving overwrites those changes."),
+                    {{tr("Show differences"), compare}, {tr("Reload"), take}});
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)

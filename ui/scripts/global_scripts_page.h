@@ -42,12 +42,16 @@ public:
     void recover(const QJsonObject &state) override;
     void save() override;
 
+    /// Returns the scripts with their unsaved edits.
+    ChannelScripts texts() const;
+    /// Changes the scripts as if the user had typed, so that each editor can undo it.
+    void edit(const ChannelScripts &scripts);
+
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
     QStringList subpath() const;
-    ChannelScripts texts() const;
     void showScripts(const ChannelScripts &scripts);
     void edited();
     void updateCompletions();

@@ -24,6 +24,8 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_alerts
         millrace_ui_monitor
         millrace_ui_test_peer
+        millrace_ui_history
+        millrace_ui_search
         millrace_ui_start
         millrace_ui_testing
     SOURCES
@@ -43,6 +45,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         main_window.cpp
         navigation_history.cpp
         page_area.cpp
+        page_editors.cpp
         page_pane.cpp
         page_panes.cpp
         page_recovery.cpp
@@ -60,6 +63,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         unsaved_edits.cpp
         waiting_notice.cpp
         window_menus.cpp
+        workspace_commands.cpp
         workspace_pane.cpp
         workspace_tree.cpp
 )

@@ -187,6 +187,10 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
             m_before = old;
     });
     connect(this, &QLineEdit::textChanged, this, &Locator::refresh);
+    connect(m_index, &LocatorIndex::textChanged, this, [this] {
+        if (!text().trimmed().isEmpty() && m_list->currentIndex().row() <= 0)
+            refresh();
+    });
     connect(m_list, &QListView::clicked, this, &Locator::choose);
 }
 

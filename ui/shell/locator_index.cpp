@@ -67,6 +67,7 @@ void LocatorIndex::noteTitle()
 std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
 {
     QString pattern = typed.trimmed();
+    const Items lines = m_textSearch && !pattern.startsWith(u'>') ? m_textSearch(pattern) : Items();
     if (pattern.isEmpty())
         return recent();
     if (pattern.startsWith(QLatin1Char('#')))
@@ -102,7 +103,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         search(recentItems, recentBonus);
     }
     Items best;
-    for (auto next = found.begin(); next != found.end() && best.size() < limit; ++next) {
+    for (auto next = found.begin(); next != found.end() && best.size() + lines.size() < limit; ++next) {
         LocatorItem item = *next->second;
         if (!item.location.isNull()
             && std::ranges::count(best, item.location, &LocatorItem::location) > 0)
@@ -111,6 +112,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
         best.push_back(std::move(item));
     }
+    best.insert(best.end(), lines.begin(), lines.end());
     return best;
 }
 

@@ -10,6 +10,7 @@
 #include <QPointer>
 #include <QTimer>
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -55,6 +56,14 @@ public:
     /// visited targets.
     std::vector<LocatorItem> find(const QString &typed);
 
+    /// Returns further results for a query, which are listed last. It also gets the empty query.
+    using TextSearch = std::function<std::vector<LocatorItem>(const QString &text)>;
+    void setTextSearch(TextSearch search) { m_textSearch = std::move(search); }
+
+Q_SIGNALS:
+    /// Emitted when the text search may have other results.
+    void textChanged();
+
 private:
     using Items = std::vector<LocatorItem>;
 
@@ -78,6 +87,7 @@ private:
     const ChannelCommands &m_commands;
     const CommandRegistry &m_registry;
     PageArea &m_pages;
+    TextSearch m_textSearch;
     std::map<ChannelId, Parts> m_parts; ///< Rebuilt when a channel's revision changes.
     Items m_settings; ///< Collected on first use.
     QTimer m_indexTimer; ///< Fills m_parts in small steps, ahead of the first search.

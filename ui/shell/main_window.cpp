@@ -25,6 +25,7 @@
 #include "ui/shell/unsaved_edits.h"
 #include "ui/shell/waiting_notice.h"
 #include "ui/shell/window_menus.h"
+#include "ui/shell/workspace_commands.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -440,10 +441,14 @@ void MainWindow::makeMenus()
     connect(look, &LookCommands::rebuildRequested, this, [this] {
         m_unsaved->whenAllIsSaved(tr("continue"), [this] { Q_EMIT rebuildRequested(); });
     });
+    auto *across = new WorkspaceCommands(m_services, *m_registry, *m_pages, m_documents, m_commands,
+                                         *m_notice);
+    connect(across, &WorkspaceCommands::navigationRequested, this, &MainWindow::navigateTo);
     auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
-    m_locator = new Locator(
-        new LocatorIndex(m_services.channels, m_channels, m_commands, *m_registry, *m_pages, this),
-        this);
+    auto *index = new LocatorIndex(m_services.channels, m_channels, m_commands, *m_registry,
+                                   *m_pages, this);
+    across->extend(*index);
+    m_locator = new Locator(index, this);
     connect(m_locator, &Locator::navigationRequested, this, &MainWindow::navigateTo);
     menus->addToToolBar(m_locator);
     auto *gap = new QWidget(this);

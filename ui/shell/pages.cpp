@@ -12,6 +12,8 @@
 #include "ui/document/channel_documents.h"
 #include "ui/help/help_page.h"
 #include "ui/messages/browser/compare_page.h"
+#include "ui/history/files_page.h"
+#include "ui/history/history_page.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -22,12 +24,15 @@
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/scripts/reference_page.h"
+#include "ui/search/search_page.h"
 #include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/resources_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/test_commands.h"
+#include "ui/shell/page_area.h"
+#include "ui/shell/page_editors.h"
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
 #include "ui/test_peer/test_peer_page.h"
@@ -203,6 +208,31 @@ Page *makeTestPeer(const NavigationTarget &, const PageContext &context, QWidget
     return new TestPeerPage(context.services.testPeer, context.channels, parent);
 }
 
+Page *makeHistory(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    const EngineServices &services = context.services;
+    return new HistoryPage(
+        services.history, services.channels, services.configuration, context.documents,
+        std::make_shared<PageEditors>(*qobject_cast<PageArea *>(parent), services.configuration),
+        parent);
+}
+
+Page *makeFiles(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new FilesPage(context.services.folder, parent);
+}
+
+Page *makeSearch(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    auto *area = qobject_cast<PageArea *>(parent);
+    auto *page = new SearchPage(
+        context.services.channels, context.services.configuration, context.documents,
+        std::make_shared<PageEditors>(*area, context.services.configuration), parent);
+    QObject::connect(area, &PageArea::editsDiscarded, page,
+                     [page](const Page *other) { page->edits().release(other->undoStack()); });
+    return page;
+}
+
 Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new SettingsPage(context.services.messages, context.services.configuration,
@@ -245,6 +275,9 @@ const std::vector<PageType> &pageTypes()
         {u"events"_s, makeEvents, [] { return EventsPage::tr("Events"); }},
         {u"testPeer"_s, makeTestPeer, [] { return TestPeerPage::tr("Test sender and listener"); }},
         {u"trace"_s, makeTrace},
+        {u"history"_s, makeHistory, [] { return HistoryPage::tr("History"); }},
+        {u"files"_s, makeFiles, [] { return FilesPage::tr("Files for git"); }},
+        {u"search"_s, makeSearch},
         {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
         {u"steps"_s, makeSteps},
     };

@@ -41,7 +41,8 @@ struct PageContext
 struct PageType
 {
     QString name; ///< Matches NavigationTarget::page.
-    /// Creates the page. Returns null if the target's subject does not exist.
+    /// Creates the page. Returns null if the target's subject does not exist. `parent` is the
+    /// PageArea.
     std::function<Page *(const NavigationTarget &location, const PageContext &context,
                          QWidget *parent)>
         make;

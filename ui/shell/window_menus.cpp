@@ -20,7 +20,9 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
                           {"file.newChannel", "file.import", "-", "file.openWorkspace", "-",
                            "file.save", "file.saveAll", "-", "window.closeTab", "file.quit"});
     file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
-    addMenu(tr("&Edit"), {"edit.undo", "edit.redo"});
+    addMenu(tr("&Edit"),
+            {"edit.undo", "edit.redo", "-", "edit.search", "edit.definition", "edit.usages", "-",
+             "edit.history"});
     QMenu *view = addMenu(tr("&View"),
                           {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
                            "go.forward", "-", "view.workspace"});

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/history_target.h"
 #include "ui/core/message_text.h"
 #include "ui/preview/script_workbench.h"
 #include "ui/problems/problem_list.h"
@@ -242,11 +243,16 @@ void StepsPage::connectPanes()
     });
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
+        const auto compare = [this] {
+            Q_EMIT navigationRequested(targetForHistory(
+                {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
+        };
         m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
-                       tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
-                                                                     m_notice->dismiss();
-                                                                     m_document->reload();
-                                                                 }}});
+                       tr("Saving overwrites those changes."),
+                       {{tr("Show differences"), compare}, {tr("Reload"), [this] {
+                                                                m_notice->dismiss();
+                                                                m_document->reload();
+                                                            }}});
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/folder_status.h"
+
+#include <QFuture>
+#include <QObject>
+
+namespace millrace {
+
+/// Keeps the workspace's channels, code and tests as plain files in a linked folder. While there is
+/// one, changes on either side reach the other within seconds, unless they become a FolderIssue.
+/// Nothing is deployed or run. See docs/history.md.
+///
+/// Methods are thread-safe and do not block; see EngineServices.
+class FolderService : public QObject
+{
+    Q_OBJECT
+
+public:
+    virtual FolderStatus status() const = 0;
+    /// Links the workspace to `folder`, which is created if necessary, and synchronizes. Fails with
+    /// Invalid if the path is relative or contains the workspace, or with Newer.
+    virtual QFuture<Result<void>> link(const QString &folder) = 0;
+    /// Stops synchronizing. The files stay.
+    virtual QFuture<Result<void>> unlink() = 0;
+    /// Synchronizes without waiting for the next poll. Problems are reported in status().
+    virtual QFuture<Result<void>> synchronize() = 0;
+    /// Ends the issue of `item` by replacing the other side with `side`. Taking the deletion of a
+    /// channel deletes its messages too. Fails with NotFound if there is no such issue, with Busy
+    /// if `version` is neither empty nor current, or with Invalid if that side cannot be used.
+    virtual QFuture<Result<void>> resolve(const QString &item, const QByteArray &version,
+                                          FolderSide side) = 0;
+    /// Stores everything in `folder` without review, and neither links nor changes it. This is
+    /// meant for a temporary workspace. Fails with Invalid at the first item that cannot be used.
+    virtual QFuture<Result<void>> load(const QString &folder) = 0;
+
+Q_SIGNALS:
+    void statusChanged();
+};
+
+} // namespace millrace

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+namespace millrace {
+
+/// Compares two texts by line. Returns all lines, each prefixed with "- " (only in `before`), "+ "
+/// (only in `after`) or two spaces. A very large change is shown as one block. Thread-safe.
+QStringList diffLines(const QString &before, const QString &after);
+
+} // namespace millrace

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Finds parts of channels, libraries and other documents by their shape, so that it also works for
+/// connectors and steps that Millrace does not know. The functions are reentrant.
+
+#include "engine/base/result.h"
+#include "engine/model/channel_config.h"
+
+namespace millrace {
+
+/// Returns whether `element`, which is a child of `parent`, holds JavaScript.
+bool isScriptElement(const PropertyTree &parent, const PropertyTree &element);
+/// Returns whether the children of `element` are rules or steps.
+bool isStepList(const PropertyTree &element);
+/// Returns whether `element` holds the settings of a data type.
+bool isDataTypeElement(const PropertyTree &element);
+
+/// Returns `document` without the revision numbers and modification times that each save changes.
+PropertyTree withoutRevisions(PropertyTree document);
+
+/// Returns a `<globalScripts>` element whose children are named like the scripts of a channel.
+PropertyTree globalScriptsDocument(const ChannelScripts &scripts);
+/// Reverses globalScriptsDocument(). Fails with Invalid if there is any other child.
+Result<ChannelScripts> readGlobalScriptsDocument(const PropertyTree &document);
+
+} // namespace millrace

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel_xml/secrets.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel_xml/document_parts.h"
+#include "engine/model/credentials.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <map>
+
+namespace millrace {
+
+namespace {
+
+// Returns whether `masked` hides nothing of `text` but variables, as in "Bearer ${token}".
+bool hidesOnlyVariables(const QByteArray &text, const QByteArray &masked)
+{
+    static const QRegularExpression harmless(
+        uR"(^\s*(?:Bearer|Basic)\s|\$!?\{[\w.-]+\}|\*{8}|[:\s])"_s);
+    return text.contains("{")
+        && QString::fromUtf8(text).remove(harmless) == QString::fromUtf8(masked).remove(harmless);
+}
+
+bool looksLikeUrl(const PropertyTree &element)
+{
+    static const QRegularExpression withScheme(uR"(^\s*(?:jdbc:|[a-zA-Z][\w+.-]*://))"_s);
+    static const QRegularExpression addressName(u"(?:^host|url|uri)$"_s,
+                                                QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression credentials(uR"(^[^/@]*:[^/]*@|\?)"_s);
+    if (!element.text.contains('@') && !element.text.contains('='))
+        return false;
+    const QString text = QString::fromUtf8(element.text);
+    return text.contains(withScheme)
+        || (QString::fromUtf8(element.name).contains(addressName) && text.contains(credentials));
+}
+
+// Returns the parts of a URL that are masked, such as "token=********".
+QStringList maskedParts(const QByteArray &masked)
+{
+    static const QRegularExpression part(uR"((?:[\w.-]+\s*=\s*)?\*{8}@?)"_s);
+    QStringList parts;
+    for (auto matches = part.globalMatch(QString::fromUtf8(masked)); matches.hasNext();)
+        parts << matches.next().captured();
+    return parts;
+}
+
+class SecretFinder
+{
+public:
+    /// Step is anywhere in a rule or step, where a URL is part of an expression.
+    enum class Context { Setting, Step, Credential };
+
+    void visitChildren(const PropertyTree &parent, const QByteArray &path, Context context)
+    {
+        for (const PropertyTree &child : parent.children) {
+            if (!isScriptElement(parent, child) && !isDataTypeElement(child)
+                && child.name != "description")
+                visit(child, path, isStepList(child) ? Context::Step : context);
+        }
+    }
+
+    std::vector<ChannelSecret> found;
+
+private:
+    void visit(const PropertyTree &element, const QByteArray &parentPath, Context context)
+    {
+        const QByteArray path = parentPath + element.name;
+        if (element.children.empty()) {
+            visitText(element, path, context);
+        } else if (path == "sourceConnector" || path == "destinationConnectors/connector") {
+            m_connector = MetaDataId(element.number("metaDataId", sourceMetaDataId));
+            visitChildren(element, {}, context);
+            m_connector.reset();
+        } else if (element.name == "entry" && element.children.size() == 2) {
+            const QByteArray &name = element.children[0].text;
+            const bool isCredential = isCredentialName(name)
+                || parentPath.endsWith("/credentials/");
+            if (!isScriptElement(element, element.children[1]))
+                visit(element.children[1], path + '[' + name + "]/",
+                      isCredential ? Context::Credential : context);
+        } else {
+            visitChildren(element, path + '/', context);
+        }
+    }
+
+    void visitText(const PropertyTree &element, const QByteArray &path, Context context)
+    {
+        const QByteArray &text = element.text;
+        if (text.isEmpty())
+            return;
+        // "anonymous" is the default password of the File connectors.
+        const bool isFlag = (text == "true" || text == "false") && element.name != "password";
+        QByteArray masked = text;
+        if (context == Context::Credential
+            || (!isFlag && text != "anonymous" && isCredentialName(element.name)))
+            masked = credentialMask;
+        else if (context == Context::Setting && looksLikeUrl(element))
+            masked = maskedUrl(text);
+        if (text.contains(secretPlaceholder))
+            masked.replace(secretPlaceholder, credentialMask);
+        else if (masked == text || hidesOnlyVariables(text, masked))
+            return;
+        found.push_back({&element, masked, m_connector, path});
+    }
+
+    std::optional<MetaDataId> m_connector;
+};
+
+// The caller owns the document that `secret` points into.
+void replaceSecretText(const ChannelSecret &secret, const QByteArray &text)
+{
+    const_cast<PropertyTree *>(secret.element)->text = text;
+}
+
+} // namespace
+
+std::vector<ChannelSecret> findSecrets(const PropertyTree &document)
+{
+    SecretFinder finder;
+    if (document.name == "channel")
+        finder.visitChildren(document, {}, SecretFinder::Context::Setting);
+    return std::move(finder.found);
+}
+
+PropertyTree withoutSecrets(PropertyTree document)
+{
+    for (ChannelSecret &secret : findSecrets(document))
+        replaceSecretText(secret, secret.masked.replace(credentialMask, secretPlaceholder));
+    return document;
+}
+
+bool restoreSecrets(PropertyTree &document, const PropertyTree &source)
+{
+    // A header may have several values, which are matched by their order.
+    std::map<std::pair<std::optional<MetaDataId>, QByteArray>, QList<ChannelSecret>> known;
+    for (const ChannelSecret &secret : findSecrets(source))
+        known[{secret.connector, secret.path}].append(secret);
+    bool isComplete = true;
+    for (const ChannelSecret &secret : findSecrets(document)) {
+        QList<ChannelSecret> &candidates = known[{secret.connector, secret.path}];
+        if (!candidates.isEmpty()) {
+            const ChannelSecret candidate = candidates.takeFirst();
+            // A URL with both a placeholder and a new secret is left for the user to complete.
+            const bool hasOnlyPlaceholders = secret.masked
+                == QByteArray(secret.element->text).replace(secretPlaceholder, credentialMask);
+            if (const auto text = unmaskedText(secret.masked, candidate);
+                text && hasOnlyPlaceholders)
+                replaceSecretText(secret, *text);
+        }
+        isComplete = isComplete && !secret.isMissing();
+    }
+    return isComplete;
+}
+
+std::optional<QByteArray> unmaskedText(const QByteArray &masked, const ChannelSecret &source)
+{
+    if (masked == source.masked)
+        return source.element->text;
+    if (maskedParts(masked) != maskedParts(source.masked))
+        return std::nullopt;
+    const QByteArray text = unmaskedUrl(masked, source.element->text);
+    // The second condition fails if the edit has moved a secret to where it would be readable.
+    if (text.contains(credentialMask) || maskedUrl(text) != masked)
+        return std::nullopt;
+    return text;
+}
+
+} // namespace millrace

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_folder_service.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
+#include "engine/services/request_runner.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+const QString folderLinkCategory = u"folderLink"_s;
+const QString folderChangeKey = u"folder"_s;
+
+} // namespace
+
+LocalFolderService::LocalFolderService(RequestRunner &runner, const FolderItems::Sources &sources,
+                                       EventBus &events, const QString &dataDir)
+    : m_runner(runner), m_store(sources.store), m_events(events), m_items(sources),
+      m_dataDir(QDir(dataDir).canonicalPath())
+{}
+
+void LocalFolderService::start(std::chrono::milliseconds pollInterval)
+{
+    const std::lock_guard syncing(m_syncMutex);
+    m_pollInterval = pollInterval;
+    auto stored = m_store.settings(folderLinkCategory);
+    if (!stored)
+        return setStatus({{}, stored.error().message, {}});
+    const QString folder = (*stored)[u"folder"_s];
+    // A restored backup must not compete with the original for the same files.
+    if (!folder.isEmpty() && (*stored)[u"workspace"_s] != m_dataDir)
+        setStatus({folder, u"The workspace was moved or copied. Link the folder again."_s, {}});
+    else
+        useFolder(folder);
+}
+
+void LocalFolderService::stop()
+{
+    std::unique_lock syncing(m_syncMutex);
+    m_pollInterval = {};
+    std::jthread thread = std::move(m_thread);
+    syncing.unlock();
+    thread = {};
+    syncing.lock();
+    if (m_sync && m_items.version() != m_syncedVersion)
+        m_sync->synchronize(FolderSync::Direction::WriteOnly);
+}
+
+void LocalFolderService::useFolder(const QString &folder)
+{
+    m_sync = folder.isEmpty() ? nullptr
+                              : std::make_unique<FolderSync>(folder, m_items, m_store, m_events);
+    m_syncedFingerprint.clear();
+    m_syncedVersion = m_items.version();
+    setStatus({folder, {}, {}});
+    if (!m_sync || m_thread.joinable() || m_pollInterval.count() == 0)
+        return;
+    m_thread = std::jthread([this, interval = m_pollInterval](const std::stop_token &stop) {
+        const ThreadName name(u"Workspace Folder Thread"_s);
+        while (sleepUnlessStopped(interval, stop)) {
+            const std::lock_guard syncing(m_syncMutex);
+            poll();
+        }
+    });
+}
+
+// Waits until the files have been left alone for one interval, because an editor or git may still
+// be writing them.
+void LocalFolderService::poll()
+{
+    if (!m_sync)
+        return;
+    const QByteArray fingerprint = m_sync->tree().fingerprint(folderEntries());
+    if (fingerprint == std::exchange(m_polledFingerprint, fingerprint)
+        && (fingerprint != m_syncedFingerprint || m_items.version() != m_syncedVersion))
+        synchronizeNow();
+}
+
+void LocalFolderService::synchronizeNow()
+{
+    if (!m_sync)
+        return;
+    m_syncedFingerprint = m_sync->tree().fingerprint(folderEntries());
+    m_syncedVersion = m_items.version();
+    setStatus(m_sync->synchronize(FolderSync::Direction::Both));
+}
+
+void LocalFolderService::setStatus(const FolderStatus &status)
+{
+    const FolderStatus old = this->status();
+    if (status == old)
+        return;
+    {
+        const std::lock_guard lock(m_mutex);
+        m_status = status;
+    }
+    if (!status.error.isEmpty() && status.error != old.error)
+        Log::warning("engine", u"The workspace's files are not synchronized. "_s + status.error);
+    for (const FolderIssue &issue : status.issues) {
+        if (std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
+            Log::warning("engine", u"The workspace and its files differ in "_s + issue.path);
+    }
+    QMetaObject::invokeMethod(this, &FolderService::statusChanged, Qt::QueuedConnection);
+}
+
+FolderStatus LocalFolderService::status() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_status;
+}
+
+Result<void> LocalFolderService::saveLink(const QString &folder)
+{
+    Result<StoredSettings> changes = FolderSync::resetChanges(m_store);
+    if (!changes)
+        return changes.error();
+    changes->push_back({folderLinkCategory, u"folder"_s, folder});
+    changes->push_back({folderLinkCategory, u"workspace"_s, m_dataDir});
+    const Result<void> saved = m_store.saveSettings(*changes);
+    if (saved)
+        useFolder(folder);
+    return saved;
+}
+
+QFuture<Result<void>> LocalFolderService::link(const QString &folder)
+{
+    const auto work = [this, folder]() -> Result<void> {
+        if (!QDir::isAbsolutePath(folder))
+            return Error{ErrorCode::Invalid, u"\"%1\" is not an absolute path"_s.arg(folder)};
+        const FolderTree tree(QDir::cleanPath(folder));
+        if (const QString real = QDir(folder).canonicalPath(); !real.isEmpty()
+            && QString(m_dataDir + u'/').startsWith(real == u"/" ? real : QString(real + u'/'))) {
+            return Error{ErrorCode::Invalid,
+                         u"%1 contains the workspace's database and key, which must stay out of "
+                         "version control. Choose another folder."_s.arg(tree.root())};
+        }
+        if (auto marked = markFolder(tree); !marked)
+            return marked;
+        if (const auto readable = readFolder(tree); !readable)
+            return readable.error();
+        const std::lock_guard syncing(m_syncMutex);
+        if (!m_sync || m_sync->tree().root() != tree.root()) {
+            if (auto saved = saveLink(tree.root()); !saved)
+                return saved;
+        }
+        synchronizeNow();
+        return {};
+    };
+    return m_runner.change(folderChangeKey, {u"Link folder"_s, {{u"path"_s, folder}}}, work);
+}
+
+QFuture<Result<void>> LocalFolderService::unlink()
+{
+    return m_runner.change(folderChangeKey, {u"Unlink folder"_s}, [this] {
+        const std::lock_guard syncing(m_syncMutex);
+        return saveLink({});
+    });
+}
+
+QFuture<Result<void>> LocalFolderService::synchronize()
+{
+    return m_runner.run([this] {
+        const std::lock_guard syncing(m_syncMutex);
+        synchronizeNow();
+        return Result<void>();
+    });
+}
+
+QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QByteArray &version,
+                                                  FolderSide side)
+{
+    const auto work = [this, item, version, side]() -> Result<void> {
+        const std::lock_guard syncing(m_syncMutex);
+        synchronizeNow();
+        const std::vector<FolderIssue> issues = status().issues;
+        const auto found = std::ranges::find(issues, item, &FolderIssue::item);
+        if (found == issues.end())
+            return Error{ErrorCode::NotFound, u"There is nothing to decide about %1"_s.arg(item)};
+        FolderIssue issue = *found;
+        if (!version.isEmpty())
+            issue.version = version;
+        const Result<void> resolved = m_sync->resolve(issue, side);
+        synchronizeNow();
+        return resolved;
+    };
+    const QString name = side == FolderSide::Files ? u"Take version from files"_s
+                                                   : u"Keep version of workspace"_s;
+    return m_runner.change(folderChangeKey, {name, {{u"item"_s, item}}}, work);
+}
+
+QFuture<Result<void>> LocalFolderService::load(const QString &folder)
+{
+    const auto work = [this, folder]() -> Result<void> {
+        const auto all = readFolder(FolderTree(folder));
+        if (!all)
+            return all.error();
+        std::set<FolderKey> loaded;
+        for (const FoundItem &found : *all) {
+            if (!found.item)
+                return found.item.error();
+            const QString file = found.folder + mainFileOf(found.key.kind);
+            if (!loaded.insert(found.key).second)
+                return Error{ErrorCode::Invalid, u"%1: the <id> is not unique"_s.arg(file)};
+            Result<std::optional<FolderItem>> current = m_items.find(found.key);
+            const auto stored = current
+                ? m_items.store(found.key, *found.item, FolderItems::Consent::Given, *current)
+                : current.error();
+            if (!stored)
+                return Error{stored.error().code, u"%1: %2"_s.arg(file, stored.error().message)};
+        }
+        return {};
+    };
+    return m_runner.change(folderChangeKey, {u"Load folder"_s, {{u"path"_s, folder}}}, work);
+}
+
+} // namespace millrace

@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reverts a revision, decides about files that changed outside, and searches the workspace.
+#include "tests/services/folder_fixture.h"
+#include "tests/stories/simulated_user.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/code/script_editor.h"
+#include "ui/history/files_page.h"
+#include "ui/search/search_page.h"
+#include "ui/search/search_results.h"
+#include "ui/shell/page_area.h"
+
+#include <QLabel>
+#include <QLineEdit> // TEMP
+#include <QAbstractButton> // TEMP
+#include <QListView>
+#include <QPlainTextEdit>
+
+namespace tst_revert_and_search {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+const ChannelId id = u"one"_s;
+const QByteArray hostPath = QByteArray(destinationPath) + "host";
+
+class RevertAndSearchTest : public QObject
+{
+    Q_OBJECT
+
+    Engine &engine() { return m_workspace->engine(); }
+    PropertyTree saved(const ChannelId &channel = id)
+    {
+        return require(engine().channels().channelConfig(channel)).document;
+    }
+    void save(const PropertyTree &document)
+    {
+        require(engine().channels().saveChannel(require(authoring::readChannel(document))));
+    }
+    QString differences() const { return m_user->see<QPlainTextEdit>("diff")->toPlainText(); }
+    SearchResults *results() const { return m_user->see<SearchResults>("searchResults"); }
+    QStringList hitLines() const
+    {
+        QStringList lines;
+        for (const SearchHit &hit : results()->hits())
+            lines << hit.owner->name + u": "_s + hit.place();
+        return lines;
+    }
+    bool openStepAt(int line, int column)
+    {
+        m_user->window()->navigateTo({u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"1"_s}});
+        if (!waitForIdle() || !focusedScriptEditor())
+            return false;
+        focusedScriptEditor()->goTo(line, column);
+        return true;
+    }
+    bool press(int key, Qt::KeyboardModifiers modifiers = {})
+    {
+        m_user->press(key, modifiers);
+        return waitForIdle();
+    }
+    bool search(const QString &text)
+    {
+        return press(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier)
+            && m_user->write("searchTerm", text);
+    }
+    // Saves the shared code and a second channel that the searches look for.
+    void addGreetings()
+    {
+        CodeTemplateLibrary used = sampleLibrary(u"a"_s, "// Says hello.\nfunction greet(name) {}");
+        used.enabledChannels = {id};
+        require(engine().configuration().saveCodeTemplateLibraries(
+            {used, sampleLibrary(u"b"_s, "var greet = function () {};")}));
+        require(engine().configuration().saveGlobalScripts({{}, {}, u"greet('all');"_s, {}}));
+        PropertyTree tree = saved();
+        tree.set(stepScriptPath, "// greet\nlocal();\ngreet('greet');\nfunction local() {}");
+        save(tree);
+        tree = sampleChannel("two", "Two");
+        tree.set(hostPath, "http://u:greet-pw@greet/in");
+        tree.set(QByteArray(destinationPath) + "password", "greet-pw");
+        save(tree);
+    }
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<SimulatedUser> m_user;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_workspace = std::make_unique<Workspace>();
+        save(sampleChannel("one", "One"));
+        m_user = std::make_unique<SimulatedUser>(engine());
+        if (qEnvironmentVariableIsSet("WW")) m_user->window()->resize(qEnvironmentVariableIntValue("WW"), qEnvironmentVariableIntValue("HH")); // TEMP
+    }
+
+    void cleanup()
+    {
+        m_user.reset();
+        m_workspace.reset();
+    }
+
+    void revertsARevision()
+    {
+        const QByteArray original = saved().value(stepScriptPath);
+        QVERIFY(openStepAt(2, 10));
+        m_user->type(u"00"_s);
+        QVERIFY(waitForIdle() && press(Qt::Key_S, Qt::ControlModifier));
+        QVERIFY(saved().value(stepScriptPath).contains("b = 200;"));
+
+        QVERIFY(press(Qt::Key_H, Qt::ControlModifier | Qt::AltModifier));
+        QVERIFY2(differences().contains(u"Count › Script\n  1  var a = 1;\n- 2  var b = 2;\n"
+                                        "+ 2  var b = 200;"),
+                 qPrintable(differences()));
+        m_user->keepScreen("history");
+        auto *table = m_user->see<QTreeWidget>("revisionTable");
+        QVERIFY(m_user->clickItem(table, SimulatedUser::row(table, u"1"_s)));
+        QVERIFY(differences().contains(u"Password\n+ ********"));
+        QVERIFY(m_user->click("tool.history.revert") && waitForIdle());
+        QCOMPARE(saved().value(stepScriptPath), original);
+        QCOMPARE(m_user->cell("revisionTable", u"3"_s, u"Change"_s), u"Reverted to 1"_s);
+        QVERIFY(m_user->choose("historyOther", u"Revision 1"_s));
+        QCOMPARE(differences(), QString());
+        QVERIFY(openStepAt(1, 1));
+        QCOMPARE(focusedScriptEditor()->text().toUtf8(), original);
+    }
+
+    void restoresADeletedChannel()
+    {
+        QVERIFY(await(engine().channels().removeChannel(id)));
+        m_user->window()->navigateTo({u"history"_s, {}, {}});
+        QVERIFY(m_user->choose("historySubject", u"One (deleted)"_s));
+        QVERIFY(m_user->click("tool.history.revert") && waitForIdle());
+        QCOMPARE(saved().value("name"), "One");
+    }
+
+    void decidesAboutOutsideEdits()
+    {
+        const QTemporaryDir folder;
+        const QString script = folder.filePath(u"channels/one/source/transformer/count.js"_s);
+        m_user->window()->navigateTo({u"files"_s, {}, {}});
+        m_user->keepScreen("files-unlinked");
+        qobject_cast<FilesPage *>(m_user->page())->link(folder.path());
+        QVERIFY(m_user->see<QLabel>("filesSummary")->text().endsWith(u"are the same."));
+
+        // The file changes while the editor has unsaved edits.
+        QVERIFY(openStepAt(2, 10));
+        m_user->type(u"00"_s);
+        QVERIFY(waitForIdle());
+        putContent(script, contentOf(script).replace("b = 2", "b = 9"));
+        QVERIFY(await(engine().folder().synchronize()));
+        QVERIFY(m_user->clickLink(u"Show differences"_s));
+        QVERIFY2(differences().contains(u"- 2  var b = 9;\n+ 2  var b = 200;"),
+                 qPrintable(differences()));
+
+        // It has a conflict marker when the edits are saved, and is corrected afterwards.
+        putContent(script, "<<<<<<< HEAD\n");
+        QVERIFY(press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier));
+        QVERIFY(await(engine().folder().synchronize()));
+        QVERIFY(m_user->clickLink(u"Show files"_s));
+        QVERIFY(m_user->see<QLabel>("fileExplanation")->text().contains(u"count.js: line 1"));
+        putContent(script, "var a = 1;\nvar b = 8;\nvar c = 3;");
+        QVERIFY(m_user->click("tool.files.synchronize") && waitForIdle());
+        QCOMPARE(m_user->cell("fileIssues", u"One"_s, u"State"_s), u"Conflict"_s);
+        QVERIFY(differences().contains(u"- 2  var b = 200;\n+ 2  var b = 8;"));
+        m_user->keepScreen("files-conflict");
+        QVERIFY(m_user->click("keepWorkspace"));
+        QVERIFY(m_user->see<QLabel>("filesSummary")->text().endsWith(u"are the same."));
+        QVERIFY(contentOf(script).contains("b = 200"));
+    }
+
+    void searchesEditsButNoPasswords()
+    {
+        addGreetings();
+        QVERIFY(openStepAt(2, 1));
+        m_user->type(u"unsaved1;"_s);
+        QVERIFY(search(u"UNSAVED1"_s));
+        QCOMPARE(hitLines(), {u"One: Source › Transformer › Count › Script, line 2"_s});
+        QVERIFY(m_user->clickSegment("searchOptions", u"Aa"_s));
+        QVERIFY(hitLines().isEmpty());
+        for (const QString &hidden : {u"greet-pw"_s, u"hunter2"_s, u"***"_s})
+            QVERIFY(search(hidden) && hitLines().isEmpty());
+        QVERIFY(m_user->clickSegment("searchOptions", u".*"_s));
+        QVERIFY(m_user->see<QLabel>("searchCount")->text().startsWith(u"Invalid"));
+
+        QVERIFY(search(u"'a.l"_s) && waitForIdle());
+        QVERIFY(press(Qt::Key_Return) && press(Qt::Key_Return));
+        QCOMPARE(m_user->page()->location().page, u"globalScripts"_s);
+        QCOMPARE(focusedScriptEditor()->column(), 7);
+    }
+
+    void replacesAsUnsavedEdits()
+    {
+        addGreetings();
+        const PropertyTree before = saved(u"two"_s);
+        QVERIFY(search(u"greet"_s) && m_user->click("searchShowReplace"));
+        m_user->type(u"hail"_s);
+        QCOMPARE(hitLines().size(), 7);
+        const QModelIndex comment = results()->model()->index(0, 0,
+                                                              results()->model()->index(0, 0));
+        QVERIFY(m_user->clickItem(results(), comment) && press(Qt::Key_Space));
+        m_user->keepScreen("search");
+        QVERIFY(m_user->click("searchReplace"));
+        QCOMPARE(hitLines().size(), 1);
+        QCOMPARE(m_user->window()->pages()->modifiedPages().size(), 3);
+        QVERIFY(saved(u"two"_s) == before);
+
+        QVERIFY(m_user->clickLink(u"Undo"_s));
+        QCOMPARE(hitLines().size(), 7);
+        QVERIFY(!m_user->page()->isModified());
+        QVERIFY(m_user->click("searchReplace") && waitForIdle());
+        QVERIFY(press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier));
+        QVERIFY(m_user->window()->pages()->modifiedPages().isEmpty());
+        QCOMPARE(saved(u"two"_s).value(hostPath), "http://u:greet-pw@hail/in");
+        QVERIFY(saved().value(stepScriptPath).contains("hail('hail');"));
+        QCOMPARE(engine().configuration().globalScripts().deploy, u"hail('all');"_s);
+        QVERIFY(engine().configuration().codeTemplateLibraries()[0].templates[0].code.contains(
+            "function hail("));
+    }
+
+    void discardingAChannelDropsItsReplacements()
+    {
+        QVERIFY(search(u"var b"_s) && m_user->click("searchShowReplace"));
+        QVERIFY(m_user->click("searchReplace") && waitForIdle());
+        Page *searchPage = m_user->page();
+        QVERIFY(searchPage->isModified());
+        QVERIFY(openStepAt(1, 1) && press(Qt::Key_W, Qt::ControlModifier));
+        QVERIFY(m_user->clickLink(u"Discard"_s) && waitForIdle());
+        QVERIFY(!searchPage->isModified() && m_user->window()->documents().all().empty());
+    }
+
+    void findsDefinitionsAndUsages()
+    {
+        addGreetings();
+        QVERIFY(openStepAt(2, 3) && press(Qt::Key_F12));
+        QCOMPARE(focusedScriptEditor()->line(), 4);
+        QVERIFY(openStepAt(3, 3) && press(Qt::Key_F12));
+        QCOMPARE(m_user->page()->location().subpath, {u"template-a"_s});
+        QCOMPARE(focusedScriptEditor()->line(), 2);
+        QVERIFY(press(Qt::Key_F12, Qt::ShiftModifier));
+        QCOMPARE(hitLines().join(u'|'),
+                 u"One: Source › Transformer › Count › Script, line 3|"
+                 "Library a: Greet › Code, line 2|Library b: Greet › Code, line 1|"
+                 "Global scripts: Deploy script, line 1"_s);
+    }
+
+    void many() { if (!qEnvironmentVariableIsSet("MANY")) return; // TEMP
+        QByteArray code; for (int i = 0; i < 100; ++i) code += "channelMap.put('key" + QByteArray::number(i) + "', msg['PID']['PID.5'].toString());\n"; // TEMP
+        for (int i = 0; i < 200; ++i) { auto t = sampleChannel("c" + QByteArray::number(i), "C" + QByteArray::number(i)); t.set("deployScript", code); save(t); } // TEMP
+        waitForIdle(); // TEMP
+        const auto cpu = [] { timespec t; clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t); return t.tv_sec * 1000 + t.tv_nsec / 1000000; }; // TEMP
+        qint64 last = cpu(), worst = 0; QTimer tick; connect(&tick, &QTimer::timeout, [&] { worst = std::max<qint64>(worst, cpu() - last); last = cpu(); }); tick.start(0); // TEMP
+        const auto step = [&](const char *n) { QTest::qWait(4000); qInfo() << n << worst << "ms"; worst = 0; last = cpu(); }; // TEMP
+        m_user->window()->navigateTo({u"search"_s, {}, {}}); step("open"); // TEMP
+        auto *term = m_user->find<QLineEdit>("searchTerm"); term->setText(u"key1"_s); step("search 2200"); qInfo() << results()->hits().size(); // TEMP
+        term->setText(u"var b"_s); step("search 201"); m_user->find<QAbstractButton>("searchShowReplace")->click(); step("preview"); // TEMP
+        m_user->find<QAbstractButton>("searchReplace")->click(); step("replace"); step("replace2"); // TEMP
+        m_user->press(Qt::Key_K, Qt::ControlModifier); step("locator"); m_user->type(u"z"_s); step("z"); m_user->type(u"z"_s); step("zz"); m_user->type(u"q"_s); step("zzq"); // TEMP
+    } // TEMP
+    void theLocatorFindsScriptText()
+    {
+        QVERIFY(press(Qt::Key_K, Qt::ControlModifier));
+        m_user->type(u"c = 3"_s);
+        QCOMPARE(m_user->see<QListView>("locatorList")->currentIndex().data().toString(),
+                 u"var c = 3;"_s);
+        QVERIFY(press(Qt::Key_Return));
+        QCOMPARE(focusedScriptEditor()->line(), 3);
+    }
+};
+
+MILLRACE_GUI_TEST(RevertAndSearchTest)
+
+} // namespace tst_revert_and_search
+
+#include "tst_revert_and_search.moc"

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_search AUTOMOC
+    DEPENDS
+        millrace_model
+        millrace_authoring
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_document
+        millrace_ui_code
+        millrace_ui_problems
+    SOURCES
+        search_page.cpp
+        search_results.cpp
+        workspace_edits.cpp
+        workspace_search.cpp
+        workspace_text.cpp
+)
