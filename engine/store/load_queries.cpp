@@ -237,8 +237,8 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     {
         Result<QSqlQuery> messages = channel.connection.query(
             u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
-            " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(QString::number(channel.local),
-                                                                    ids));
+            " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(
+                QString::number(channel.local), ids));
         if (!messages)
             return messages.error();
         while (messages->next()) {

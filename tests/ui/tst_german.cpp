@@ -283,8 +283,9 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
-        const bool isOfChannel =
-            QStringList{u"channel"_s, u"steps"_s, u"tests"_s, u"connectorText"_s, u"trace"_s}.contains(page);
+        const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s, u"tests"_s,
+                                             u"connectorText"_s, u"trace"_s}
+                                     .contains(page);
         m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
     }
     QCoreApplication::processEvents();

@@ -14,10 +14,14 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId connector,
     const std::vector<ScriptElement> *elements = elementsAt(channel, connector, location);
     if (!elements)
         return {};
-    auto element = size_t(location.index) < elements->size() ? elements->begin() + location.index : elements->end();
+    auto element = size_t(location.index) < elements->size() ? elements->begin() + location.index
+                                                             : elements->end();
     // A rule may have moved since. Its stored name may be truncated.
-    const auto isMeant = [&location](const ScriptElement &rule) { return rule.name.startsWith(location.name); };
-    if (location.kind == SourceLocation::Kind::Rule && !location.name.isEmpty() && (element == elements->end() || !isMeant(*element)))
+    const auto isMeant = [&location](const ScriptElement &rule) {
+        return rule.name.startsWith(location.name);
+    };
+    if (location.kind == SourceLocation::Kind::Rule && !location.name.isEmpty()
+        && (element == elements->end() || !isMeant(*element)))
         element = std::ranges::find_if(*elements, isMeant);
     if (element == elements->end())
         return {};

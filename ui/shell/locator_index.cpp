@@ -103,7 +103,8 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         search(recentItems, recentBonus);
     }
     Items best;
-    for (auto next = found.begin(); next != found.end() && best.size() + lines.size() < limit; ++next) {
+    for (auto next = found.begin(); next != found.end() && best.size() + lines.size() < limit;
+         ++next) {
         LocatorItem item = *next->second;
         if (!item.location.isNull()
             && std::ranges::count(best, item.location, &LocatorItem::location) > 0)

@@ -72,8 +72,8 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest", "messages.trace",
-        "messages.export",    "messages.import", "messages.delete"};
+        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest",
+        "messages.trace",     "messages.export", "messages.import",  "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -89,7 +89,8 @@ void MessageActions::update(Message message)
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
     for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
         action(command)->setEnabled(hasAny);
-    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace})
+    for (const Command command :
+         {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace})
         action(command)->setEnabled(message == Message::Shown);
 }
 

@@ -161,8 +161,8 @@ void MessageBrowser::connectActions()
     more->setFocusPolicy(Qt::TabFocus);
     auto *menu = new QMenu(more);
     menu->addAction(m_compare);
-    for (const Command command :
-         {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace, Command::Export, Command::Import})
+    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest,
+                                  Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
