@@ -17,6 +17,7 @@ constexpr std::pair<const char *, const char *> pageHeadings[] = {
     {"compare", "Comparing messages"},
     {"channel/scripts", "Scripting"},
     {"channel/summary", "Summary"},
+    {"files", "Files for git"},
     {"channel", "Channel editor"},
     {"steps", "Scripting"},
     {"connectorText", "Preview and debugger"},
