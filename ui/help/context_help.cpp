@@ -18,6 +18,7 @@ constexpr std::pair<const char *, const char *> pageHeadings[] = {
     {"channel/scripts", "Scripting"},
     {"channel/summary", "Summary"},
     {"files", "Files for git"},
+    {"tests", "Saved tests"},
     {"channel", "Channel editor"},
     {"steps", "Scripting"},
     {"connectorText", "Preview and debugger"},
