@@ -36,16 +36,16 @@ private Q_SLOTS:
     void listsUnlinkedFilesLast()
     {
         Workspace workspace;
-        workspace.file(u"a.md"_s, "# New\n```sh\n# a comment\n```\n## Step `two`, again\n");
-        workspace.file(u"ui.md"_s, "# Listed\n");
+        workspace.file(u"A.md"_s, "# New\n```sh\n# a comment\n```\n## Step `two`, again\n");
+        workspace.file(u"CHANGELOG.md"_s, "# Listed\n");
         const HelpLibrary library(
-            QFileInfo(workspace.file(u"README.md"_s, "# All\n[Z](ui.md)")).path());
+            QFileInfo(workspace.file(u"README.md"_s, "# All\nListed (CHANGELOG.md)")).path());
         QStringList titles;
         for (const HelpTopic &topic : library.topics())
             titles << topic.title;
         QCOMPARE(titles, (QStringList{u"All"_s, u"Listed"_s, u"New"_s}));
         QVERIFY(!library.findHeading(u"a comment"_s));
-        QVERIFY(library.findHeading(u"two step"_s) == (HelpLink{u"a.md"_s, u"step-two-again"_s}));
+        QVERIFY(library.findHeading(u"two step"_s) == (HelpLink{u"A.md"_s, u"step-two-again"_s}));
     }
 
     void linksHaveTargets()
