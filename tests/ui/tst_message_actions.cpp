@@ -521,7 +521,7 @@ void tst_MessageActions::exportsOneContentByteForByte()
     QCOMPARE(model()->rowCount(), 2);
     select({0, 1});
     press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
-    // A row that is not needed leaves no gap before the path.
+    // A row that is not needed leaves no gap before the next one.
     const auto gap = [this](const char *above, const char *below) {
         const QWidget *first = find<QWidget>(above);
         return find<QWidget>(below)->mapTo(m_browser.get(), QPoint()).y()
@@ -529,7 +529,7 @@ void tst_MessageActions::exportsOneContentByteForByte()
     };
     QVERIFY(waitForIdle());
     QVERIFY(gap("which0", "how0") > 0);
-    QVERIFY(gap("how0", "jobPath") < 2 * gap("which0", "how0"));
+    QVERIFY(gap("how0", "jobArchive") < 2 * gap("which0", "how0"));
     click("how1");
     const QString folder = m_folder->filePath(u"raws"_s);
     QFile taken(m_folder->filePath(u"taken"_s));

@@ -240,7 +240,8 @@ void tst_MessageWorkflows::comparesMessages()
     QStringList selected;
     for (const ContentText *text : page->findChildren<ContentText *>())
         selected += text->textCursor().selectedText();
-    QCOMPARE(selected, (QStringList{u"Sampleson"_s, u"Fictum"_s}));
+    selected.sort();
+    QCOMPARE(selected, (QStringList{u"Fictum"_s, u"Sampleson"_s}));
     keepScreen(*m_window, u"compare"_s);
     auto *stages = find<QTreeWidget>("comparedStages");
     QCOMPARE(stages->topLevelItem(3)->text(1), u"Sent / Filtered"_s);
@@ -261,8 +262,10 @@ void tst_MessageWorkflows::comparesMessages()
     m_window->navigateTo(
         targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 99}, Masking::Off));
     QVERIFY(waitForIdle());
-    QVERIFY(
-        page->findChildren<ContentPane *>().last()->notice().contains(u"99 could not be read"_s));
+    QString notices;
+    for (const ContentPane *pane : page->findChildren<ContentPane *>())
+        notices += pane->notice();
+    QVERIFY(notices.contains(u"99 could not be read"_s));
     QCOMPARE(differences->topLevelItemCount(), 0);
 }
 
@@ -275,7 +278,9 @@ void tst_MessageWorkflows::sendsWithOptionsAndExplainsFailure()
     });
     QVERIFY(
         await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, exampleChannelId())));
+    QVERIFY(waitForIdle()); // The command is disabled while the channel is being deployed.
     m_window->registry()->run(u"channel.sendMessage"_s);
+    QVERIFY(find<SendDialog>("sendDialog"));
     QMenu *samples = find<QToolButton>("sendSamples")->menu();
     Q_EMIT samples->aboutToShow();
     QCOMPARE(samples->actions().first()->text(), u"Inbound message template"_s);

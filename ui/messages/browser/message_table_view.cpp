@@ -290,13 +290,13 @@ int MessageTableView::preferredWidth(int column) const
     };
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
-    case Column::Id: return text(grouped(8888888)) + indentation();
+    case Column::Id: return text(grouped(888888)) + indentation();
     case Column::Received: return text(u"00-00 00:00:00.000"_s);
     case Column::MetaData: return text(u"MMMMMMMM"_s);
     case Column::Source: break;
     case Column::Destinations:
         return std::max(title,
-                        scaled(20 + 36 * std::min(8, int(m_channel.destinations.size())), this));
+                        scaled(14 + 34 * std::min(8, int(m_channel.destinations.size())), this));
     case Column::Time: return std::max(title, text(u"8 888 ms"_s));
     case Column::Size: return std::max(title, text(u"888.8 MB"_s));
     case Column::Note: return scaled(260, this);

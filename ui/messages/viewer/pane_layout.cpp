@@ -206,7 +206,7 @@ void PaneGrid::sizePanes()
     for (size_t i = 0; i < m_columns.size(); ++i) {
         const bool isNarrow = std::ranges::none_of(
             m_columns[i], [this](size_t pane) { return m_shapes[pane] == PaneShape::Wide; });
-        widths[qsizetype(i)] = isNarrow ? 20000 : 30000;
+        widths[qsizetype(i)] = isNarrow ? 24000 : 30000;
     }
     setSizes(widths);
     for (size_t i = 0; i < m_columns.size(); ++i) {
