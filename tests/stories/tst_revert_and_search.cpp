@@ -10,9 +10,7 @@
 #include "ui/search/search_results.h"
 #include "ui/shell/page_area.h"
 
-#include <QAbstractButton> // TEMP
 #include <QLabel>
-#include <QLineEdit> // TEMP
 #include <QListView>
 #include <QPlainTextEdit>
 
@@ -92,9 +90,6 @@ private Q_SLOTS:
         m_workspace = std::make_unique<Workspace>();
         save(sampleChannel("one", "One"));
         m_user = std::make_unique<SimulatedUser>(engine());
-        if (qEnvironmentVariableIsSet("WW"))
-            m_user->window()->resize(qEnvironmentVariableIntValue("WW"),
-                                     qEnvironmentVariableIntValue("HH")); // TEMP
     }
 
     void cleanup()
@@ -247,60 +242,6 @@ private Q_SLOTS:
                  "Global scripts: Deploy script, line 1"_s);
     }
 
-    void many()
-    {
-        if (!qEnvironmentVariableIsSet("MANY"))
-            return; // TEMP
-        QByteArray code;
-        for (int i = 0; i < 100; ++i)
-            code += "channelMap.put('key" + QByteArray::number(i)
-                + "', msg['PID']['PID.5'].toString());\n"; // TEMP
-        for (int i = 0; i < 200; ++i) {
-            auto t = sampleChannel("c" + QByteArray::number(i), "C" + QByteArray::number(i));
-            t.set("deployScript", code);
-            save(t);
-        } // TEMP
-        waitForIdle(); // TEMP
-        const auto cpu = [] {
-            timespec t;
-            clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t);
-            return t.tv_sec * 1000 + t.tv_nsec / 1000000;
-        }; // TEMP
-        qint64 last = cpu(), worst = 0;
-        QTimer tick;
-        connect(&tick, &QTimer::timeout, [&] {
-            worst = std::max<qint64>(worst, cpu() - last);
-            last = cpu();
-        });
-        tick.start(0); // TEMP
-        const auto step = [&](const char *n) {
-            QTest::qWait(4000);
-            qInfo() << n << worst << "ms";
-            worst = 0;
-            last = cpu();
-        }; // TEMP
-        m_user->window()->navigateTo({u"search"_s, {}, {}});
-        step("open"); // TEMP
-        auto *term = m_user->find<QLineEdit>("searchTerm");
-        term->setText(u"key1"_s);
-        step("search 2200");
-        qInfo() << results()->hits().size(); // TEMP
-        term->setText(u"var b"_s);
-        step("search 201");
-        m_user->find<QAbstractButton>("searchShowReplace")->click();
-        step("preview"); // TEMP
-        m_user->find<QAbstractButton>("searchReplace")->click();
-        step("replace");
-        step("replace2"); // TEMP
-        m_user->press(Qt::Key_K, Qt::ControlModifier);
-        step("locator");
-        m_user->type(u"z"_s);
-        step("z");
-        m_user->type(u"z"_s);
-        step("zz");
-        m_user->type(u"q"_s);
-        step("zzq"); // TEMP
-    } // TEMP
     void theLocatorFindsScriptText()
     {
         QVERIFY(press(Qt::Key_K, Qt::ControlModifier));

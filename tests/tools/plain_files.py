@@ -61,7 +61,8 @@ def a_clone_passes_its_tests(w):
     (test / "encoded.hl7").write_text(MESSAGE.format("U"))
     (test / "test.json").write_text(json.dumps({
         "name": "Admission", "input": {"file": "input.hl7", "form": "cr"},
-        "expected": {"source/encoded": {"file": "encoded.hl7", "form": "cr"}}}))
+        "ignore": ["source/response", "d1", "d2"],  # These contain the time and local paths.
+        "expected": {"source/status": "TRANSFORMED", "source/encoded": {"file": "encoded.hl7", "form": "cr"}}}))
     w.run("folder")
     assert "1 passed" in w.run("test").stdout
     commit(folder)
