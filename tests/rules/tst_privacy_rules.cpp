@@ -62,6 +62,7 @@ private Q_SLOTS:
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentence()", // About settings.
             "error_events.cpp: text", // The callers pass literals.
+            "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "natives.cpp: text", // What a script asks to log.
             "source_queue.cpp: text", // The callers pass literals.
         };
