@@ -127,10 +127,8 @@ PropertyTree FolderItems::sharedDocument(FolderItemKind kind) const
             list.children.push_back(writeChannelGroup(group));
         }
     } else {
-        for (ChannelTag &tag : sortedByName(m_sources.workspace.tags())) {
-            tag.fileOrder.clear();
+        for (const ChannelTag &tag : sortedByName(m_sources.workspace.tags()))
             list.children.push_back(writeChannelTag(tag));
-        }
     }
     return withoutRevisions(std::move(list));
 }
