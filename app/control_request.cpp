@@ -80,6 +80,9 @@ std::map<QString, RequestMembers> membersByCommand()
     const JsonTest javaMode = [](const QJsonValue &value) {
         return javaModeNames().contains(value.toString());
     };
+    const JsonTest field = [name](const QJsonValue &value) {
+        return value.toObject().size() == 2 && name(value[u"path"]) && name(value[u"value"]);
+    };
     const JsonTest connectors = nonEmptyListOf(int32);
     const JsonTest statuses = nonEmptyListOf(
         [](const QJsonValue &value) { return statusFromName(value.toString()).has_value(); });
@@ -94,6 +97,7 @@ std::map<QString, RequestMembers> membersByCommand()
                                    {"messages.from", int64},
                                    {"messages.before", int64},
                                    {"messages.text", name},
+                                   {"messages.fields", nonEmptyListOf(field)},
                                    {"messages.statuses", statuses},
                                    {"messages.connectors", connectors}};
     const auto withSelection = [&selection](RequestMembers members) {
@@ -170,7 +174,8 @@ std::map<QString, RequestMembers> membersByCommand()
          {"changes.eventDays", days}});
     add("reprocess", withSelection({{"overwrite", flag}}));
     add("delete-messages", withSelection({{"restart", flag}, {"clearStatistics", flag}}));
-    add("import-messages", {channel, {"files", nonEmptyListOf(text), required}});
+    add("import-messages",
+        {channel, {"files", nonEmptyListOf(text), required}, {"password", text}});
     add("clear-statistics",
         {channel, {"lifetime", flag}, {"connectors", connectors}, {"statuses", statuses}});
     return table;
