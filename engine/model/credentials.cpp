@@ -81,10 +81,10 @@ bool isCredentialName(const QByteArray &name)
         "authorization", "proxyauthorization", "xauthorization", "auth", "xauth", "pass", "key",
         "sig",           "assertion"};
     static constexpr const char *endings[] = {
-        "password",        "passwd",     "pwd",       "passphrase",     "passcode",
-        "storepw",         "keypw",      "secret",    "token",          "cookie",
-        "apikey",          "accesskey",  "authkey",   "secretkey",      "functionskey",
-        "subscriptionkey", "privatekey", "signature", "clientassertion"};
+        "password",        "passwd",     "pwd",       "passphrase",      "passcode",
+        "storepw",         "keypw",      "secret",    "token",           "cookie",
+        "apikey",          "accesskey",  "authkey",   "secretkey",       "functionskey",
+        "subscriptionkey", "privatekey", "signature", "clientassertion", "security.credentials"};
     QByteArray plain = name.trimmed().toLower();
     plain.removeIf([](char c) { return c == '-' || c == '_'; });
     if (plain.contains("idempoten")) // Such a token identifies the message and must be kept.

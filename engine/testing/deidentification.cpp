@@ -18,13 +18,13 @@ namespace {
 using authoring::ContentField;
 using authoring::PatientData;
 
-// The Mask leaves the numbers of orders, specimens, documents and appointments visible, but they
-// lead to the patient too.
+// The Mask leaves the numbers of messages, orders, specimens, documents and appointments visible,
+// but they lead to the patient too.
 std::optional<PatientData> identifyingData(const FieldPath &path)
 {
     static const QMultiHash<QString, int> numbers{
-        {u"ORC"_s, 2}, {u"ORC"_s, 3}, {u"ORC"_s, 4},  {u"OBR"_s, 2}, {u"OBR"_s, 3},
-        {u"SPM"_s, 2}, {u"SCH"_s, 1}, {u"TXA"_s, 12}, {u"SCH"_s, 2}, {u"FT1"_s, 2}};
+        {u"ORC"_s, 2}, {u"ORC"_s, 3},  {u"ORC"_s, 4}, {u"OBR"_s, 2}, {u"OBR"_s, 3},  {u"SPM"_s, 2},
+        {u"SCH"_s, 1}, {u"TXA"_s, 12}, {u"SCH"_s, 2}, {u"FT1"_s, 2}, {u"MSH"_s, 10}, {u"MSA"_s, 2}};
     if (numbers.contains(path.segment, path.field))
         return path.component == 1 ? std::optional(PatientData::Identifier) : std::nullopt;
     const std::optional<PatientData> data = authoring::patientData(path.segment, path.field);
@@ -88,9 +88,10 @@ public:
     {
         for (const ContentField &field : fieldsToReplace(content)) {
             const std::optional<PatientData> data = identifyingData(field.range.path);
-            if (!data || field.value.isEmpty())
+            if (field.value.isEmpty())
                 continue;
-            if (data == PatientData::Date) {
+            // A date that stayed as it is would reveal how far the others have moved.
+            if (!data || data == PatientData::Date) {
                 learnDate(hl7Date(field.value));
                 continue;
             }
@@ -272,10 +273,15 @@ private:
 void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
 {
     ValueMap &map = result.draft.test.sourceMap;
+    if (const QString time = u"fileLastModified"_s; map.remove(time) > 0)
+        result.replaced += u"sourceMap/"_s + time;
+    static const QRegularExpression timeStamp(uR"(\d{12})"_s);
     for (const QString &key : map.keys()) {
         const QString *text = map[key].get<QString>();
         const QString before = text ? *text : QString::fromUtf8(mapToStored({{{}, map[key]}}));
         const QString after = deidentifier.replaceKnown(before);
+        if (after.contains(timeStamp))
+            result.unverified += u"sourceMap/"_s + key;
         if (after == before)
             continue;
         result.replaced += u"sourceMap/"_s + key;

@@ -3,10 +3,33 @@
 
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/model/credential_mask.h"
+#include "engine/model/credentials.h"
+#include "engine/model/multi_map.h"
 
 namespace millrace {
 
 namespace {
+
+// An HTTP Listener has the query of the request in three entries.
+void maskQueryCredentials(ValueMap &sourceMap)
+{
+    for (const auto &[key, prefix] : {std::pair(u"uri"_s, ""), std::pair(u"query"_s, "?")}) {
+        const Value value = sourceMap.value(key);
+        if (const QString *text = value.get<QString>())
+            sourceMap[key] = QString::fromUtf8(
+                maskedUrl(prefix + text->toUtf8()).mid(qstrlen(prefix)));
+    }
+    const Value parameters = sourceMap.value(u"parameters"_s);
+    const MultiMap *map = MultiMap::in(parameters);
+    if (!map)
+        return;
+    ValueObject entries = **map->entries().get<std::shared_ptr<const ValueObject>>();
+    for (auto &[name, values] : entries) {
+        if (isCredentialName(name.toUtf8()))
+            values = ValueList{u"********"_s};
+    }
+    sourceMap[u"parameters"_s] = MultiMap::fromEntries(map->kind(), entries);
+}
 
 bool changesAttachments(const AttachmentHandlerConfig &handler)
 {
@@ -75,6 +98,7 @@ Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &cha
         return input.error();
     draft.test.input = input->content;
     draft.test.sourceMap = input->sourceMap;
+    maskQueryCredentials(draft.test.sourceMap);
     return draft;
 }
 

@@ -83,6 +83,17 @@ private Q_SLOTS:
         }
     }
 
+    void hidesHowFarDatesHaveMoved()
+    {
+        const TestDraft draft{
+            {.input = "MSH|^~\\&|A|B|C|D|20240105123000||ADT^A01|20240105123000001|P|2.5\r",
+             .sourceMap = {{u"originalFilename"_s, u"ADT_20240105.hl7"_s},
+                           {u"fileLastModified"_s, qint64(1704457800000)}}}};
+        const ChannelTest test = deidentify(draft, 1)->draft.test;
+        QVERIFY(!(test.input + mapToStored(test.sourceMap)).contains("20240105"));
+        QCOMPARE(test.sourceMap.keys(), QStringList(u"originalFilename"_s));
+    }
+
     void refusesWhatItCannotHandle()
     {
         for (const QByteArray &input :
