@@ -22,27 +22,25 @@ ChannelConfig storingEverything(ChannelConfig config)
     return config;
 }
 
-// Returns the class, driver or resource for which a script of the preview would use the JVM.
-std::optional<QString> reasonForJvm(const ChannelConfig &config, const ChannelServices &services,
-                                    const std::vector<CodeTemplate> &globalTemplates)
+JavaChoice globalJavaChoice(const ChannelServices &services,
+                            const std::vector<CodeTemplate> &templates)
 {
-    if (const JavaChoice choice = planJava(config, services).choice; choice.usesJvm)
-        return choice.subject;
     const QString &script = services.globalScripts.deploy;
     if (isEmptyScript(script))
-        return std::nullopt;
-    const JavaPlan plan = planGlobalJava(
-        findJavaNeeds(globalDeployScript, script, CodeContext::GlobalDeploy, globalTemplates),
-        services.resources, services.scriptLimits.access);
-    return plan.choice.usesJvm ? std::optional(plan.choice.subject) : std::nullopt;
+        return {};
+    return planGlobalJava(
+               findJavaNeeds(globalDeployScript, script, CodeContext::GlobalDeploy, templates),
+               services.resources, services.scriptLimits.access)
+        .choice;
 }
 
-void blockSideEffects(ScriptAccess &access, SideEffects allowed)
+// Scripts that use the JVM cannot be restricted.
+void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects allowed)
 {
     for (const auto &[effect, kind] : {std::pair(SideEffect::Files, AccessKind::Files),
                                        std::pair(SideEffect::Network, AccessKind::Network),
                                        std::pair(SideEffect::Processes, AccessKind::Processes)}) {
-        if (!allowed.testFlag(effect))
+        if (!java.usesJvm && !allowed.testFlag(effect))
             access.block(kind);
     }
 }
@@ -119,23 +117,26 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                              .codeTemplates = real.codeTemplates,
                              .resources = real.resources,
                              .execution = Execution::Preview};
-    const std::optional<QString> jvm = reasonForJvm(setup.channel, services,
-                                                    workspace.globalTemplates);
-    if (!jvm)
-        blockSideEffects(services.scriptLimits.access, setup.allowed);
-    const int slowdown = jvm || observation.debugger ? 10 : 1;
+    const JavaChoice java = planJava(setup.channel, services).choice;
+    const JavaChoice globalJava = globalJavaChoice(services, workspace.globalTemplates);
+    const bool usesJvm = java.usesJvm || globalJava.usesJvm;
+    const int slowdown = usesJvm || observation.debugger ? 10 : 1;
     m_trace = std::make_shared<ScriptTrace>(ScriptTrace::Options{
         observation.detail, setup.allowed.testFlag(SideEffect::Channels), observation.debugger,
         limitTime(services.scriptLimits, setup.timeout * slowdown)});
     services.scriptPool = {real.scriptPool.runtimeCode, m_trace};
-    if (jvm && !setup.allowed.testFlag(SideEffect::Jvm)) {
-        m_trace->addBlockedCall({SideEffect::Jvm, *jvm, {}});
+    ChannelServices globalServices = services;
+    blockSideEffects(services.scriptLimits.access, java, setup.allowed);
+    blockSideEffects(globalServices.scriptLimits.access, globalJava, setup.allowed);
+    if (usesJvm && !setup.allowed.testFlag(SideEffect::Jvm)) {
+        const QString reason = (java.usesJvm ? java : globalJava).subject;
+        m_trace->addBlockedCall({SideEffect::Jvm, reason, {}});
         m_problems.push_back({ProblemSeverity::Error,
                               ProblemKind::Java,
                               {},
                               {},
                               u"The channel uses the JVM (%1), where a preview cannot prevent side "
-                              "effects. Allow the JVM to run it."_s.arg(*jvm)});
+                              "effects. Allow the JVM to run it."_s.arg(reason)});
         return;
     }
 
@@ -151,7 +152,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
             map->put(entry.key(), *entry);
     }
     // Deploy scripts often open connections, so their errors are only recorded.
-    runGlobalDeployScript(services, workspace.globalTemplates);
+    runGlobalDeployScript(globalServices, workspace.globalTemplates);
     (void)m_channel->runDeployScript();
     if (const Result<void> started = m_channel->start(); !started)
         m_problems.push_back({.location = {}, .where = {}, .text = started.error().message});

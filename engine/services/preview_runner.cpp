@@ -11,12 +11,14 @@ namespace millrace {
 
 namespace {
 
+// Takes the data as of put(), because reading it anew would run code of deployed channels.
+//
 // A function or a connection has only a text as its data. It is left out, so that a script that
 // creates it on demand does so again.
 ValueMap copyOf(const SharedMap &map)
 {
     const ValueMap entries = map.entries();
-    ValueMap data = unsharedData(map.snapshot());
+    ValueMap data = unsharedData(entries);
     for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
         if (LiveObject::in(*entry) && data.value(entry.key()).get<QString>())
             data.remove(entry.key());

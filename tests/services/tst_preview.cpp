@@ -215,6 +215,11 @@ private Q_SLOTS:
             QSKIP("No JRE is installed");
         f->setup.globalScripts.emplace().deploy = u"new javax.naming.ldap.LdapName('CN=a');"_s;
         QCOMPARE(f->run().blocked.at(0).kind, SideEffect::Jvm);
+        f->setup.allowed = SideEffect::Jvm;
+        f->document.set("deployScript", "FileUtil.read('/etc/hostname');");
+        QCOMPARE(f->run().blocked.at(0).kind, SideEffect::Files);
+        f->document.set("deployScript", "");
+        f->setup.allowed = {};
         f->setup.globalScripts.reset();
         f->addStep("var name = new javax.naming.ldap.LdapName('CN=a');");
         const PreviewResult refused = f->run();
