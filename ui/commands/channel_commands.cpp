@@ -61,8 +61,11 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
               tr("Delete the channel and its messages"));
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelCommands::updateActions);
     connect(&channels, &ChannelList::listChanged, this, [this] {
-        std::erase_if(m_selection, [this](const ChannelId &id) { return !m_channels.find(id); });
+        const auto removed = std::erase_if(
+            m_selection, [this](const ChannelId &id) { return !m_channels.find(id); });
         updateActions();
+        if (removed > 0)
+            Q_EMIT selectionChanged();
     });
     updateActions();
 }

@@ -133,6 +133,8 @@ void PreviewSession::codeChanged()
 
 void PreviewSession::compareChannel()
 {
+    if (m_trusted || m_allowed) // An import ends both, even while no preview is shown.
+        needsConsent();
     const PreviewSetup setup = m_previews.editedSetup(m_channelId);
     m_previews.breakpoints().follow(setup);
     if (m_state != State::Outdated && setup.channel.document != m_attempted)

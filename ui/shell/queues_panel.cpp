@@ -158,9 +158,13 @@ void QueuesPanel::showQueues()
                                isSource ? MessageStatus::Received : MessageStatus::Queued,
                                queue.metaDataId, connector->name)});
     }
+    const bool wasEmpty = view()->model()->rowCount() == 0;
+    const QString before = current() ? current()->key : QString();
     setRows(std::move(rows));
-    if (!current())
+    if (wasEmpty)
         view()->setCurrentIndex(view()->model()->index(0, 0));
+    else if (current() && current()->key != before) // A click was meant for the queue that is gone.
+        view()->selectionModel()->clear();
     updateActions();
 }
 

@@ -165,8 +165,11 @@ void HistoryCheckView::channelChanged()
 
 void HistoryCheckView::setPatientText(PatientText shown)
 {
-    if (std::exchange(m_shown, shown) != shown)
-        showReport();
+    if (std::exchange(m_shown, shown) == shown)
+        return;
+    showReport();
+    if (m_report && !m_report->obstacle.text.isEmpty())
+        showSummary();
 }
 
 void HistoryCheckView::showSummary()
@@ -182,7 +185,7 @@ void HistoryCheckView::showSummary()
                                                      [this, needed] { check(needed); });
     if (!report.obstacle.text.isEmpty()) {
         return m_bar->show(MessageBar::Kind::Error, tr("The check could not run."),
-                           report.obstacle.text, std::move(links));
+                           obstacleText(report.obstacle, m_shown), std::move(links));
     }
     qint64 unchecked = 0;
     for (const UncheckedMessages &each : report.unchecked)

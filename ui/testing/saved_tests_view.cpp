@@ -187,7 +187,8 @@ void SavedTestsView::showLoaded(Entries loaded)
         m_entries = std::move(loaded);
     }
     showCurrent();
-    if (!m_channel.isEmpty())
+    // An imported channel runs only when the user asks for it.
+    if (const ChannelSnapshot *own = m_channels.find(m_channel); own && !own->needsReview)
         runAll();
     else if (!wanted.second.isEmpty())
         runCurrent();
@@ -243,8 +244,8 @@ void SavedTestsView::showVerdict(const Entry &entry)
     std::vector<MessageBar::Link> links = allowLinks(
         outcome.obstacle.blocked, [this, needed] { run({currentKey()}, needed); });
     if (!outcome.obstacle.text.isEmpty()) {
-        bar->show(MessageBar::Kind::Error, tr("The test could not run."), outcome.obstacle.text,
-                  std::move(links));
+        bar->show(MessageBar::Kind::Error, tr("The test could not run."),
+                  obstacleText(outcome.obstacle, m_shown), std::move(links));
     } else if (outcome.passed()) {
         bar->show(MessageBar::Kind::Good, tr("Passed."),
                   entry.test.ignored.isEmpty()

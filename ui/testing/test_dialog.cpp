@@ -278,7 +278,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, SideEffec
     const auto links = allowLinks(obstacle.blocked, [this, needed] { record(needed); });
     if (!obstacle.text.isEmpty()) {
         return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),
-                               obstacle.text, links);
+                               obstacleText(obstacle, shown()), links);
     }
     if (obstacle.blocked)
         m_problem->show(MessageBar::Kind::Warning, tr("A deploy script was restricted."), {},

@@ -141,4 +141,9 @@ std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::functio
     return {{TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)), run}};
 }
 
+QString obstacleText(const TestObstacle &obstacle, PatientText shown)
+{
+    return shown == PatientText::Masked && obstacle.blocked ? masked(obstacle.text) : obstacle.text;
+}
+
 } // namespace millrace::ui

@@ -32,4 +32,7 @@ void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &di
 /// was.
 std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::function<void()> &run);
 
+/// Returns the text of `obstacle`. The target of a blocked call may be built from a message.
+QString obstacleText(const TestObstacle &obstacle, PatientText shown);
+
 } // namespace millrace::ui

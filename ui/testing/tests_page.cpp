@@ -155,6 +155,8 @@ void TestsPage::goTo(const NavigationTarget &location)
         m_switch->setCurrent(0);
         if (path.size() > 1)
             m_saved->reload(path[1]);
+        else if (isVisible())
+            m_saved->reload({});
     } else if (path.value(0) == historyCheckPath && m_history) {
         m_switch->setCurrent(1);
         if (path.value(1) == u"check")

@@ -89,8 +89,7 @@ void MessageActions::update(Message message)
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
     for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
         action(command)->setEnabled(hasAny);
-    for (const Command command :
-         {Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace})
+    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
 }
 

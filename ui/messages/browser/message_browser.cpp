@@ -312,6 +312,7 @@ void MessageBrowser::compare()
 void MessageBrowser::updateActions()
 {
     m_compare->setEnabled(m_panes->message() != nullptr);
+    m_actions->action(MessageActions::Command::Trace)->setEnabled(m_panes->message() != nullptr);
     const ConnectorMessage *source = m_panes->message()
         ? findConnector(*m_panes->message(), sourceMetaDataId)
         : nullptr;
