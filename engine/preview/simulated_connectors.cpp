@@ -84,15 +84,13 @@ private:
     {
         if (!m_peerType)
             return {};
-        const std::optional<Content> &encoded = message.message->encoded;
-        for (const QByteArray &content :
-             {m_payloadKey.isEmpty() ? QByteArray() : message.value(m_payloadKey),
-              encoded ? encoded->data : QByteArray()}) {
-            const auto made = m_peerType->acknowledge(content, status, std::identity());
-            if (made && made->has_value())
-                return (*made)->message;
-        }
-        return {};
+        // The payload may be something else than a message, such as SQL or an envelope.
+        QByteArray content = m_payloadKey.isEmpty() || m_real ? QByteArray()
+                                                              : message.value(m_payloadKey);
+        if (message.message->encoded && !m_peerType->metaData(content).type)
+            content = message.message->encoded->data;
+        const auto made = m_peerType->acknowledge(content, status, std::identity());
+        return made && made->has_value() ? (*made)->message : QByteArray();
     }
 
     const QByteArray m_payloadKey;
