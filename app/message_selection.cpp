@@ -97,7 +97,8 @@ Result<std::vector<ContentCondition>> fieldConditions(const CommandLine &line)
     std::vector<ContentCondition> conditions;
     for (const QString &text : line.values(u"--field"_s)) {
         const qsizetype length = FieldSelector::pathLength(text);
-        if (length == 0 || text.mid(length, 1) != u'=' || text.size() == length + 1)
+        if (length == 0 || text.mid(length, 1) != u'=' || text.size() == length + 1
+            || text[length + 1] == u'=')
             return badValue(u"--field"_s, u"a path and a value, such as PID-5.1=Smith"_s, text);
         conditions.push_back({.text = text.sliced(length + 1), .field = text.first(length)});
     }

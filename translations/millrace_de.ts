@@ -736,6 +736,17 @@
     </message>
 </context>
 <context>
+    <name>PeerFields</name>
+    <message>
+        <source>MLLP</source>
+        <translation>MLLP</translation>
+    </message>
+    <message>
+        <source>HTTP</source>
+        <translation>HTTP</translation>
+    </message>
+</context>
+<context>
     <name>PropertyCheck</name>
     <message>
         <source> or a ${variable}</source>

@@ -173,7 +173,8 @@ void tst_FrameCommands::noTwoCommandsShareAKey_data()
     QTest::addColumn<bool>("isOfAChannel");
     for (const PageType &type : pageTypes())
         QTest::newRow(qPrintable(type.name))
-            << QStringList{u"messages"_s, u"channel"_s, u"steps"_s, u"tests"_s, u"connectorText"_s}
+            << QStringList{u"messages"_s, u"channel"_s,       u"steps"_s,
+                           u"tests"_s,    u"connectorText"_s, u"trace"_s}
                    .contains(type.name);
 }
 

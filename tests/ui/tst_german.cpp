@@ -374,6 +374,12 @@ void tst_German::screens()
     QStringList flaws;
     for (const QString &lookup : witness.unknown())
         flaws << u"not in the file: "_s + lookup;
+    QStringList eventNames; // They are stored and searched for, so they are not translated.
+    if (screen == u"events") {
+        const auto events = m_workspace->engine().monitor().serverEvents({}).result();
+        for (const ServerEvent &event : *events)
+            eventNames << event.name;
+    }
     for (QWidget *window : QApplication::topLevelWidgets()) {
         if (!window->isVisible())
             continue;
@@ -385,7 +391,7 @@ void tst_German::screens()
             QStringList texts;
             readWidget(widget, texts);
             for (const QString &text : std::as_const(texts)) {
-                if (englishTexts().contains(plain(text)))
+                if (englishTexts().contains(plain(text)) && !eventNames.contains(text))
                     flaws << u"English: %1 “%2”"_s.arg(widget->objectName(), text);
             }
             if (const QString text = fits ? QString() : cutText(widget); !text.isEmpty())

@@ -52,7 +52,8 @@ QString valuesText(const LineValues &line, const PreviewMask &mask, QStringView 
     if (line.count > line.values.size())
         values << ScriptMarks::tr("… %1 times").arg(grouped(line.count));
     const QString text = values.join(separator);
-    return line.name.isEmpty()
+    constexpr qsizetype longestName = 16; // A longer one would leave no room for the value.
+    return line.name.isEmpty() || line.name.size() > longestName
         ? text
         : line.name + (keywords.contains(line.name) ? u" "_s : u" = "_s) + text;
 }

@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/segmented_switch.h"
 
+#include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -26,8 +27,8 @@ SegmentedSwitch *makeProtocolSwitch(const QString &name, QWidget *parent)
 {
     auto *protocol = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, parent);
     protocol->setObjectName(name);
-    protocol->addSegment(u"MLLP"_s);
-    protocol->addSegment(u"HTTP"_s);
+    protocol->addSegment(QCoreApplication::translate("PeerFields", "MLLP"));
+    protocol->addSegment(QCoreApplication::translate("PeerFields", "HTTP"));
     return protocol;
 }
 

@@ -173,9 +173,11 @@ void SavedTestsView::showLoaded(Entries loaded)
                 entry.item = new QTreeWidgetItem(parent, QStringList(entry.test.name));
                 entry.item->setData(0, TestChannelRole, key.first);
                 entry.item->setData(0, TestFolderRole, key.second);
-                // An outcome must not be accepted for a test that has changed since.
+                // An outcome must not be accepted for a test that has changed since, nor for a
+                // channel that may have been imported since.
                 const auto old = m_entries.find(key);
-                if (old != m_entries.end() && old->second.test.input == entry.test.input
+                if (old != m_entries.end() && !channel.needsReview
+                    && old->second.test.input == entry.test.input
                     && old->second.test.expected == entry.test.expected)
                     entry.outcome = std::move(old->second.outcome);
                 showEntry(entry);
