@@ -175,6 +175,9 @@ void tst_FortyEdits::editTheSteps()
     QVERIFY(isStep(press(Qt::Key_Space)));
     QVERIFY(isStep(press(Qt::Key_D, Qt::ControlModifier)));
     QVERIFY(isStep(press(Qt::Key_Down, Qt::AltModifier)));
+    m_person->window()->resize(1440, 1400); // The simulated drag cannot scroll the list.
+    QVERIFY(waitForIdle());
+    steps()->scrollToTop();
     const QRect top = steps()->visualRect(steps()->model()->index(0, 0));
     QVERIFY(isStep(m_person->drag(steps(), steps()->model()->index(before + 2, 0),
                                   steps()->viewport(), QPoint(top.center().x(), top.top() + 1))));
