@@ -15,6 +15,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -146,6 +147,13 @@ Result<void> ControlServer::listen()
             u"The control socket %1 can't be opened: %2"_s.arg(path, m_server.errorString())};
     m_socketCheck.start(controlSocketCheckInterval);
     return FolderLock::publishAddress(m_services.dataDir, folder);
+}
+
+void ControlServer::answerSends()
+{
+    for (auto &send : std::exchange(m_sends, {}))
+        send.waitForFinished();
+    QCoreApplication::sendPostedEvents();
 }
 
 void ControlServer::accept()
@@ -367,7 +375,8 @@ void ControlServer::send(const QJsonObject &request, const Reply &reply)
         for (const QJsonValue &destination : destinations.toArray())
             message.destinationIds->push_back(destination.toInt());
     }
-    whenReady(this, m_services.messages.send(id, std::move(message)),
+    std::erase_if(m_sends, [](const auto &send) { return send.isFinished(); });
+    whenReady(this, m_sends.emplace_back(m_services.messages.send(id, std::move(message))),
               [reply](const Result<SendOutcome> &outcome) {
                   if (!outcome) {
                       reply(errorResponse(outcome.error()));

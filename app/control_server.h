@@ -25,6 +25,9 @@ public:
     /// Starts listening, replacing any socket left by a killed engine. Fails with Io. The socket
     /// is reopened if it disappears later.
     Result<void> listen();
+    /// Waits for the messages that clients have sent, and writes their replies. Call it after the
+    /// event loop has ended, because a channel can stop just before a reply is ready.
+    void answerSends();
 
 private:
     using Reply = std::function<void(const QJsonObject &)>;
@@ -42,6 +45,7 @@ private:
     const EngineServices m_services;
     QLocalServer m_server;
     QTimer m_socketCheck;
+    std::vector<QFuture<Result<SendOutcome>>> m_sends; ///< Includes all that are unfinished.
 };
 
 /// Returns the output of `millrace status`.

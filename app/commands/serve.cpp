@@ -141,6 +141,7 @@ ExitCode serve(const CommandLine &line)
     });
     QCoreApplication::exec();
     starter.join();
+    control.answerSends();
     return code;
 }
 
