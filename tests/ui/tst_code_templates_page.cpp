@@ -426,7 +426,9 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times!"_s);
-        QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
+        LinkButton *reload = bar->findChildren<LinkButton *>().constLast();
+        QCOMPARE(reload->text(), u"Reload"_s);
+        QTest::mouseClick(reload, Qt::LeftButton);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Days"_s);
     }
 

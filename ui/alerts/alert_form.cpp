@@ -206,7 +206,7 @@ void AlertForm::connectFields()
         edit({}, [&](Alert &alert) { alert.trigger.channels = watched; });
     });
     connect(m_regex, &QLineEdit::textEdited, this, [this](const QString &text) {
-        edit(u"regex"_s, [&](Alert &alert) { alert.trigger.regex = text; });
+        edit(u"triggerRegex"_s, [&](Alert &alert) { alert.trigger.regex = text; });
     });
     connect(m_group, &QComboBox::activated, this, &AlertForm::showGroup);
     connect(m_actions, &AlertActionList::edited, this,
@@ -219,7 +219,7 @@ void AlertForm::connectFields()
                       {});
     });
     connect(m_subject, &QLineEdit::textEdited, this, [this](const QString &text) {
-        editGroup(u"subject"_s, [&](AlertActionGroup &group) { group.subject = text; });
+        editGroup(u"actionSubject"_s, [&](AlertActionGroup &group) { group.subject = text; });
     });
     connect(m_template, &QPlainTextEdit::textChanged, this, [this] {
         // Highlighting emits the signal too.
