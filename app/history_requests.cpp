@@ -25,16 +25,16 @@ QFuture<Result<void>> changeHistory(HistoryService &history, const QJsonObject &
 
 QFuture<Result<void>> changeFolder(FolderService &folder, const QJsonObject &request)
 {
-    const QString verb = request["command"_L1].toString().section(u'-', 0, 0);
+    const QString action = request["command"_L1].toString().section(u'-', 0, 0);
     const QString argument = request["argument"_L1].toString();
-    if (verb == u"link")
+    if (action == u"link")
         return folder.link(argument);
-    if (verb == u"unlink")
+    if (action == u"unlink")
         return folder.unlink();
-    if (verb == u"synchronize")
+    if (action == u"synchronize")
         return folder.synchronize();
     return folder.resolve(argument, {},
-                          verb == u"take" ? FolderSide::Files : FolderSide::Workspace);
+                          action == u"take" ? FolderSide::Files : FolderSide::Workspace);
 }
 
 QStringList differenceLines(const PropertyTree &before, const PropertyTree &after)

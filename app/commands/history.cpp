@@ -155,17 +155,17 @@ ExitCode folder(const CommandLine &line)
 {
     QJsonObject request{{u"command"_s, u"synchronize-folder"_s}};
     int optionCount = 0;
-    for (const QString &verb : {u"link"_s, u"unlink"_s, u"take"_s, u"keep"_s}) {
-        if (!line.has(u"--"_s + verb))
+    for (const QString &action : {u"link"_s, u"unlink"_s, u"take"_s, u"keep"_s}) {
+        if (!line.has(u"--"_s + action))
             continue;
-        const QString value = line.value(u"--"_s + verb);
+        const QString value = line.value(u"--"_s + action);
         if (++optionCount > 1 || value.isEmpty()) {
             printError(u"folder takes one of --link DIR, --unlink, --take ITEM and --keep ITEM"_s);
             return ExitCode::Usage;
         }
-        request.insert(u"command"_s, QString(verb + u"-folder"_s));
-        if (verb != u"unlink")
-            request.insert(u"argument"_s, verb == u"link" ? QDir(value).absolutePath() : value);
+        request.insert(u"command"_s, QString(action + u"-folder"_s));
+        if (action != u"unlink")
+            request.insert(u"argument"_s, action == u"link" ? QDir(value).absolutePath() : value);
     }
     const Result<QJsonValue> answer = submitFolderRequest(line, request);
     if (!answer)
