@@ -312,22 +312,6 @@ void TestDialog::accept()
               });
 }
 
-TestDialog *saveAsTest(TestService &service, const PreviewSetup &setup, const RawMessage &input,
-                       PatientText shown, QWidget *parent)
-{
-    ConnectorMessage source;
-    source.sourceMap = input.sourceMap;
-    source.sourceMap.remove(MapKey::destinationSet);
-    maskCredentials(source);
-    TestDraft draft;
-    draft.test.input = input.form == ContentForm::Binary ? input.content.toBase64() : input.content;
-    draft.test.sourceMap = source.sourceMap;
-    draft.test.replies = setup.replies;
-    auto *dialog = new TestDialog(service, setup, draft, shown, parent);
-    dialog->open();
-    return dialog;
-}
-
 } // namespace millrace::ui
 
 #include "moc_test_dialog.cpp"

@@ -75,8 +75,4 @@ private:
     QPushButton *m_save = nullptr;
 };
 
-/// Opens a TestDialog for the input of a preview, with the replies of `setup`.
-TestDialog *saveAsTest(TestService &service, const PreviewSetup &setup, const RawMessage &input,
-                       PatientText shown, QWidget *parent);
-
 } // namespace millrace::ui
