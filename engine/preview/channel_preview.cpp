@@ -211,6 +211,11 @@ void ChannelPreview::receiveLogEntry(const LogEntry &entry) const
 
 PreviewOutput ChannelPreview::process(RawMessage input)
 {
+    return dispatch(std::move(input), {});
+}
+
+PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const ContentType> omitted)
+{
     if (!m_problems.empty())
         return {.error = m_problems.front().sentence()};
     const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
@@ -227,7 +232,7 @@ PreviewOutput ChannelPreview::process(RawMessage input)
     } else {
         output.error = result.error().message;
     }
-    for (MemoryMessageStore::Entry &entry : m_store.takeAll()) {
+    for (MemoryMessageStore::Entry &entry : m_store.takeAll(omitted)) {
         if (!entry.attachments.empty())
             output.attachments.emplace(entry.message.messageId, std::move(entry.attachments));
         output.messages.push_back(std::move(entry.message));
@@ -240,7 +245,7 @@ PreviewOutput ChannelPreview::process(RawMessage input, Replay replay)
     input.reprocessing = Reprocessing{replay.messageId};
     m_store.setNextMessageId(replay.messageId);
     m_replies.recorded = std::move(replay.replies);
-    PreviewOutput output = process(std::move(input));
+    PreviewOutput output = dispatch(std::move(input), replay.omitted);
     m_replies.recorded.clear();
     return output;
 }

@@ -36,6 +36,7 @@ public:
     {
         MessageId messageId = 1;
         std::map<MetaDataId, RecordedReply> replies = {};
+        std::span<const ContentType> omitted = {}; ///< Left out of the output, to save time.
     };
 
     /// Compiles the channel and runs the deploy scripts. `stop` interrupts this and all later work.
@@ -59,6 +60,7 @@ public:
 private:
     class Host;
 
+    PreviewOutput dispatch(RawMessage input, std::span<const ContentType> omitted);
     void open(const ChannelConfig &config, const ChannelServices &services);
     void runGlobalDeployScript(const ChannelServices &services,
                                const std::vector<CodeTemplate> &templates);

@@ -115,23 +115,54 @@ Result<void> addFilterRules(const ChannelRows &channel, const QString &ids, Summ
     return {};
 }
 
-Result<void> loadConnectorMessages(const ChannelRows &channel, Message &message)
+template<typename Numbers>
+QString sqlList(const Numbers &numbers)
+{
+    QStringList list;
+    for (const auto number : numbers)
+        list += QString::number(qint64(number));
+    return list.join(u',');
+}
+
+using Messages = std::map<MessageId, Message>;
+
+Result<Messages> loadMessageRows(const ChannelRows &channel, const QString &ids)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT id, processed, received_date, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s
+            .arg(QString::number(channel.local), ids));
+    if (!rows)
+        return rows.error();
+    Messages messages;
+    while (rows->next()) {
+        Message &message = messages[rows->value(0).toLongLong()];
+        message.messageId = rows->value(0).toLongLong();
+        message.channelId = channel.id;
+        message.processed = rows->value(1).toBool();
+        message.receivedDate = rows->value(2).toLongLong();
+        message.originalId = optionalNumber(rows->value(3));
+        message.importId = optionalNumber(rows->value(4));
+    }
+    return messages;
+}
+
+Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &ids,
+                                   Messages &messages)
 {
     const Result<QString> name = channel.channelName();
     if (!name)
         return name.error();
     Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT %1 FROM d_mm%2 c WHERE c.message_id = ? ORDER BY c.id"_s
-            .arg(connectorMessageColumns)
-            .arg(channel.local),
-        {message.messageId});
+        u"SELECT %1 FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s.arg(
+            connectorMessageColumns, QString::number(channel.local), ids));
     if (!rows)
         return rows.error();
     while (rows->next()) {
         ConnectorMessage connector = connectorMessageOf(*rows);
-        connector.channelId = message.channelId;
+        connector.channelId = channel.id;
         connector.channelName = *name;
-        message.connectorMessages.push_back(std::move(connector));
+        if (const auto message = messages.find(connector.messageId); message != messages.end())
+            message->second.connectorMessages.push_back(std::move(connector));
     }
     return {};
 }
@@ -146,21 +177,28 @@ Result<void> loadMetaData(const ChannelRows &channel, Message &message)
     return {};
 }
 
-Result<void> loadContents(const ChannelRows &channel, Message &message)
+Result<void> loadContents(const ChannelRows &channel, const QString &ids,
+                          std::span<const ContentType> omitted, Messages &messages)
 {
-    std::vector<ConnectorMessage> &connectors = message.connectorMessages;
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local),
-        {message.messageId});
+    QString sql = u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)"_s.arg(
+        contentColumns, QString::number(channel.local), ids);
+    if (!omitted.empty())
+        sql += u" AND content_type NOT IN (%1)"_s.arg(sqlList(omitted));
+    Result<QSqlQuery> rows = channel.connection.query(sql);
     if (!rows)
         return rows.error();
     while (rows->next()) {
+        const auto message = messages.find(rows->value(0).toLongLong());
+        if (message == messages.end())
+            continue;
+        std::vector<ConnectorMessage> &connectors = message->second.connectorMessages;
         const auto owner = std::ranges::find(connectors, rows->value(1).toInt(),
                                              &ConnectorMessage::metaDataId);
         if (owner != connectors.end())
             readContent(channel, *rows, *owner);
     }
-    shareSourceContent(message);
+    for (auto &[id, message] : messages)
+        shareSourceContent(message);
     return {};
 }
 
@@ -173,6 +211,69 @@ Result<void> loadAttachments(const ChannelRows &channel, Message &message)
     return {};
 }
 
+Message withDamageAsError(Message message)
+{
+    for (ConnectorMessage &connector : message.connectorMessages) {
+        QString &error = connector.processingError;
+        if (!connector.damage.isEmpty() && !error.contains(connector.damage))
+            error = error.isEmpty() ? connector.damage : connector.damage + u"\n\n"_s + error;
+    }
+    return message;
+}
+
+Error noSuchMessage(const ChannelRows &channel, MessageId messageId)
+{
+    return {ErrorCode::NotFound, u"channel %1 has no message %2"_s.arg(channel.id).arg(messageId)};
+}
+
+// Returns the first of `messageIds` and as many more as fit.
+Result<std::span<const MessageId>> idsThatFit(const ChannelRows &channel,
+                                              std::span<const MessageId> messageIds,
+                                              qint64 maxBytes)
+{
+    Summaries sizes;
+    for (const MessageId id : messageIds)
+        sizes[id].rawSize = 0;
+    if (const Result<void> added = addRawSizes(channel, sqlList(messageIds), sizes); !added)
+        return added.error();
+    size_t count = 0;
+    for (; count < messageIds.size(); ++count) {
+        maxBytes -= sizes[messageIds[count]].rawSize;
+        if (maxBytes < 0 && count > 0)
+            break;
+    }
+    return messageIds.first(count);
+}
+
+Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
+                                                  std::span<const MessageId> messageIds,
+                                                  std::span<const ContentType> omitted,
+                                                  qint64 maxBytes)
+{
+    SqlTransaction snapshot(channel.connection);
+    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
+        return begun.error();
+    const Result<std::span<const MessageId>> fitting = idsThatFit(channel, messageIds, maxBytes);
+    if (!fitting)
+        return fitting.error();
+    const QString ids = sqlList(*fitting);
+    Result<Messages> messages = loadMessageRows(channel, ids);
+    Result<void> state = messages ? loadConnectorMessages(channel, ids, *messages)
+                                  : messages.error();
+    if (state)
+        state = loadContents(channel, ids, omitted, *messages);
+    if (!state)
+        return state.error();
+    std::vector<Result<Message>> results;
+    for (const MessageId id : *fitting) {
+        if (const auto found = messages->find(id); found != messages->end())
+            results.emplace_back(withDamageAsError(std::move(found->second)));
+        else
+            results.emplace_back(noSuchMessage(channel, id));
+    }
+    return results;
+}
+
 } // namespace
 
 Result<Message> load(const ChannelRows &channel, MessageId messageId)
@@ -180,44 +281,43 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
     SqlTransaction snapshot(channel.connection);
     if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
         return begun.error();
-    Message message;
-    message.messageId = messageId;
-    message.channelId = channel.id;
-    {
-        Result<QSqlQuery> row = channel.connection.query(
-            u"SELECT processed, received_date, original_id, import_id FROM d_m%1 WHERE id = ?"_s
-                .arg(channel.local),
-            {messageId});
-        if (!row)
-            return row.error();
-        if (!row->next())
-            return Error{ErrorCode::NotFound,
-                         u"channel %1 has no message %2"_s.arg(channel.id).arg(messageId)};
-        message.processed = row->value(0).toBool();
-        message.receivedDate = row->value(1).toLongLong();
-        message.originalId = optionalNumber(row->value(2));
-        message.importId = optionalNumber(row->value(3));
-    }
-    for (const auto part :
-         {&loadConnectorMessages, &loadContents, &loadMetaData, &loadAttachments}) {
-        const Result<void> loaded = part(channel, message);
-        if (loaded)
-            continue;
+    const QString id = QString::number(messageId);
+    Result<Messages> messages = loadMessageRows(channel, id);
+    if (!messages)
+        return messages.error();
+    if (messages->empty())
+        return noSuchMessage(channel, messageId);
+    Message &message = messages->begin()->second;
+    Result<void> loaded = loadConnectorMessages(channel, id, *messages);
+    if (loaded)
+        loaded = loadContents(channel, id, {}, *messages);
+    if (loaded)
+        loaded = loadMetaData(channel, message);
+    if (loaded)
+        loaded = loadAttachments(channel, message);
+    if (!loaded) {
         if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
-            return Error{loaded.error().code,
-                         u"channel %1, message %2: %3"_s.arg(channel.id)
-                             .arg(messageId)
-                             .arg(loaded.error().message)};
+            return Error{
+                loaded.error().code,
+                u"channel %1, message %2: %3"_s.arg(channel.id, id, loaded.error().message)};
         for (ConnectorMessage &connector : message.connectorMessages)
             connector.damage = damageText(loaded.error());
-        break;
     }
-    for (ConnectorMessage &connector : message.connectorMessages) {
-        QString &error = connector.processingError;
-        if (!connector.damage.isEmpty() && !error.contains(connector.damage))
-            error = error.isEmpty() ? connector.damage : connector.damage + u"\n\n"_s + error;
-    }
-    return message;
+    return withDamageAsError(std::move(message));
+}
+
+Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
+                                               std::span<const MessageId> messageIds,
+                                               std::span<const ContentType> omitted,
+                                               qint64 maxBytes)
+{
+    if (messageIds.empty())
+        return std::vector<Result<Message>>();
+    auto messages = loadTogether(channel, messageIds, omitted, maxBytes);
+    if (messages || messages.error().code != ErrorCode::Corrupt)
+        return messages;
+    // A damaged page must affect only the messages that are on it.
+    return std::vector<Result<Message>>{load(channel, messageIds.front())};
 }
 
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
@@ -228,10 +328,7 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     SqlTransaction snapshot(channel.connection);
     if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
         return begun.error();
-    QStringList list;
-    for (const MessageId id : messageIds)
-        list += QString::number(id);
-    const QString ids = list.join(u',');
+    const QString ids = sqlList(messageIds);
 
     Summaries rows;
     {

@@ -14,6 +14,11 @@ namespace millrace::LoadQueries {
 
 /// Returns a message with all its content. Fails with NotFound if it does not exist.
 Result<Message> load(const ChannelRows &channel, MessageId messageId);
+/// See MessageReader::loadBatch().
+Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
+                                               std::span<const MessageId> messageIds,
+                                               std::span<const ContentType> omitted,
+                                               qint64 maxBytes);
 /// Returns the Message Browser's rows for the given messages, newest first. Skips unknown IDs.
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
                                               const std::vector<MessageId> &messageIds);

@@ -153,6 +153,11 @@ public:
     }
 
     using Ids = Result<std::vector<MessageId>>;
+    Result<std::vector<Result<Message>>> loadBatch(const ChannelId &, std::span<const MessageId>,
+                                                   std::span<const ContentType>, qint64) override
+    {
+        return notInPreview();
+    }
     Result<MessagePage> find(const MessageQuery &) override { return notInPreview(); }
     Ids findIds(const MessageQuery &) override { return notInPreview(); }
     Ids ids(const ChannelId &, MessageId, int) override { return notInPreview(); }
@@ -206,11 +211,16 @@ Result<MemoryMessageStore::Stored *> MemoryMessageStore::find(const ChannelId &c
     return &found->second;
 }
 
-std::vector<MemoryMessageStore::Entry> MemoryMessageStore::takeAll()
+std::vector<MemoryMessageStore::Entry> MemoryMessageStore::takeAll(
+    std::span<const ContentType> omitted)
 {
     const std::lock_guard lock(m_mutex);
     std::vector<Entry> entries;
     for (auto &[messageId, stored] : std::exchange(m_messages, {})) {
+        for (auto &[id, connector] : stored.connectors) {
+            for (const ContentType type : omitted)
+                connector.contents.erase(type);
+        }
         Entry &entry = entries.emplace_back(Entry{decode(stored), {}});
         for (auto &[id, attachment] : stored.attachments)
             entry.attachments.push_back(std::move(attachment));

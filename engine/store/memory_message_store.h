@@ -30,8 +30,9 @@ public:
         : m_channelId(std::move(channelId)), m_channelName(std::move(channelName))
     {}
 
-    /// Removes all messages and returns them in ascending order. Their IDs are not used again.
-    std::vector<Entry> takeAll();
+    /// Removes all messages and returns them in ascending order, without the `omitted` content.
+    /// Their IDs are not used again.
+    std::vector<Entry> takeAll(std::span<const ContentType> omitted);
     /// Makes nextMessageId() continue at `id`. The store must be empty.
     void setNextMessageId(MessageId id)
     {

@@ -13,6 +13,7 @@
 #include <limits>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace millrace {
@@ -96,6 +97,13 @@ public:
     /// Damaged content is not a failure: it sets ConnectorMessage::damage, which is also added to
     /// the processing error.
     virtual Result<Message> load(const ChannelId &channelId, MessageId messageId) = 0;
+    /// Like load() for each of the first few `messageIds`, but much faster, and without custom
+    /// metadata, the list of attachments and the `omitted` content. Returns at least one message,
+    /// and more as long as their raw content fits into `maxBytes`.
+    virtual Result<std::vector<Result<Message>>> loadBatch(const ChannelId &channelId,
+                                                           std::span<const MessageId> messageIds,
+                                                           std::span<const ContentType> omitted,
+                                                           qint64 maxBytes) = 0;
     /// Returns up to `limit` IDs in ascending order, starting at `since`.
     virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                                int limit) = 0;

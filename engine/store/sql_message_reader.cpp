@@ -53,6 +53,16 @@ Result<Message> SqlMessageReader::load(const ChannelId &channelId, MessageId mes
     return LoadQueries::load(*channel, messageId);
 }
 
+Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
+    const ChannelId &channelId, std::span<const MessageId> messageIds,
+    std::span<const ContentType> omitted, qint64 maxBytes)
+{
+    const Result<ChannelRows> channel = rowsOf(channelId);
+    if (!channel)
+        return channel.error();
+    return LoadQueries::loadBatch(*channel, messageIds, omitted, maxBytes);
+}
+
 Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelId &channelId,
                                                                   MessageId messageId)
 {

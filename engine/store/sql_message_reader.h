@@ -22,6 +22,10 @@ public:
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
                                                 MessageId upTo) override;
     Result<Message> load(const ChannelId &channelId, MessageId messageId) override;
+    Result<std::vector<Result<Message>>> loadBatch(const ChannelId &channelId,
+                                                   std::span<const MessageId> messageIds,
+                                                   std::span<const ContentType> omitted,
+                                                   qint64 maxBytes) override;
     Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                        int limit) override;
     Result<qint64> count(const ChannelId &channelId) override;

@@ -16,6 +16,13 @@ namespace {
 
 using UncheckedReason = UncheckedMessages::Reason;
 
+// Decoding the content that is neither compared nor replayed would take much of the time.
+constexpr ContentType unusedStoredContent[] = {ContentType::ProcessedRaw, ContentType::Transformed,
+                                               ContentType::ResponseTransformed,
+                                               ContentType::ResponseMap};
+constexpr ContentType unusedNewContent[] = {ContentType::ConnectorMap, ContentType::ResponseMap,
+                                            ContentType::SourceMap};
+
 // A stored message and, once it has run, its new results.
 struct Rerun
 {
@@ -29,7 +36,7 @@ struct Rerun
 // Makes each destination reply as it did, so that only the edit causes differences.
 ChannelPreview::Replay replayOf(const Message &stored)
 {
-    ChannelPreview::Replay replay{stored.messageId};
+    ChannelPreview::Replay replay{stored.messageId, {}, unusedNewContent};
     for (const ConnectorMessage &connector : stored.connectorMessages) {
         if (connector.isSource())
             continue;
@@ -108,13 +115,19 @@ private:
     // Batches keep the threads from waking each other for every message.
     Result<std::vector<Rerun>> read(IdIterator &next, IdIterator end)
     {
-        constexpr int maxMessages = 16;
+        constexpr std::ptrdiff_t maxMessages = 32;
         constexpr qsizetype maxBytes = 1 << 20;
+        Result<std::vector<Result<Message>>> batch = m_reader.loadBatch(
+            m_setup.channel.id, {next, next + std::min(maxMessages, end - next)},
+            unusedStoredContent, maxBytes);
+        if (!batch)
+            return batch.error();
         std::vector<Rerun> reruns;
-        qsizetype bytes = 0;
-        for (int count = 0; next != end && count < maxMessages && bytes < maxBytes; ++count) {
+        qsizetype bytes = 0; // Includes attachments, which the reader has not counted.
+        for (Result<Message> &stored : *batch) {
+            if (bytes >= maxBytes)
+                break;
             const MessageId id = *next++;
-            Result<Message> stored = m_reader.load(m_setup.channel.id, id);
             Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
             if (input && stored->processed) {

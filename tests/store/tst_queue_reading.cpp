@@ -33,6 +33,7 @@ private Q_SLOTS:
     void pendingIsAnyDestination();
     void rowsOfOtherServersAreNotSeen();
     void unknownChannelIsNotFound();
+    void batchIsLimitedByRawSize();
 
 private:
     Result<void> commit(WriteBatch batch)
@@ -112,6 +113,27 @@ std::vector<MessageId> TestQueueReading::idsOf(const ConnectorMessageQuery &quer
     for (const ConnectorMessage &row : rows ? *rows : std::vector<ConnectorMessage>())
         ids.push_back(row.messageId);
     return ids;
+}
+
+void TestQueueReading::batchIsLimitedByRawSize()
+{
+    for (const MessageId id : {1, 3, 4})
+        storeMessage(id, MessageStatus::Transformed, {MessageStatus::Sent}, QByteArray::number(id));
+    const qint64 size = m_reader->load(channelA, 1)->connectorMessages[0].raw->data.size();
+    const std::vector<MessageId> ids{1, 2, 3, 4};
+
+    const auto two = m_reader->loadBatch(channelA, ids, {}, 2 * size);
+    QVERIFY_OK(two);
+    QCOMPARE(two->size(), 3u);
+    QCOMPARE(two->at(1).error().code, ErrorCode::NotFound);
+    QCOMPARE(two->at(0)->connectorMessages.at(1).raw->data, "1");
+    QCOMPARE(two->at(2)->connectorMessages.at(1).raw->data, "3");
+
+    const auto one = m_reader->loadBatch(channelA, ids, std::array{ContentType::Encoded}, 0);
+    QVERIFY_OK(one);
+    QCOMPARE(one->size(), 1u);
+    QVERIFY(one->at(0)->connectorMessages.at(0).raw);
+    QVERIFY(!one->at(0)->connectorMessages.at(0).encoded);
 }
 
 void TestQueueReading::queuedRowRoundTrips()

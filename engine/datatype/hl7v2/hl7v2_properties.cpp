@@ -223,6 +223,9 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
         p.acknowledgement = acknowledgementFrom(*generation);
     if (const PropertyTree *validation = tree.child("responseValidationProperties"))
         p.validation = validationFrom(*validation);
+    // Editors and comparisons create a data type for each message, and this check is slow.
+    if (p.acknowledgement.dateFormat == Hl7v2Properties().acknowledgement.dateFormat)
+        return p;
     if (const auto problem = dateFormatProblem(p.acknowledgement.dateFormat.toUtf8()))
         return propertyError("responseGenerationProperties/dateFormat", *problem);
     return p;
