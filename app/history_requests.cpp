@@ -62,7 +62,10 @@ QJsonObject folderStatusJson(const FolderStatus &status)
                         {u"differences"_s, QJsonArray::fromStringList(differences)},
                         {u"changedTests"_s, QJsonArray::fromStringList(issue.changedTests)}});
     }
-    return {{u"folder"_s, status.folder}, {u"error"_s, status.error}, {u"issues"_s, issues}};
+    return {{u"folder"_s, status.folder},
+            {u"error"_s, status.error},
+            {u"issues"_s, issues},
+            {u"possibleSecrets"_s, QJsonArray::fromStringList(status.possibleSecrets)}};
 }
 
 } // namespace millrace

@@ -8037,6 +8037,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Diese Elemente weichen von den Dateien in %1 ab.</translation>
     </message>
     <message>
+        <source>These lines may contain a password, token or key. Move it to the configuration map before you commit.</source>
+        <translation>Diese Zeilen enthalten möglicherweise ein Passwort, ein Token oder einen Schlüssel. Verschieben Sie solche Werte vor dem Commit in die Configuration Map.</translation>
+    </message>
+    <message>
         <source>The workspace is unchanged. Correct the file to continue.</source>
         <translation>Der Arbeitsbereich ist unverändert. Zum Fortfahren die Datei korrigieren.</translation>
     </message>
@@ -14803,6 +14807,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The workspace and its files differ.</source>
         <translation>Der Arbeitsbereich und seine Dateien weichen voneinander ab.</translation>
+    </message>
+    <message>
+        <source>A script in the files for git may contain a password.</source>
+        <translation>Ein Skript in den Dateien für Git enthält möglicherweise ein Passwort.</translation>
     </message>
     <message>
         <source>Show files</source>

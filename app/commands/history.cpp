@@ -176,6 +176,10 @@ ExitCode folder(const CommandLine &line)
     if (status["folder"_L1].toString().isEmpty() && optionCount == 0)
         return failed({ErrorCode::NotFound, u"no folder is linked; use --link DIR"_s});
     printJsonLine(status);
+    for (const QJsonValue &place : status["possibleSecrets"_L1].toArray()) {
+        printError(u"warning: %1: this line may contain a password, token or key; move it to the "
+                   "configuration map before you commit"_s.arg(place.toString()));
+    }
     const QJsonArray issues = status["issues"_L1].toArray();
     for (const QJsonValue &issue : issues) {
         const QString error = issue["error"_L1].toString();

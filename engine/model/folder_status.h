@@ -57,6 +57,8 @@ struct FolderStatus
     QString folder; ///< An absolute path. Empty if the workspace is not linked to a folder.
     QString error; ///< Why nothing is synchronized at present.
     std::vector<FolderIssue> issues;
+    /// The lines of scripts that probably contain a secret, as "path:line" relative to `folder`.
+    QStringList possibleSecrets = {};
 
     bool operator==(const FolderStatus &) const = default;
 };

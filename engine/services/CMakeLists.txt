@@ -66,6 +66,7 @@ millrace_add_module(millrace_services
         reader_thread.cpp
         reserved_files.cpp
         revision_log.cpp
+        script_secrets.cpp
         script_channels.cpp
         shared_code.cpp
         status_reporter.cpp

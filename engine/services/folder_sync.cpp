@@ -5,6 +5,7 @@
 #include "engine/channel_xml/secrets.h"
 #include "engine/events/event_bus.h"
 #include "engine/services/event_log.h"
+#include "engine/services/script_secrets.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -58,6 +59,18 @@ FolderIssue strayChannel(const FoundItem &found, const QString &error)
     issue.item = issue.path;
     issue.error = error;
     return issue;
+}
+
+QStringList possibleSecretsIn(const FoundItem &found)
+{
+    QStringList places;
+    for (auto file = found.files.begin(); file != found.files.end(); ++file) {
+        if (!file.key().endsWith(u".js"))
+            continue;
+        for (const int line : linesWithSecrets(file.value()))
+            places << found.folder + file.key() + u':' + QString::number(line);
+    }
+    return places;
 }
 
 } // namespace
@@ -171,6 +184,8 @@ FolderStatus FolderSync::synchronize(Direction direction)
             status.issues.push_back(std::move(*issue));
         if (pair.workspace)
             m_seen.insert(key);
+        if (pair.found)
+            status.possibleSecrets += possibleSecretsIn(*pair.found);
     }
     if (const Result<void> saved = saveAgreed(*pairs); !saved)
         status.error = saved.error().message;

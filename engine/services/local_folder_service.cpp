@@ -106,6 +106,10 @@ void LocalFolderService::setStatus(const FolderStatus &status)
         if (std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
             Log::warning("engine", u"The workspace and its files differ in "_s + issue.path);
     }
+    for (const QString &place : status.possibleSecrets) {
+        if (!old.possibleSecrets.contains(place))
+            Log::warning("engine", u"The workspace's files may contain a secret in "_s + place);
+    }
     QMetaObject::invokeMethod(this, &FolderService::statusChanged, Qt::QueuedConnection);
 }
 

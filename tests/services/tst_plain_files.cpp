@@ -5,6 +5,7 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/plain_files.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/services/script_secrets.h"
 #include "tests/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -420,6 +421,48 @@ private Q_SLOTS:
         QVERIFY(!workspace.needsReview(id));
         require(workspace->folder().link(workspace.path(u"other"_s)));
         QCOMPARE(contentOf(workspace.path(u"other/channels/one/tests/a/input.hl7"_s)), "MSH\r");
+    }
+
+    void findsLikelySecretsInScripts()
+    {
+        for (const char *code :
+             {"DatabaseConnectionFactory.createDatabaseConnection(d, url(a, ','), 'sa', 'x1');",
+              "java.sql.DriverManager.getConnection(url, user, \"x1\");",
+              "get('https://ann:x1@host/in');", "// See ftp://ann:x1@host",
+              "var url = 'jdbc:sqlserver://host;user=sa;Password=x1';",
+              "var url = 'jdbc:oracle:thin:ann/x1@host';", "get(base + '?a=1&api_key=x1');",
+              "var dbPassword = 'x\\'1';", "const API_KEY = `x1`;", "login['secret'] = 'x1';",
+              "post({user: 'ann', \"token\": \"x1\"});", "// Don't use password = 'x1'",
+              "c.setRequestProperty('Authorization', 'Bearer x1');", "source.setPassword('x1');"})
+            QVERIFY2(linesWithSecrets("a();\r\n" + QByteArray(code) + "\nb();") == QList{2}, code);
+        QCOMPARE(linesWithSecrets("createDatabaseConnection('d',\n'u',\n'sa',\n'x1');"), QList{4});
+
+        for (const char *code :
+             {"DatabaseConnectionFactory.createDatabaseConnection('d', 'u', 'sa', $cfg('db'));",
+              "createDatabaseConnection('d', 'u', 'sa', '');", "var password = $cfg('password');",
+              "get('https://' + user + ':' + password + '@host');", "get('http://host:80/a@b');",
+              "get(`https://ann:${password}@host?token=${token}`);",
+              "get('?password=' + password);", "logger.info('Bad token: ' + token + ' here');",
+              "if (token == 'MSH') a();", "var key = 'PID';", "var a = b ? token : 'none';",
+              "var a = ['password', 'name'];",
+              "c.setRequestProperty('Authorization', 'Bearer ' + token);", "'a'), ]} 'b"})
+            QVERIFY2(linesWithSecrets(code).isEmpty(), code);
+    }
+
+    void warnsOfSecretsInScripts()
+    {
+        Linked workspace;
+        const auto places = [&workspace] { return workspace->folder().status().possibleSecrets; };
+        QCOMPARE(places(), QStringList());
+        workspace.change(id, stepScriptPath, "var a = 1;\nvar password = 'swordfish';");
+        require(workspace->configuration().saveCodeTemplateLibraries(
+            {sampleLibrary(u"a"_s, "var apiKey = 'swordfish';")}));
+        QCOMPARE(workspace.sync(), QString());
+        const QString inTemplate = u"code-templates/library-a/greet.js:1"_s;
+        QCOMPARE(places(), (QStringList{script + u":2"_s, inTemplate}));
+        workspace.edit(script, "'swordfish'", "$cfg('lab')");
+        QCOMPARE(workspace.sync(), QString());
+        QCOMPARE(places(), QStringList(inTemplate));
     }
 
     void linksAreNotFollowed()

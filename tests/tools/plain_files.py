@@ -85,6 +85,15 @@ def a_clone_passes_its_tests(w):
     run_tests("--folder", clone, "--data-dir", w.data, cwd=w.top, code=2)
 
 
+def a_password_in_a_script_is_reported_but_not_printed(w):
+    folder, step = linked(w)
+    step.write_text("var a;\nvar password = 'swordfish';")
+    done = w.run("folder")
+    place = f"{step.relative_to(folder)}:2"
+    assert json.loads(done.stdout)["possibleSecrets"] == [place] and f"warning: {place}: " in done.stderr, done
+    assert "swordfish" not in done.stdout + done.stderr
+
+
 def a_running_engine_shows_conflicts_and_runs_nothing(w):
     folder, step = linked(w)
     step.write_text("theirs();")

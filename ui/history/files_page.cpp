@@ -57,6 +57,17 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
     return {FilesPage::tr("Error"), issue.error};
 }
 
+QString secretsWarning(const QStringList &places)
+{
+    constexpr qsizetype maxListed = 10;
+    QStringList lines = places.mid(0, maxListed);
+    if (places.size() > maxListed)
+        lines << u"…"_s;
+    lines.prepend(FilesPage::tr("These lines may contain a password, token or key. Move it to the "
+                                "configuration map before you commit."));
+    return lines.join(u'\n');
+}
+
 QLabel *makeParagraph(const QString &name, QWidget *parent)
 {
     auto *label = new QLabel(parent);
@@ -192,6 +203,9 @@ void FilesPage::reload()
                                ? tr("The workspace and the files in %1 are the same.").arg(folder)
                                : tr("These items differ from the files in %1.").arg(folder));
     }
+    if (!m_status.possibleSecrets.isEmpty())
+        m_summary->setText(m_summary->text() + u"\n\n"_s
+                           + secretsWarning(m_status.possibleSecrets));
 
     m_issues->setVisible(!m_status.issues.empty());
     {

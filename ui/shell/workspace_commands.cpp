@@ -167,10 +167,13 @@ void WorkspaceCommands::showFolderStatus()
     if (m_notice.text() == m_folderNotice)
         m_notice.dismiss();
     const Page *page = m_pages.current();
-    if ((status.issues.empty() && status.error.isEmpty())
+    const bool differs = !status.issues.empty() || !status.error.isEmpty();
+    if ((!differs && status.possibleSecrets.isEmpty())
         || (page && page->location().isSamePage(filesPage)))
         return;
-    m_notice.show(MessageBar::Kind::Warning, tr("The workspace and its files differ."),
+    m_notice.show(MessageBar::Kind::Warning,
+                  differs ? tr("The workspace and its files differ.")
+                          : tr("A script in the files for git may contain a password."),
                   status.error, {{tr("Show files"), [this, filesPage] {
                                       m_notice.dismiss();
                                       Q_EMIT navigationRequested(filesPage);
