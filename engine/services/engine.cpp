@@ -239,8 +239,8 @@ struct Engine::Components
                                        jobs,   messageFiles, pruner, *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
                                                    mailer, certificates, workspaceFiles, compiler};
-    LocalHistoryService historyService{runner, store->configuration(), repository, workspace,
-                                       globalScripts};
+    LocalHistoryService historyService{
+        runner, store->configuration(), repository, testRepository, workspace, globalScripts};
     LocalFolderService folderService{runner,
                                      {store->configuration(), repository, testRepository, workspace,
                                       globalScripts, alerts, workspaceFiles, channelService},

@@ -7,6 +7,7 @@
 #include "engine/services/channel_repository.h"
 #include "engine/services/global_scripts.h"
 #include "engine/services/request_runner.h"
+#include "engine/services/test_repository.h"
 #include "engine/services/workspace_repository.h"
 
 #include <algorithm>
@@ -81,8 +82,14 @@ QFuture<Result<void>> LocalHistoryService::revert(const HistorySubject &subject,
 
 QFuture<Result<void>> LocalHistoryService::clear(const HistorySubject &subject)
 {
-    return m_runner.change(changeKeyOf(subject), historyAudit(u"Clear history"_s, subject),
-                           [this, subject] { return m_log.clear(subject); });
+    const auto work = [this, subject]() -> Result<void> {
+        if (subject.kind == HistorySubject::Kind::Channel) {
+            if (auto cleared = m_tests.clearHistory(subject.id); !cleared)
+                return cleared;
+        }
+        return m_log.clear(subject);
+    };
+    return m_runner.change(changeKeyOf(subject), historyAudit(u"Clear history"_s, subject), work);
 }
 
 Result<void> LocalHistoryService::saveAgain(const HistorySubject &subject, qint64 number)
@@ -122,7 +129,11 @@ Result<void> LocalHistoryService::saveChannelAgain(const PropertyTree &document,
     const ChannelRepository::ConfigPtr current = m_channels.find(id);
     if (const auto saved = m_channels.replace(current, read->channel, origin, cause); !saved)
         return saved;
-    return current ? Result<void>() : m_workspace.restoreChannel(id);
+    if (current)
+        return {};
+    if (auto restored = m_tests.restoreChannel(id); !restored)
+        return restored;
+    return m_workspace.restoreChannel(id);
 }
 
 } // namespace millrace

@@ -9,6 +9,7 @@ namespace millrace {
 class ChannelRepository;
 class GlobalScripts;
 class RequestRunner;
+class TestRepository;
 class WorkspaceRepository;
 
 /// Implements HistoryService for the engine in this process.
@@ -19,10 +20,10 @@ class LocalHistoryService final : public HistoryService
 public:
     /// The arguments must outlive this object.
     LocalHistoryService(RequestRunner &runner, ConfigurationStore &store,
-                        ChannelRepository &channels, WorkspaceRepository &workspace,
-                        GlobalScripts &globalScripts)
-        : m_runner(runner), m_log(store), m_channels(channels), m_workspace(workspace),
-          m_globalScripts(globalScripts)
+                        ChannelRepository &channels, TestRepository &tests,
+                        WorkspaceRepository &workspace, GlobalScripts &globalScripts)
+        : m_runner(runner), m_log(store), m_channels(channels), m_tests(tests),
+          m_workspace(workspace), m_globalScripts(globalScripts)
     {}
 
     QFuture<Result<std::vector<HistoryEntry>>> subjects() override;
@@ -38,6 +39,7 @@ private:
     RequestRunner &m_runner;
     const RevisionLog m_log;
     ChannelRepository &m_channels;
+    TestRepository &m_tests;
     WorkspaceRepository &m_workspace;
     GlobalScripts &m_globalScripts;
 };

@@ -13,6 +13,20 @@ namespace {
 
 // One setting per channel, so that a change is atomic: a JSON object of paths and Base64 contents.
 const QString testFilesCategory = u"channelTests"_s;
+const QString removedTestFilesCategory = u"removedChannelTests"_s;
+
+// Damaged files are dropped, so that they cannot keep a channel from being removed or restored.
+Result<void> moveTestFiles(ConfigurationStore &store, const ChannelId &id, const QString &from,
+                           const QString &to)
+{
+    const auto stored = store.setting(from, id);
+    if (!stored && stored.error().code != ErrorCode::Corrupt)
+        return stored.error();
+    StoredSettings changes{{from, id, std::nullopt}};
+    if (stored && *stored)
+        changes.push_back({to, id, **stored});
+    return store.saveSettings(changes);
+}
 
 bool staysInFolder(const QString &path)
 {
@@ -77,7 +91,7 @@ Result<void> TestRepository::write(const ChannelId &id, const Files &files)
         object.insert(file.key(), QString::fromLatin1(file.value().toBase64()));
     }
     const QString text = QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
-    Result<void> written = files.isEmpty() ? removeChannel(m_store, id)
+    Result<void> written = files.isEmpty() ? m_store.removeSetting(testFilesCategory, id)
                                            : m_store.saveSetting(testFilesCategory, id, text);
     if (written)
         ++m_version;
@@ -86,7 +100,21 @@ Result<void> TestRepository::write(const ChannelId &id, const Files &files)
 
 Result<void> TestRepository::removeChannel(ConfigurationStore &store, const ChannelId &id)
 {
-    return store.removeSetting(testFilesCategory, id);
+    return moveTestFiles(store, id, testFilesCategory, removedTestFilesCategory);
+}
+
+Result<void> TestRepository::restoreChannel(const ChannelId &id)
+{
+    const std::lock_guard lock(m_changeMutex);
+    Result<void> moved = moveTestFiles(m_store, id, removedTestFilesCategory, testFilesCategory);
+    if (moved)
+        ++m_version;
+    return moved;
+}
+
+Result<void> TestRepository::clearHistory(const ChannelId &id)
+{
+    return m_store.removeSetting(removedTestFilesCategory, id);
 }
 
 } // namespace millrace

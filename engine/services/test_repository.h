@@ -38,8 +38,12 @@ public:
     /// Returns a number that grows with each change.
     int version() const { return m_version; }
 
-    /// Deletes the files of a channel that is being removed.
+    /// Sets aside the files of a channel that is being removed, as part of its history.
     static Result<void> removeChannel(ConfigurationStore &store, const ChannelId &id);
+    /// Brings back the files that removeChannel() has set aside, if any.
+    Result<void> restoreChannel(const ChannelId &id);
+    /// Deletes the files that removeChannel() has set aside, if any.
+    Result<void> clearHistory(const ChannelId &id);
 
 private:
     Result<void> write(const ChannelId &id, const Files &files);

@@ -138,6 +138,32 @@ private Q_SLOTS:
         QVERIFY(groupOf(configuration.channelGroups(), id));
     }
 
+    void aDeletedChannelKeepsItsTestsUntilItsHistoryIsCleared()
+    {
+        TestWorkspace workspace;
+        TestService &tests = workspace->services().tests;
+        const auto removeAndRestore = [&] {
+            require(workspace->channels().removeChannel(id));
+            require(workspace->history().revert(
+                subject, require(workspace->history().revisions(subject)).front().number));
+            return require(tests.tests(id));
+        };
+        workspace.save(sampleChannel("one", "One"));
+        const QString folder = require(tests.saveTest(id, {.name = u"A"_s, .input = "x"}));
+        const std::vector<ChannelTest> restored = removeAndRestore();
+        QCOMPARE(restored.size(), 1u);
+        QCOMPARE(restored[0].input, "x");
+
+        require(tests.removeTest(id, folder));
+        QVERIFY(removeAndRestore().empty());
+
+        require(tests.saveTest(id, {.name = u"A"_s, .input = "x"}));
+        require(workspace->channels().removeChannel(id));
+        require(workspace->history().clear(subject));
+        workspace.save(sampleChannel("one", "One"));
+        QVERIFY(removeAndRestore().empty());
+    }
+
     void revertingDoesNotMakeAnImportTrusted()
     {
         TestWorkspace workspace;
