@@ -294,7 +294,7 @@ void CommandParser::addMessageCommands()
         .flag("--values", "Print the values of each line to standard error");
     add("test", "Run the saved tests of all channels, or of one")
         .channelOrEdited()
-        .option("--folder", "DIR", "Test these plain files; by default, those in this directory")
+        .option("--folder", "DIR", "Test these plain files; by default, those at or above here")
         .exclusive("--folder", "--data-dir")
         .option("--junit", "FILE", "Also write the results as JUnit XML")
         .allow();

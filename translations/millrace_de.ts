@@ -8038,7 +8038,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     </message>
     <message>
         <source>These lines may contain a password, token or key. Move it to the configuration map before you commit.</source>
-        <translation>Diese Zeilen enthalten möglicherweise ein Passwort, ein Token oder einen Schlüssel. Verschieben Sie solche Werte vor dem Commit in die Configuration Map.</translation>
+        <translation>Diese Zeilen enthalten möglicherweise ein Passwort, ein Token oder einen Schlüssel. Verschieben Sie solche Werte vor dem Commit in die Konfigurations-Map.</translation>
     </message>
     <message>
         <source>The workspace is unchanged. Correct the file to continue.</source>

@@ -6,11 +6,17 @@
 
 namespace millrace::commands {
 
-/// Opens what a command that only reads should work on. That is a temporary workspace with the
-/// plain files in `--folder`, or with those in the current directory if it has such files and there
-/// is no `--data-dir`. Otherwise it is the workspace, read-only.
+/// A workspace that a command only reads.
+struct OpenedWorkspace
+{
+    std::shared_ptr<Engine> engine;
+    ChannelId currentChannel = {}; ///< The one in whose folder of plain files the command started.
+};
+
+/// Opens a temporary workspace with the plain files that `--folder` is in, or that the current
+/// directory is in if there is no `--data-dir`. Otherwise opens the workspace, read-only.
 ///
 /// Fails like Engine::open() and FolderService::load(). Main thread only.
-Result<std::shared_ptr<Engine>> openWorkspaceOrFolder(const CommandLine &line);
+Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line);
 
 } // namespace millrace::commands

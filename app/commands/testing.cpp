@@ -13,11 +13,15 @@ namespace millrace::commands {
 
 namespace {
 
-Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line, Engine &engine)
+Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
+                                                  const OpenedWorkspace &workspace)
 {
+    Engine &engine = *workspace.engine;
     std::vector<Result<ChannelConfig>> found;
     if (line.has(u"--channel"_s) || line.has(u"--channel-file"_s)) {
         found.push_back(channelToPreview(line, engine));
+    } else if (!workspace.currentChannel.isEmpty()) {
+        found.push_back(engine.channels().channelConfig(workspace.currentChannel));
     } else {
         for (const ChannelSnapshot &snapshot : engine.channels().snapshots())
             found.push_back(engine.channels().channelConfig(snapshot.id));
@@ -48,6 +52,31 @@ Result<ChannelOutcomes> runAndPrintTests(TestService &service, const PreviewSetu
         outcomes.tests.emplace_back(test.name, *outcome);
     }
     return outcomes;
+}
+
+// Adds the channels that have tests to `all`, also if it then fails.
+Result<void> testChannels(const CommandLine &line, SideEffects allowed,
+                          std::vector<ChannelOutcomes> &all)
+{
+    const Result<OpenedWorkspace> workspace = openWorkspaceOrFolder(line);
+    if (!workspace)
+        return workspace.error();
+    const Result<std::vector<ChannelConfig>> channels = channelsToTest(line, *workspace);
+    if (!channels)
+        return channels.error();
+    for (const ChannelConfig &channel : *channels) {
+        Result<ChannelOutcomes> outcomes = runAndPrintTests(
+            workspace->engine->services().tests, {.channel = channel, .allowed = allowed});
+        if (!outcomes)
+            return outcomes.error();
+        if (!outcomes->tests.empty())
+            all.push_back(std::move(*outcomes));
+    }
+    workspace->engine->flushEvents();
+    // A build must not pass because it looked in the wrong place.
+    if (all.empty())
+        return Error{ErrorCode::NotFound, u"there are no tests to run"_s};
+    return {};
 }
 
 Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcomes> &channels)
@@ -105,37 +134,28 @@ QString historyText(const HistoryCheckReport &report)
 ExitCode runTests(const CommandLine &line)
 {
     const Result<SideEffects> allowed = allowOption(line);
-    if (!allowed) {
-        printError(allowed.error().message);
-        return ExitCode::Usage;
-    }
-    const auto engine = openWorkspaceOrFolder(line);
-    if (!engine)
-        return failed(engine.error());
-    const Result<std::vector<ChannelConfig>> channels = channelsToTest(line, **engine);
-    if (!channels)
-        return failed(channels.error());
+    if (!allowed)
+        return misused(allowed.error());
     std::vector<ChannelOutcomes> all;
-    int passed = 0;
-    int notPassed = 0;
-    for (const ChannelConfig &channel : *channels) {
-        Result<ChannelOutcomes> outcomes = runAndPrintTests(
-            (*engine)->services().tests, {.channel = channel, .allowed = *allowed});
-        if (!outcomes)
-            return failed(outcomes.error());
-        for (const auto &[name, outcome] : outcomes->tests)
-            ++(outcome.passed() ? passed : notPassed);
-        if (!outcomes->tests.empty())
-            all.push_back(std::move(*outcomes));
+    const Result<void> ran = testChannels(line, *allowed, all);
+    if (!ran) {
+        printError(ran.error().message);
+        // A build server may read only the report.
+        all.push_back({u"millrace test"_s});
+        all.back().tests.emplace_back(u"Run the tests"_s, TestOutcome{{ran.error().message}});
     }
-    (*engine)->flushEvents();
     if (line.has(u"--junit"_s)) {
         if (const Result<void> written = writeJunitFile(line.value(u"--junit"_s), all); !written)
             return failed(written.error());
     }
-    // A build must not pass because it looked in the wrong place.
-    if (all.empty())
-        return failed({ErrorCode::NotFound, u"there are no tests to run"_s});
+    if (!ran)
+        return ExitCode::Failed;
+    int passed = 0;
+    int notPassed = 0;
+    for (const ChannelOutcomes &channel : all) {
+        for (const auto &[name, outcome] : channel.tests)
+            ++(outcome.passed() ? passed : notPassed);
+    }
     printOut(u"%1 passed, %2 failed"_s.arg(passed).arg(notPassed).toUtf8());
     return notPassed == 0 ? ExitCode::Done : ExitCode::Failed;
 }

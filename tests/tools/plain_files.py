@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the history and folder commands with git. With --survey, checks instead that every channel
 in the given folders comes back unchanged from a git clone of its files. That deploys nothing."""
-import argparse, json, os, pathlib, re, subprocess, sys, tempfile, traceback
+import argparse, json, os, pathlib, re, shutil, subprocess, sys, tempfile, traceback
+from xml.etree import ElementTree
 
 from rig import HERE, Tally
 from untrusted_imports import Workspace
@@ -78,10 +79,22 @@ def a_clone_passes_its_tests(w):
     assert "1 passed, 0 failed" in run_tests(cwd=clone, code=0)
     assert not git(clone, "status", "--porcelain") and not (w.top / "unused").exists()
     cloned = clone / step.relative_to(folder)
+    other = clone / "channels" / "other"  # A copy of the channel, with the same test.
+    shutil.copytree(cloned.parents[2], other)
+    xml = (other / "channel.xml").read_text()
+    xml = re.sub("<id>.*?</id>", "<id>other</id>", xml, count=1)
+    (other / "channel.xml").write_text(re.sub("<name>.*?</name>", "<name>Other</name>", xml, count=1))
+    assert "2 passed, 0 failed" in run_tests(cwd=clone / "channels", code=0)
+    assert "PASS Other: Admission\n1 passed" in run_tests(cwd=other / "tests", code=0)
+    assert "PASS Other: Admission\n1 passed" in run_tests("--folder", other, cwd=w.top, code=0)
+    run_tests("--folder", "missing", cwd=clone, code=1)
+    shutil.rmtree(other)
     cloned.write_text(STEP.replace("'U'", "'X'"))
     assert "PID-8: expected 'U', got 'X'" in run_tests("--folder", clone, cwd=w.top, code=1)
     cloned.write_text("<<<<<<< HEAD\n")
-    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests(cwd=clone, code=1)
+    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests("--junit", w.top / "junit.xml", cwd=clone, code=1)
+    suite = ElementTree.parse(w.top / "junit.xml").find("testsuite")
+    assert suite.get("errors") == "1" and "conflict marker" in suite.find("testcase/error").get("message")
     run_tests("--folder", clone, "--data-dir", w.data, cwd=w.top, code=2)
 
 
@@ -166,6 +179,7 @@ def main():
         return survey(binary, options.survey)
     tally = Tally()
     for test in (one_script_line_is_one_line_in_git, a_clone_passes_its_tests,
+                 a_password_in_a_script_is_reported_but_not_printed,
                  a_running_engine_shows_conflicts_and_runs_nothing):
         with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
             try:
