@@ -248,6 +248,28 @@ private Q_SLOTS:
         QCOMPARE(result.elements.at(0).verdict, Verdict::Failed);
     }
 
+    void blamesAnEndlessLoopOnItsLine_data()
+    {
+        QTest::addColumn<QByteArray>("loop");
+        QTest::addColumn<bool>("hasValues");
+        QTest::newRow("while") << QByteArray("while(1){}") << true;
+        QTest::newRow("without values") << QByteArray("while(1){}") << false;
+        QTest::newRow("for") << QByteArray("if (true) for (;;); else a = 2;") << false;
+        QTest::newRow("label") << QByteArray("again: do { continue again; } while (1);") << true;
+    }
+    void blamesAnEndlessLoopOnItsLine()
+    {
+        QFETCH(QByteArray, loop);
+        QFETCH(bool, hasValues);
+        f->addStep("var a = String(1);");
+        f->addStep("a = String(2)\n\n" + loop + "\na = String(3);");
+        f->setup.timeout = std::chrono::seconds(1);
+        using Detail = PreviewRequest::Detail;
+        const PreviewResult result = f->run(hasValues ? Detail::Values : Detail::Results);
+        QCOMPARE(result.errors.at(0).position.location.index, 1);
+        QCOMPARE(result.errors.at(0).position.location.line, 3);
+    }
+
     void simulatesReplies_data()
     {
         using Kind = SimulatedReply::Kind;

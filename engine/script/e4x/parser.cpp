@@ -56,13 +56,23 @@ QByteArray ScriptParser::addSite(ProbeSite::Kind kind, qsizetype position, QByte
 void ScriptParser::probeStatement(const Token &first, Placement placement)
 {
     const bool isDeclaration = m_lastFunction == std::pair(first.start, m_lastEnd);
-    if (!m_probeOptions.statements || placement == Placement::AfterLabel || isDeclaration
-        || first.is("{") || first.is(";") || isUseStrict(first))
+    if (placement == Placement::AfterLabel || isDeclaration || first.is("{") || first.is(";")
+        || isUseStrict(first))
         return;
-    const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
-                                           : ProbeSite::Kind::Statement;
-    const QByteArray probe = "__probe.statement(" + addSite(kind, first.start)
-        + ",(__code)=>eval(__code))";
+    const auto mayStartLoop = [&] {
+        return first.is("while") || first.is("for") || first.is("do")
+            || (first.kind == TokenKind::Name && m_lexer.next(first.end).is(":"));
+    };
+    QByteArray probe;
+    if (m_probeOptions.statements) {
+        const auto kind = first.is("debugger") ? ProbeSite::Kind::DebuggerStatement
+                                               : ProbeSite::Kind::Statement;
+        probe = "__probe.statement(" + addSite(kind, first.start) + ",(__code)=>eval(__code))";
+    } else if (m_probeOptions.loops && mayStartLoop()) {
+        probe = "__probe.loop()";
+    } else {
+        return;
+    }
     // This form needs no closing brace, and a following `else` still finds its own `if`.
     m_edits.open(first.start,
                  placement == Placement::Body ? "if (" + probe + ") {} else " : probe + ';');

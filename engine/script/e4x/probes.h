@@ -6,6 +6,8 @@
 /// - `__probe.element(site)` starts a rule or step.
 /// - `__probe.value(site, value)` reports and returns the value of an expression.
 /// - `__probe.statement(site, evaluate)` precedes a statement. `evaluate` runs code in its scope.
+/// - `__probe.loop()` precedes a loop and does nothing. QuickJS has no position for a loop's jumps,
+///   and reports an interruption there at the last position before them, which this call provides.
 ///
 /// The types are plain values, and positions are byte offsets in the source.
 
@@ -21,6 +23,7 @@ struct ProbeOptions
     bool element = false;
     bool values = false;
     bool statements = false;
+    bool loops = false;
     int firstSite = 0; ///< The number of the first probe. The others follow without gaps.
 };
 

@@ -88,6 +88,7 @@ class Inspector {
 
 const __probe = {
     element: trace.beginElement,
+    loop() {},
     value(site, value) {
         if (!isPaused && !isFunction(value) && trace.countValue(site))
             trace.addValue(site, view.textOf(value));

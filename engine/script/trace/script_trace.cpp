@@ -48,6 +48,7 @@ e4x::ProbeOptions ScriptTrace::probesFor(const SourceLocation &origin) const
     return {.element = hasValues && (origin.kind == Kind::Rule || origin.kind == Kind::Step),
             .values = hasValues,
             .statements = m_options.debugger != nullptr,
+            .loops = true,
             .firstSite = m_sites.size()};
 }
 
