@@ -29,7 +29,7 @@ public:
     /// Reads a stored message, with its attachments put back. Fails with NotFound if its raw
     /// content is not stored, with Invalid if its attachments cannot be put back, or with Corrupt.
     virtual QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) = 0;
-    /// Replaces what identifies a patient. Fails with Invalid unless the input is HL7 v2 in ER7.
+    /// Replaces what identifies a patient. Fails with Invalid unless the input is HL7 v2.
     virtual QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) = 0;
 
     /// Runs the input of `test`, to learn what it should expect. The test's replies and empty

@@ -8,11 +8,13 @@ millrace_add_module(millrace_testing
     PRIVATE_DEPENDS
         millrace_channel
         millrace_preview
+        millrace_xml
     SOURCES
         changing_values.cpp
         deidentification.cpp
         history_check.cpp
         history_tally.cpp
+        hl7_xml_values.cpp
         ignore_rules.cpp
         message_results.cpp
         stored_input.cpp

@@ -3,11 +3,13 @@
 
 #include "engine/authoring/field_comparison.h"
 #include "engine/authoring/patient_fields.h"
+#include "engine/testing/hl7_xml_values.h"
 
 #include <QDate>
 #include <QRegularExpression>
 #include <QSet>
 
+#include <algorithm>
 #include <random>
 #include <set>
 
@@ -71,12 +73,32 @@ QDate hl7Date(const QString &value)
     return {match.captured(1).toInt(), match.captured(2).toInt(), match.captured(3).toInt()};
 }
 
-// Also takes a reply or a text without segments, whose lines are then its fields.
-std::vector<ContentField> fieldsToReplace(const QByteArray &content)
+// Fails with Invalid, and a clause that says why, unless `content` is HL7 v2 in ER7 or XML.
+Result<std::vector<ContentField>> hl7Values(const QByteArray &content)
 {
-    const bool isHl7 = authoring::textKindOf(content, {}) == TextKind::Hl7;
-    return authoring::contentFields(content, isHl7 ? TextKind::Hl7 : TextKind::Plain);
+    const TextKind kind = authoring::textKindOf(content, {});
+    Result<std::vector<ContentField>> fields = std::vector<ContentField>();
+    if (kind == TextKind::Xml)
+        fields = hl7XmlValues(content);
+    else if (kind == TextKind::Hl7)
+        fields = authoring::contentFields(content, kind);
+    // Delimited text can start with the letters of a header too, as in "MSHELLEY,Mary".
+    const auto isDelimiter = [](const ContentField &field) {
+        return field.range.path.segment == u"MSH" && field.range.path.field == 1
+            && field.value.size() == 1 && !field.value[0].isLetterOrNumber();
+    };
+    if (fields && std::ranges::none_of(*fields, isDelimiter))
+        return Error{ErrorCode::Invalid, u"it has no MSH segment"_s};
+    return fields;
 }
+
+// The input or a reply. The fields of a reply that is not HL7 v2 are its lines.
+struct ContentToReplace
+{
+    QByteArray *bytes = nullptr;
+    std::vector<ContentField> fields;
+    bool isXml = false; ///< Whether the values are decoded from XML.
+};
 
 class Deidentifier
 {
@@ -84,9 +106,9 @@ public:
     explicit Deidentifier(quint64 seed) : m_random(seed), m_dayShift(-30 - int(m_random() % 336)) {}
 
     // Collects the values to look for outside their fields. Call it for all contents first.
-    void learn(const QByteArray &content)
+    void learn(const ContentToReplace &content)
     {
-        for (const ContentField &field : fieldsToReplace(content)) {
+        for (const ContentField &field : content.fields) {
             const std::optional<PatientData> data = identifyingData(field.range.path);
             if (field.value.isEmpty())
                 continue;
@@ -102,11 +124,11 @@ public:
     }
 
     // Adds the names of the changed and of the doubtful fields to `report`.
-    QByteArray replaceFields(const QByteArray &content, Deidentified &report)
+    void replaceFields(const ContentToReplace &content, Deidentified &report)
     {
         QByteArray result;
         qsizetype copied = 0;
-        for (const ContentField &field : fieldsToReplace(content)) {
+        for (const ContentField &field : content.fields) {
             const FieldPath &path = field.range.path;
             // An empty segment is listed after its own fields.
             if (field.value.isEmpty() || field.range.start < copied || controlsParsing(path)
@@ -119,10 +141,11 @@ public:
             if (replacement == field.value)
                 continue;
             report.replaced += wholeFieldName(field);
-            result += content.mid(copied, field.range.start - copied) + replacement.toUtf8();
+            result += content.bytes->mid(copied, field.range.start - copied)
+                + (content.isXml ? replacement.toHtmlEscaped() : replacement).toUtf8();
             copied = field.range.end;
         }
-        return result + content.mid(copied);
+        *content.bytes = QByteArray(result + content.bytes->mid(copied));
     }
 
     QString replaceKnown(const QString &text)
@@ -275,12 +298,17 @@ void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
     ValueMap &map = result.draft.test.sourceMap;
     if (const QString time = u"fileLastModified"_s; map.remove(time) > 0)
         result.replaced += u"sourceMap/"_s + time;
-    static const QRegularExpression timeStamp(uR"(\d{12})"_s);
+    // Only values from the message are found, so any entry but these may still identify someone.
+    static const QStringList technical{u"localAddress"_s,  u"localPort"_s, u"remoteAddress"_s,
+                                       u"remotePort"_s,    u"method"_s,    u"protocol"_s,
+                                       u"fileSize"_s,      u"batchId"_s,   u"batchSequenceId"_s,
+                                       u"batchComplete"_s, u"pollId"_s,    u"pollSequenceId"_s,
+                                       u"pollComplete"_s};
     for (const QString &key : map.keys()) {
         const QString *text = map[key].get<QString>();
         const QString before = text ? *text : QString::fromUtf8(mapToStored({{{}, map[key]}}));
         const QString after = deidentifier.replaceKnown(before);
-        if (after.contains(timeStamp))
+        if (!technical.contains(key) && (text || after == before))
             result.unverified += u"sourceMap/"_s + key;
         if (after == before)
             continue;
@@ -296,27 +324,41 @@ void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
 
 Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
 {
-    if (authoring::textKindOf(draft.test.input, {}) != TextKind::Hl7)
-        return Error{ErrorCode::Invalid,
-                     u"Only HL7 v2 messages in ER7 encoding can be de-identified"_s};
     Deidentified result{draft};
     ChannelTest &test = result.draft.test;
-    std::vector<QByteArray *> contents{&test.input};
+    std::vector<std::pair<MetaDataId, QByteArray *>> texts{{sourceMetaDataId, &test.input}};
     for (auto &[id, reply] : test.replies)
-        contents.push_back(&reply.text);
+        texts.emplace_back(id, &reply.text);
     for (auto &[id, reply] : result.draft.storedReplies)
-        contents.push_back(&reply);
+        texts.emplace_back(id, &reply);
 
     Deidentifier deidentifier(seed);
-    for (const QByteArray *content : contents) {
-        if (!content->isValidUtf8())
+    std::vector<ContentToReplace> contents;
+    for (const auto &[id, text] : texts) {
+        if (!text->isValidUtf8())
             return Error{
                 ErrorCode::Invalid,
                 u"The message or a reply is not valid UTF-8, so it cannot be de-identified"_s};
-        deidentifier.learn(*content);
+        Result<std::vector<ContentField>> fields = hl7Values(*text);
+        const TextKind kind = authoring::textKindOf(*text, {});
+        if (fields) {
+            contents.push_back({text, std::move(*fields), kind == TextKind::Xml});
+        } else if (text == &test.input) {
+            return Error{ErrorCode::Invalid,
+                         u"Only HL7 v2 messages in ER7 or XML can be de-identified, and %1"_s.arg(
+                             fields.error().message)};
+        } else if (!text->isEmpty()) {
+            contents.push_back(
+                {text,
+                 authoring::contentFields(*text, kind == TextKind::Hl7 ? kind : TextKind::Plain)});
+            result.unverified += u"replies/d%1"_s.arg(id);
+        } else {
+            continue;
+        }
+        deidentifier.learn(contents.back());
     }
-    for (QByteArray *content : contents)
-        *content = deidentifier.replaceFields(*content, result);
+    for (const ContentToReplace &content : contents)
+        deidentifier.replaceFields(content, result);
     replaceInSourceMap(deidentifier, result);
     test.expected.clear();
     result.replaced.removeDuplicates();

@@ -9,7 +9,8 @@ namespace millrace {
 /// moves all dates back by the same number of days. docs/testing.md says what it cannot find.
 ///
 /// Equal words get equal replacements of the same form. These depend on `seed`, which must be
-/// random and is not kept. Fails with Invalid unless the input is HL7 v2 in ER7. Thread-safe.
+/// random and is not kept. Fails with Invalid unless the input is HL7 v2 in ER7 or XML.
+/// Thread-safe.
 Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed);
 
 } // namespace millrace

@@ -22,6 +22,13 @@ const QByteArray message =
     "ZPI|robin\r"
     "call Robin";
 
+QByteArray xmlMessage(const QByteArray &segments)
+{
+    return "<?xml version='1.0'?>\n<HL7Message xmlns:v2='urn:hl7-org:v2xml'><MSH><MSH.1>|</MSH.1>"
+           "<MSH.2>^~\\&amp;</MSH.2></MSH>"
+        + segments + "</HL7Message>";
+}
+
 QString valueOf(const QByteArray &content, const char *name)
 {
     for (const auto &field : authoring::contentFields(content, TextKind::Hl7)) {
@@ -79,7 +86,9 @@ private Q_SLOTS:
             QCOMPARE(test.sourceMap[u"originalFilename"_s].toText(),
                      u"%1_%2.hl7"_s.arg(mrn, family.toLower()));
             QVERIFY(result->replaced.contains(u"PID-5"_s));
-            QCOMPARE(result->unverified, (QStringList{u"OBX-5"_s, u"ZPI-1"_s, u"(text)"_s}));
+            QCOMPARE(result->unverified,
+                     (QStringList{u"replies/d1"_s, u"OBX-5"_s, u"ZPI-1"_s, u"(text)"_s,
+                                  u"sourceMap/originalFilename"_s}));
         }
     }
 
@@ -94,12 +103,64 @@ private Q_SLOTS:
         QCOMPARE(test.sourceMap.keys(), QStringList(u"originalFilename"_s));
     }
 
+    void replacesInXml_data()
+    {
+        QTest::addColumn<QByteArray>("patient");
+        QTest::newRow("as OIE names it")
+            << QByteArray("<PID.3><PID.3.1>481516</PID.3.1><PID.3.4>HOSP</PID.3.4></PID.3>\n"
+                          "<PID.5><PID.5.1>M&#252;ller &amp; Sampleson</PID.5.1>"
+                          "<PID.5.2><![CDATA[Robin]]></PID.5.2></PID.5><PID.7> 19440211\n</PID.7>");
+        QTest::newRow("as the standard names it") << QByteArray(
+            "<PID.3><CX.1>481516</CX.1><CX.4><HD.1>HOSP</HD.1></CX.4></PID.3>\n"
+            "<PID.5><XPN.1><FN.1>Müller &amp; Sampleson</FN.1></XPN.1><XPN.2>Robin</XPN.2></PID.5>"
+            "<v2:PID.7><TS.1>19440211</TS.1></v2:PID.7>");
+    }
+    void replacesInXml()
+    {
+        QFETCH(QByteArray, patient);
+        const QByteArray xml = xmlMessage(
+            "<ORU_R01.PATIENT><PID>" + patient
+            + "</PID></ORU_R01.PATIENT><NTE><NTE.3>Call MÜLLER &lt;soon&gt;</NTE.3></NTE>");
+        const Result<Deidentified> result = deidentify(
+            {{.input = xml}, {{1, xmlMessage("<PID><PID.5>Otherson</PID.5></PID>")}}}, 1);
+        QVERIFY(result);
+        const QByteArray &input = result->draft.test.input;
+        const QString all = QString::fromUtf8(input + result->draft.storedReplies.at(1));
+        for (const char *secret : {"481516", "ller", "Sampleson", "Robin", "19440211", "Otherson"})
+            QVERIFY2(!all.contains(QLatin1String(secret), Qt::CaseInsensitive), secret);
+        for (const char *kept : {">HOSP<", " &amp; ", " &lt;soon&gt;<", "^~\\&amp;"})
+            QVERIFY2(input.contains(kept), kept);
+        QVERIFY(!authoring::outline(input, TextKind::Xml, 100).error);
+        QCOMPARE(result->replaced, (QStringList{u"PID-3"_s, u"PID-5"_s, u"PID-7"_s, u"NTE-3"_s}));
+        QCOMPARE(result->unverified, QStringList(u"NTE-3"_s));
+    }
+
+    void listsWhatItCannotVerify()
+    {
+        const TestDraft draft{{.input = "MSH|^~\\&|A\r",
+                               .sourceMap = {{u"patient"_s, u"Doe"_s},
+                                             {u"mrn"_s, qint32(4711)},
+                                             {u"localPort"_s, qint32(6661)}},
+                               .replies = {{1, {}}}},
+                              {{2, "<name>Doe</name>"}}};
+        QCOMPARE(deidentify(draft, 1)->unverified,
+                 (QStringList{u"replies/d2"_s, u"sourceMap/mrn"_s, u"sourceMap/patient"_s}));
+    }
+
     void refusesWhatItCannotHandle()
     {
         for (const QByteArray &input :
              {QByteArray(R"({"name":"Doe"})"), QByteArray("<HL7Message><PID/></HL7Message>"),
-              QByteArray("Doe,Jo"), message + "\xff"})
-            QCOMPARE(deidentify({{.input = input}}, 1).error().code, ErrorCode::Invalid);
+              QByteArray("Doe,Jo"), QByteArray("MSHELLEY,Mary"), QByteArray("FHS,Doe,Jo"),
+              QByteArray("ISA*00*~NM1*IL*1*Doe*Jo~"), QByteArray("<patient>Doe</patient>"),
+              xmlMessage("<name>Doe</name>"), xmlMessage("<PID name='Doe'/>"),
+              xmlMessage("<!-- Doe -->"),
+              xmlMessage("<PID><PID.5><family>Doe</family></PID.5></PID>"), xmlMessage("<PID>"),
+              QByteArray(message + "\xff")}) {
+            const Result<Deidentified> result = deidentify({{.input = input}}, 1);
+            QVERIFY2(!result, input.constData());
+            QCOMPARE(result.error().code, ErrorCode::Invalid);
+        }
     }
 };
 
