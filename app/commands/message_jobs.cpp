@@ -174,14 +174,12 @@ ExitCode exportMessages(const CommandLine &line)
     request.password = *password;
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!channel)
-        return failed(channel.error());
-    request.messages.query.channelId = *channel;
-    const auto written = (*engine)->messages().exportMessages(request).result();
+    const Result<OpenedChannel> opened = openChannel(line);
+    if (!opened)
+        return failed(opened.error());
+    const auto &[engine, channel] = *opened;
+    request.messages.query.channelId = channel;
+    const auto written = engine->messages().exportMessages(request).result();
     if (!written)
         return failed(written.error());
     printOut(QJsonDocument(QJsonObject{{u"done"_s, *written}}).toJson(QJsonDocument::Compact));

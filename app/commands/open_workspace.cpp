@@ -56,4 +56,15 @@ Result<ChannelId> namedChannel(ChannelService &channelService, const QString &na
     return id;
 }
 
+Result<OpenedChannel> openChannel(const CommandLine &line)
+{
+    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
+    if (!engine)
+        return engine.error();
+    const Result<ChannelId> id = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
+    if (!id)
+        return id.error();
+    return OpenedChannel{std::move(*engine), *id};
+}
+
 } // namespace millrace::commands

@@ -27,4 +27,13 @@ ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request,
 /// Returns the ID of the channel called `name`. Fails with NotFound.
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name);
 
+/// A read-only workspace and one of its channels.
+struct OpenedChannel
+{
+    std::unique_ptr<Engine> engine;
+    ChannelId channel;
+};
+/// Opens the workspace and finds `--channel`. Fails like openWorkspace() and namedChannel().
+Result<OpenedChannel> openChannel(const CommandLine &line);
+
 } // namespace millrace::commands

@@ -9,6 +9,8 @@
 
 #include <QSaveFile>
 
+#include <limits>
+
 namespace millrace::commands {
 
 namespace {
@@ -163,19 +165,18 @@ ExitCode runTests(const CommandLine &line)
 ExitCode checkHistory(const CommandLine &line)
 {
     HistoryCheckRequest request;
+    const Result<qint64> count = line.number(u"--last"_s, request.count, 1,
+                                             std::numeric_limits<int>::max());
+    if (!count)
+        return misused(count.error());
+    request.count = int(*count);
     request.ignored = line.values(u"--ignore"_s);
-    if (line.has(u"--last"_s))
-        request.count = line.value(u"--last"_s).toInt();
-    Result<SideEffects> allowed = allowOption(line);
-    if (request.count < 1)
-        allowed = badOption("--last", u"a positive number"_s, line.value(u"--last"_s));
+    const Result<SideEffects> allowed = allowOption(line);
+    if (!allowed)
+        return misused(allowed.error());
     if (!line.has(u"--channel"_s) && !line.has(u"--channel-file"_s))
-        allowed = Error{ErrorCode::Invalid,
-                        u"check-history needs --channel-file FILE or --channel NAME"_s};
-    if (!allowed) {
-        printError(allowed.error().message);
-        return ExitCode::Usage;
-    }
+        return misused(
+            {ErrorCode::Invalid, u"check-history needs --channel-file FILE or --channel NAME"_s});
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());

@@ -70,44 +70,33 @@ Result<void> printMessages(Engine &engine, MessageQuery query)
     }
 }
 
-// Returns the option's value, or prints an error if it is not a number.
-std::optional<MessageId> numberOf(const CommandLine &line, const QString &option,
-                                  MessageId defaultValue)
+Result<MessageId> messageIdOption(const CommandLine &line, const QString &option,
+                                  std::optional<MessageId> defaultValue = std::nullopt)
 {
-    bool isNumber = true;
-    const MessageId number = line.has(option) ? line.value(option).toLongLong(&isNumber)
-                                              : defaultValue;
-    if (isNumber)
-        return number;
-    printError(u"%1 takes a number, not \"%2\""_s.arg(option, line.value(option)));
-    return std::nullopt;
+    return line.number(option, defaultValue, 0, std::numeric_limits<MessageId>::max());
 }
 
 } // namespace
 
 ExitCode messages(const CommandLine &line)
 {
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!channel)
-        return failed(channel.error());
-    const auto id = numberOf(line, u"--id"_s, 0);
-    const auto since = numberOf(line, u"--since"_s, 1);
+    const Result<OpenedChannel> opened = openChannel(line);
+    if (!opened)
+        return failed(opened.error());
+    const auto &[engine, channel] = *opened;
+    const auto id = messageIdOption(line, u"--id"_s, 0);
+    const auto since = messageIdOption(line, u"--since"_s, 1);
     if (!id || !since)
-        return ExitCode::Usage;
+        return misused(id ? since.error() : id.error());
     const auto fields = fieldConditions(line);
-    if (!fields) {
-        printError(fields.error().message);
-        return ExitCode::Usage;
-    }
+    if (!fields)
+        return misused(fields.error());
     MessageQuery query;
-    query.channelId = *channel;
+    query.channelId = channel;
     query.since = *since;
     query.contents = *fields;
-    const auto printed = line.has(u"--id"_s) ? printMessage(**engine, *channel, *id)
-                                             : printMessages(**engine, query);
+    const auto printed = line.has(u"--id"_s) ? printMessage(*engine, channel, *id)
+                                             : printMessages(*engine, query);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 
@@ -116,13 +105,11 @@ ExitCode trace(const CommandLine &line)
     const auto id = line.number(u"--id"_s, std::nullopt, 1, std::numeric_limits<MessageId>::max());
     if (!id)
         return misused(id.error());
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!channel)
-        return failed(channel.error());
-    const Result<MessageTrace> traced = (*engine)->monitor().trace(*channel, *id).result();
+    const Result<OpenedChannel> opened = openChannel(line);
+    if (!opened)
+        return failed(opened.error());
+    const auto &[engine, channel] = *opened;
+    const Result<MessageTrace> traced = engine->monitor().trace(channel, *id).result();
     if (!traced)
         return failed(traced.error());
     printJsonLine(traceJson(*traced));
@@ -135,38 +122,34 @@ ExitCode attachment(const CommandLine &line)
         printError(u"attachment needs --id N and --attachment ID"_s);
         return ExitCode::Usage;
     }
-    const auto id = numberOf(line, u"--id"_s, 0);
+    const auto id = messageIdOption(line, u"--id"_s);
     if (!id)
-        return ExitCode::Usage;
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!channel)
-        return failed(channel.error());
+        return misused(id.error());
+    const Result<OpenedChannel> opened = openChannel(line);
+    if (!opened)
+        return failed(opened.error());
+    const auto &[engine, channel] = *opened;
     const auto read =
-        (*engine)->messages().attachment(*channel, *id, line.value(u"--attachment"_s)).result();
+        engine->messages().attachment(channel, *id, line.value(u"--attachment"_s)).result();
     if (!read)
         return failed(read.error());
-    (*engine)->flushEvents();
+    engine->flushEvents();
     const auto written = writeOut(read->content);
     return written ? ExitCode::Done : failed(written.error());
 }
 
 ExitCode exportChannel(const CommandLine &line)
 {
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto channel = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!channel)
-        return failed(channel.error());
-    const auto xml = (*engine)->channels().exportChannel(*channel).result();
+    const Result<OpenedChannel> opened = openChannel(line);
+    if (!opened)
+        return failed(opened.error());
+    const auto &[engine, channel] = *opened;
+    const auto xml = engine->channels().exportChannel(channel).result();
     if (!xml)
         return failed(xml.error());
-    (*engine)->flushEvents();
+    engine->flushEvents();
     printOut(xml->trimmed());
-    const QStringList warnings = (*engine)->configuration().checkPortability({*xml}).result();
+    const QStringList warnings = engine->configuration().checkPortability({*xml}).result();
     for (const QString &warning : warnings)
         printError(u"warning: "_s + warning);
     return ExitCode::Done;
