@@ -26,13 +26,24 @@ qint64 clockNow(clockid_t clock)
     return qint64(time.tv_sec) * 1'000'000'000 + time.tv_nsec;
 }
 
-void printStack(int)
+// Written by the signal handler. Finding the names takes tens of milliseconds, which must not be
+// added to the event that is being measured, so the watcher prints them.
+void *busyFrames[60];
+std::atomic<int> busyFrameCount{0};
+
+void captureStack(int)
 {
-    void *frames[60];
-    const int count = backtrace(frames, 60);
+    busyFrameCount = backtrace(busyFrames, int(std::size(busyFrames)));
+}
+
+void printCapturedStack()
+{
+    const int count = busyFrameCount.exchange(0);
+    if (count == 0)
+        return;
     static const char title[] = "--- the window's thread is busy:\n";
     [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, title, sizeof title - 1);
-    backtrace_symbols_fd(frames, count, STDERR_FILENO);
+    backtrace_symbols_fd(busyFrames, count, STDERR_FILENO);
 }
 
 QString describe(const QObject *receiver, const QEvent *event)
@@ -50,7 +61,7 @@ StallMeter::StallMeter(int &argc, char **argv) : QApplication(argc, argv), m_thr
     void *frames[1];
     backtrace(frames, 1); // loads what it needs, not in the handler
     struct sigaction action = {};
-    action.sa_handler = printStack;
+    action.sa_handler = captureStack;
     action.sa_flags = SA_RESTART;
     sigaction(SIGUSR2, &action, nullptr);
     m_watcher = std::jthread([this](const std::stop_token &stop) { watch(stop); });
@@ -66,6 +77,7 @@ void StallMeter::watch(const std::stop_token &stop)
     qint64 told = 0;
     while (!stop.stop_requested()) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
+        printCapturedStack();
         const qint64 since = m_busySince;
         if (since == 0 || since == told || clockNow(ownClock) - since < tooLong)
             continue;
