@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Measures UI responsiveness: startup time and memory, opening and searching channels with millions
 // of messages, selecting a field in a 1 MB message, opening a large channel's editor, and UI thread
-// stalls under load.
+// stalls under load and in a workspace of 200 channels.
 //
 // bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM]
-// [start | open | search | select | editor | stalls]…
+// [start | open | search | select | editor | stalls | pages]…
 //
 // FOLDER is a store prepared by fill_store with the channel IDs below. PROGRAM is the mllp_load
 // executable. Results are comparable only within one run.
@@ -28,6 +28,7 @@
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
+#include "ui/shell/pages.h"
 
 #include <QAbstractButton>
 #include <QCommandLineParser>
@@ -762,6 +763,79 @@ void benchStalls(StallMeter &meter, const QString &store, const QString &load, i
     wait("stopped", [&] { return stopped.isFinished(); });
 }
 
+// Opens each page twice in a workspace of 200 channels, and types into its search fields.
+void benchPages(StallMeter &meter)
+{
+    QTemporaryDir folder;
+    fillWithChannels(folder.path(), 200);
+    const auto engine = openEngine(folder.path());
+    const ChannelId id = importExample(*engine);
+    const MessageId message =
+        awaited(engine->messages().send(id, ui::test::someMessage())).messageId;
+    const auto window = openWindow(*engine);
+
+    // Runs each step as an event of its own, and prints the longest event until the UI is idle.
+    const auto measure = [&](const QString &what, const std::vector<std::function<void()>> &steps) {
+        meter.setPhase(what);
+        const Stopwatch timer;
+        for (const auto &step : steps) {
+            QTimer::singleShot(0, window.get(), step);
+            if (!millrace::test::waitForIdle())
+                qFatal("never idle: %s", qPrintable(what));
+        }
+        meter.setPhase({});
+        const StallMeter::Stall &longest = meter.figures().at(what).longestOwn;
+        std::printf("  %-32s longest own %6.1f ms, all %7.1f ms, wall %6lld ms  %s\n",
+                    qPrintable(what), longest.ownMillis, timer.ownMillis(), timer.elapsed(),
+                    qPrintable(longest.what));
+        std::fflush(stdout);
+    };
+    const auto type = [&](const QString &what, const QString &field, const QString &text) {
+        auto *line = window->findChild<QLineEdit *>(field);
+        std::vector<std::function<void()>> steps{[line] { line->setFocus(); }};
+        for (const QChar letter : text)
+            steps.push_back([line, letter] { line->insert(QString(letter)); });
+        steps.push_back([line] { line->clear(); });
+        measure(what, steps);
+    };
+    measure(u"check all channels"_s, {[] {}});
+
+    std::vector<std::pair<QString, NavigationTarget>> targets{
+        {u"messages"_s, targetForMessage(id, message)},
+        {u"steps"_s, {u"steps"_s, id, {u"0"_s, u"transformer"_s}}}};
+    for (const QString &tab : {u"summary"_s, u"source"_s, u"destinations"_s, u"scripts"_s})
+        targets.push_back({u"channel "_s + tab, {u"channel"_s, id, {tab}}});
+    for (const PageType &page : pageTypes()) {
+        if (page.title)
+            targets.push_back({page.name, {page.name, {}, {}}});
+    }
+    for (const QString &page : {u"start"_s, u"help"_s, u"scriptReference"_s, u"search"_s})
+        targets.push_back({page, {page, {}, {}}});
+    int listChanges = 0;
+    QObject::connect(&engine->channels(), &ChannelService::channelListChanged, window.get(),
+                     [&listChanges] { ++listChanges; });
+    for (const QString &round : {u", first"_s, u", again"_s}) {
+        ChannelConfig edited = need(engine->channels().channelConfig(id));
+        edited.document.set("description", round.toUtf8());
+        const int changesBefore = listChanges;
+        meter.setPhase(u"save a channel"_s + round);
+        engine->channels().saveChannel(need(authoring::readChannel(edited.document)));
+        wait("the notification", [&] { return listChanges > changesBefore; });
+        measure(u"save a channel"_s + round, {[] {}});
+        type(u"Ctrl+K"_s + round, u"locator"_s, u"adt trans"_s);
+        for (const auto &[name, target] : targets) {
+            measure(name + round, {[&, &target = target] { window->navigateTo(target); }});
+            if (target.page == u"scriptReference")
+                type(u"  type date"_s + round, u"referenceFilter"_s, u"date"_s);
+            else if (target.page == u"search")
+                type(u"  type msg"_s + round, u"searchTerm"_s, u"msg"_s);
+            window->pages()->close({window->pages()->current()});
+            if (!millrace::test::waitForIdle())
+                qFatal("never idle after closing %s", qPrintable(name));
+        }
+    }
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -779,8 +853,8 @@ int main(int argc, char **argv)
     if (parts.contains(u"as-program"_s))
         return runAsProgram(store);
     if (parts.isEmpty())
-        parts = QStringList{u"start"_s,  u"open"_s,   u"search"_s,
-                            u"select"_s, u"editor"_s, u"stalls"_s};
+        parts = QStringList{u"start"_s,  u"open"_s,   u"search"_s, u"select"_s,
+                            u"editor"_s, u"stalls"_s, u"pages"_s};
     if (parts.contains(u"start"_s)) {
         QTemporaryDir empty, hundred;
         fillWithChannels(hundred.path(), 100);
@@ -799,5 +873,7 @@ int main(int argc, char **argv)
         benchEditor();
     if (parts.contains(u"stalls"_s))
         benchStalls(app, store, parser.value(u"load"_s), parser.value(u"seconds"_s).toInt());
+    if (parts.contains(u"pages"_s))
+        benchPages(app);
     return 0;
 }
