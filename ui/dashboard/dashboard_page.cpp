@@ -104,8 +104,9 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     });
     connect(m_period, &SegmentedSwitch::currentChanged, this,
             [this](int period) { m_model->setPeriod(DashboardModel::Period(period)); });
+    connect(&channels, &ChannelList::groupsOrTagsChanged, m_view, &DashboardView::namesChanged);
     connect(&channels, &ChannelList::listChanged, this, [this] {
-        m_view->fitColumns();
+        m_view->namesChanged();
         showEmptyState();
         showProblem();
         showStorageProblem();

@@ -197,6 +197,14 @@ void DashboardView::setUpColumns()
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
         m_preferredWidths[size_t(column)] = columnWidth(column);
     m_isSetUp = true;
+    // Each of these is followed by updateGeometries().
+    const auto forgetNameWidth = [this] { m_nameWidth.reset(); };
+    connect(model(), &QAbstractItemModel::rowsInserted, this, forgetNameWidth);
+    connect(model(), &QAbstractItemModel::rowsRemoved, this, forgetNameWidth);
+    connect(model(), &QAbstractItemModel::layoutChanged, this, forgetNameWidth);
+    connect(model(), &QAbstractItemModel::modelReset, this, forgetNameWidth);
+    connect(this, &QTreeView::expanded, this, forgetNameWidth);
+    connect(this, &QTreeView::collapsed, this, forgetNameWidth);
     connect(header(), &QHeaderView::sectionResized, this, [this](int column, int before, int now) {
         // Hiding and showing a column are reported as changes to and from 0.
         int &preferred = m_preferredWidths[size_t(column)];
@@ -217,18 +225,27 @@ void DashboardView::saveColumns()
     saveHeader(header(), headerKey());
 }
 
+void DashboardView::namesChanged()
+{
+    m_nameWidth.reset();
+    fitColumns();
+}
+
+// Gives the name column the remaining width. If names need more, narrows the activity and endpoint
+// columns. Showing the view updates its geometries, so a hidden one can wait.
 void DashboardView::fitColumns()
 {
-    if (!m_isSetUp || m_isResizing)
+    if (!m_isSetUp || m_isResizing || !isVisible())
         return;
+    if (!m_nameWidth)
+        m_nameWidth = sizeHintForColumn(DashboardModel::Name);
     auto widths = m_preferredWidths;
     int &name = widths[DashboardModel::Name];
     name = viewport()->width();
     for (int column = DashboardModel::Name + 1; column < DashboardModel::ColumnCount; ++column)
         name -= isColumnHidden(column) ? 0 : widths[size_t(column)];
     const int least = scaled(minNameWidth, this);
-    const int wanted = std::clamp(sizeHintForColumn(DashboardModel::Name), least,
-                                  scaled(maxNameClaim, this));
+    const int wanted = std::clamp(*m_nameWidth, least, scaled(maxNameClaim, this));
     constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::LastMinutes, 48},
                                                       {DashboardModel::Endpoint, 124}};
     for (const auto &[column, leastWidth] : leastWidths) {

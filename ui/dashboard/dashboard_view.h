@@ -9,6 +9,7 @@
 #include <QTreeView>
 
 #include <array>
+#include <optional>
 
 class QMenu;
 
@@ -69,9 +70,8 @@ public:
     void setUpColumns();
     /// Returns to the preferred widths and saves the column layout in QSettings.
     void saveColumns();
-    /// Gives the name column the remaining width. If names need more, narrows the activity and
-    /// endpoint columns. Call this when names have changed.
-    void fitColumns();
+    /// Fits the columns to the names again. Call this when names have changed.
+    void namesChanged();
     /// Adds a checkable action for each column but the first.
     void fillColumnsMenu(QMenu *menu);
 
@@ -92,10 +92,13 @@ protected:
     void updateGeometries() override;
 
 private:
+    void fitColumns();
     void resizeColumns(const std::array<int, DashboardModel::ColumnCount> &widths);
 
     /// The default or user-chosen widths. That of the name column is unused.
     std::array<int, DashboardModel::ColumnCount> m_preferredWidths{};
+    /// The width of the longest name. Measuring it is too slow for every change of geometry.
+    std::optional<int> m_nameWidth;
     bool m_isSetUp = false;
     bool m_isResizing = false;
 };
