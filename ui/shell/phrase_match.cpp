@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/phrase_match.h"
 
+#include <QVarLengthArray>
+
 #include <algorithm>
+#include <numeric>
 
 namespace millrace::ui {
 
@@ -19,34 +22,31 @@ bool startsWord(const QString &text, qsizetype at)
         || (text[at].isUpper() && text[at - 1].isLower());
 }
 
-// Finds a substring, preferably at the start of a word.
-std::optional<PhraseMatch> findWhole(const QString &word, const QString &text)
+// Finds a substring, preferably at the start of a word. Returns the score, and writes one element
+// of `positions` for each letter of `word`.
+std::optional<int> findWhole(QStringView word, const QString &text, int *positions)
 {
-    qsizetype best = -1;
-    for (qsizetype at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
-         at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
-        if (best < 0 || (startsWord(text, at) && !startsWord(text, best)))
-            best = at;
-    }
-    if (best < 0)
+    const qsizetype first = text.indexOf(word, 0, Qt::CaseInsensitive);
+    if (first < 0)
         return std::nullopt;
-    PhraseMatch match{wholeWord + int(word.size()) * letterBehindLast, {}};
-    match.score += best == 0 ? atBeginning : startsWord(text, best) ? atWordStart : 0;
-    for (qsizetype at = best; at < best + word.size(); ++at)
-        match.positions << int(at);
-    return match;
+    qsizetype at = first;
+    while (at >= 0 && !startsWord(text, at))
+        at = text.indexOf(word, at + 1, Qt::CaseInsensitive);
+    std::iota(positions, positions + word.size(), int(at < 0 ? first : at));
+    const int bonus = at == 0 ? atBeginning : at > 0 ? atWordStart : 0;
+    return wholeWord + int(word.size()) * letterBehindLast + bonus;
 }
 
-// Finds a subsequence, preferring letters that start a word.
-std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
+// Like findWhole(), for a subsequence. Prefers letters that start a word.
+std::optional<int> findLetters(QStringView word, const QString &text, int *positions)
 {
-    PhraseMatch match;
+    int score = 0;
     qsizetype from = 0;
     for (const QChar letter : word) {
         qsizetype at = text.indexOf(letter, from, Qt::CaseInsensitive);
         if (at < 0)
             return std::nullopt;
-        const bool follows = !match.positions.isEmpty() && match.positions.last() == at - 1;
+        const bool follows = from > 0 && at == from;
         for (qsizetype later = at; later >= 0 && !follows;
              later = text.indexOf(letter, later + 1, Qt::CaseInsensitive)) {
             // Skip ahead by about two words at most, so the remaining letters can still match.
@@ -55,11 +55,14 @@ std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
                 break;
             }
         }
-        match.score += startsWord(text, at) ? letterAtWordStart : follows ? letterBehindLast : 1;
-        match.positions << int(at);
+        score += startsWord(text, at) ? letterAtWordStart : follows ? letterBehindLast : 1;
+        *positions++ = int(at);
         from = at + 1;
     }
-    return match;
+    // Two separate letters match almost anything, so they must start words.
+    if (word.size() < 3 && score < int(word.size()) * letterBehindLast)
+        return std::nullopt;
+    return score;
 }
 
 } // namespace
@@ -67,25 +70,28 @@ std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
 std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text,
                                        PhraseLetters letters)
 {
-    PhraseMatch all;
-    for (const QString &word : pattern.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
-        std::optional<PhraseMatch> match = findWhole(word, text);
-        // Two separate letters match almost anything, so they must start words.
-        if (!match && letters == PhraseLetters::Apart) {
-            match = findLetters(word, text);
-            if (match && word.size() < 3 && match->score < int(word.size()) * letterBehindLast)
-                match.reset();
-        }
-        if (!match)
+    // This runs for thousands of texts on each key press, so only a match allocates.
+    QVarLengthArray<int> positions(pattern.size());
+    int *const begin = positions.data();
+    int *end = begin;
+    int total = -int(text.size()) / 8; // Prefer shorter texts.
+    for (qsizetype from = 0, to = 0; from < pattern.size(); from = to + 1) {
+        to = pattern.indexOf(u' ', from);
+        if (to < 0)
+            to = pattern.size();
+        if (to == from)
+            continue;
+        const QStringView word(pattern.constData() + from, to - from);
+        std::optional<int> score = findWhole(word, text, end);
+        if (!score && letters == PhraseLetters::Apart)
+            score = findLetters(word, text, end);
+        if (!score)
             return std::nullopt;
-        all.score += match->score;
-        all.positions += match->positions;
+        total += *score;
+        end += word.size();
     }
-    std::sort(all.positions.begin(), all.positions.end());
-    all.positions.erase(std::unique(all.positions.begin(), all.positions.end()),
-                        all.positions.end());
-    all.score -= int(text.size()) / 8; // Prefer shorter texts.
-    return all;
+    std::sort(begin, end);
+    return PhraseMatch{total, QList<int>(begin, std::unique(begin, end))};
 }
 
 } // namespace millrace::ui
