@@ -4,6 +4,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/shared_code_editors.h"
 
+#include <QPromise>
 #include <QtConcurrentRun>
 
 #include <map>
@@ -26,13 +27,16 @@ std::shared_ptr<const TextOwner> makeTextOwner(const HistorySubject &subject, co
 }
 
 TextOwners collectChannels(const ChannelService &service,
-                           const std::map<ChannelId, PropertyTree> &edited, const TextOwners &old)
+                           const std::map<ChannelId, PropertyTree> &edited, const TextOwners &old,
+                           const QPromise<TextOwners> &promise)
 {
     std::map<std::pair<ChannelId, int>, std::shared_ptr<const TextOwner>> known;
     for (const auto &owner : old)
         known[{owner->subject.id, owner->revision}] = owner;
     TextOwners owners;
     for (const ChannelSnapshot &channel : service.snapshots()) {
+        if (promise.isCanceled())
+            break;
         const HistorySubject subject{HistorySubject::Kind::Channel, channel.id};
         if (const auto tree = edited.find(channel.id); tree != edited.end())
             owners.push_back(makeTextOwner(subject, tree->second.trimmed("name"), tree->second));
@@ -63,6 +67,7 @@ WorkspaceText::WorkspaceText(ChannelService &channelService, ChannelDocuments &d
 
 WorkspaceText::~WorkspaceText()
 {
+    m_collecting.cancel(); // Reading hundreds of channels takes too long to wait for.
     m_collecting.waitForFinished(); // It uses the engine.
 }
 
@@ -79,15 +84,16 @@ void WorkspaceText::refresh()
             edited[document->id()] = document->tree();
     }
     auto collect = [&service = m_channelService, edited = std::move(edited), old = m_owners,
-                    libraries = m_editors->libraries(), scripts = m_editors->globalScripts()] {
-        TextOwners owners = collectChannels(service, edited, old);
+                    libraries = m_editors->libraries(),
+                    scripts = m_editors->globalScripts()](QPromise<TextOwners> &promise) {
+        TextOwners owners = collectChannels(service, edited, old, promise);
         for (const CodeTemplateLibrary &library : libraries) {
             owners.push_back(makeTextOwner({HistorySubject::Kind::Library, library.id},
                                            library.name, authoring::documentOf(library)));
         }
         owners.push_back(makeTextOwner({HistorySubject::Kind::GlobalScripts}, tr("Global scripts"),
                                        authoring::documentOf(scripts)));
-        return owners;
+        promise.addResult(std::move(owners));
     };
     m_collecting.setFuture(QtConcurrent::run(std::move(collect)));
 }
