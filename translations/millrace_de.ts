@@ -11783,6 +11783,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Vorlage von %1</translation>
     </message>
     <message>
+        <source>Message %1 without attachments</source>
+        <translation>Nachricht %1 ohne Anhänge</translation>
+    </message>
+    <message>
         <source>Message %1</source>
         <translation>Nachricht %1</translation>
     </message>

@@ -148,9 +148,9 @@ void tst_FramePages::init()
     auto *problems = new ProblemList(m_workspace->engine().channels(),
                                      m_workspace->engine().configuration(), *documents, window);
     const EngineServices services = m_workspace->engine().services();
-    auto *previews = new Previews(
-        {services.channels, services.messages, services.configuration, services.preview},
-        *documents, *problems, window);
+    auto *previews = new Previews({services.channels, services.messages, services.configuration,
+                                   services.preview, services.tests},
+                                  *documents, *problems, window);
     const PageType notes{
         u"note"_s,
         [this](const NavigationTarget &location, const PageContext &, QWidget *parent) -> Page * {

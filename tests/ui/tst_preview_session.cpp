@@ -118,7 +118,7 @@ private Q_SLOTS:
                                                    *m_documents);
         m_previews = std::make_unique<Previews>(
             Previews::Services{engine().channels(), engine().messages(), engine().configuration(),
-                               *m_service},
+                               *m_service, engine().services().tests},
             *m_documents, *m_problems);
         m_document = m_documents->open(m_id);
         QVERIFY(m_document);
@@ -187,6 +187,31 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(m_service->requests.size(), 2u);
         QVERIFY(!m_service->requests.back().setup.allowed);
+    }
+
+    void storedSampleHasItsAttachments()
+    {
+        RawMessage raw;
+        raw.content = admission("Sampleson");
+        const auto previewStored = [&](const char *storesAttachments) {
+            PropertyTree document = previewChannel({});
+            document.set("id", m_id.toUtf8());
+            document.set("properties/attachmentProperties/type", "Entire Message");
+            document.set("properties/storeAttachments", storesAttachments);
+            QCOMPARE(savePreviewChannel(engine(), document), m_id);
+            QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, m_id)).ok());
+            const auto sent = await(engine().messages().send(m_id, raw));
+            QVERIFY(sent.ok());
+            session().loadSample(sent->messageId);
+            QTRY_COMPARE(session().sample().message.messageId, sent->messageId);
+            session().run();
+        };
+        previewStored("true");
+        QVERIFY(!m_service->requests.empty());
+        QCOMPARE(m_service->requests.back().inputs.at(0).content, raw.content);
+        previewStored("false");
+        QCOMPARE(previewInput({}, session().sample(), sourceMetaDataId)->name,
+                 u"Message 2 without attachments"_s);
     }
 
     void importedChannelRunsOnlyWithConsent()

@@ -223,7 +223,7 @@ private Q_SLOTS:
         const EngineServices services = m_workspace->engine().services();
         m_previews = std::make_unique<Previews>(
             Previews::Services{services.channels, services.messages, services.configuration,
-                               services.preview},
+                               services.preview, services.tests},
             *m_documents, *m_problems);
         m_document = m_documents->open(m_id);
         m_page = std::make_unique<StepsPage>(m_document, m_workspace->engine().messages(),

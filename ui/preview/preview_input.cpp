@@ -63,6 +63,12 @@ void passThroughSource(PropertyTree &document)
 
 } // namespace
 
+bool PreviewSample::lacksAttachments() const
+{
+    return kind == Kind::Stored
+        && findConnector(message, sourceMetaDataId)->raw->data.contains("${ATTACH:");
+}
+
 std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const PreviewSample &sample,
                                          MetaDataId edited)
 {
@@ -74,8 +80,10 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
     }
     if (sample.kind == PreviewSample::Kind::Stored) {
         const ConnectorMessage &source = *findConnector(sample.message, sourceMetaDataId);
-        PreviewInput input = inputOf(
-            SampleNames::tr("Message %1").arg(grouped(sample.message.messageId)), source.raw->data);
+        const QString name = sample.lacksAttachments()
+            ? SampleNames::tr("Message %1 without attachments")
+            : SampleNames::tr("Message %1");
+        PreviewInput input = inputOf(name.arg(grouped(sample.message.messageId)), source.raw->data);
         input.message.sourceMap = source.sourceMap;
         input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that anew.
         return input;

@@ -20,6 +20,9 @@ struct PreviewSample
     QString name = {}; ///< For Content.
     QByteArray content = {}; ///< For Content.
     Message message = {}; ///< For Stored. Its source must have Raw content.
+
+    /// Returns whether it is a stored message whose Raw content still refers to attachments.
+    bool lacksAttachments() const;
 };
 
 /// The reply that the user wants a destination to get.

@@ -186,13 +186,33 @@ void PreviewSession::loadSample(MessageId id)
                       ? findConnector(*message, sourceMetaDataId)
                       : nullptr;
                   if (source && source->raw && source->damage.isEmpty()) {
-                      setSample({.kind = PreviewSample::Kind::Stored, .message = *message});
+                      setSampleWithAttachments(
+                          {.kind = PreviewSample::Kind::Stored, .message = *message});
                       return;
                   }
                   const QString reason = !message    ? message.error().message
                       : !message->damage().isEmpty() ? message->damage()
                                                      : tr("Its Raw content is not stored.");
                   fail(tr("Message %1 can't be used as the sample. %2").arg(grouped(id), reason));
+              });
+}
+
+// If they cannot be put back, the rest of the message is still a useful sample.
+void PreviewSession::setSampleWithAttachments(PreviewSample sample)
+{
+    if (!sample.lacksAttachments())
+        return setSample(std::move(sample));
+    m_isLoadingSample = true;
+    whenReady(this, m_previews.services().tests.draftTest(m_channelId, sample.message.messageId),
+              [this, sample, round = m_sampleRound](const Result<TestDraft> &draft) {
+                  if (round != m_sampleRound)
+                      return;
+                  PreviewSample complete = sample;
+                  for (ConnectorMessage &connector : complete.message.connectorMessages) {
+                      if (draft && connector.isSource())
+                          connector.raw->data = draft->test.input;
+                  }
+                  setSample(std::move(complete));
               });
 }
 

@@ -101,6 +101,7 @@ Q_SIGNALS:
     void resultChanged();
 
 private:
+    void setSampleWithAttachments(PreviewSample sample);
     void codeChanged();
     void compareChannel();
     void invalidate(int delay);

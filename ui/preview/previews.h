@@ -5,6 +5,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/preview_service.h"
+#include "engine/api/test_service.h"
 #include "ui/core/navigation_target.h"
 #include "ui/preview/breakpoints.h"
 
@@ -33,6 +34,7 @@ public:
         MessageService &messages;
         ConfigurationService &configuration;
         PreviewService &preview;
+        TestService &tests;
     };
 
     /// The services, `documents` and `problems` must outlive this object.

@@ -81,7 +81,8 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
               m_channels),
       m_documents(services.channels, services.dataDir, services.recoveryKey),
       m_problems(services.channels, services.configuration, m_documents),
-      m_previews({services.channels, services.messages, services.configuration, services.preview},
+      m_previews({services.channels, services.messages, services.configuration, services.preview,
+                  services.tests},
                  m_documents, m_problems),
       m_registry(new CommandRegistry(this))
 {
