@@ -165,6 +165,12 @@ private Q_SLOTS:
         QVERIFY(m_user->click("keepWorkspace"));
         QVERIFY(m_user->see<QLabel>("filesSummary")->text().endsWith(u"are the same."));
         QVERIFY(contentOf(script).contains("b = 200"));
+
+        putContent(script, "var password = 'swordfish';");
+        QVERIFY(await(engine().folder().synchronize()));
+        const QLabel *summary = m_user->see<QLabel>("filesSummary");
+        QTRY_VERIFY(summary->text().endsWith(u".js:1"));
+        QVERIFY(!summary->text().contains(u"swordfish"));
     }
 
     void searchesEditsButNoPasswords()
