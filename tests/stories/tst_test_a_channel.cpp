@@ -3,7 +3,7 @@
 // the check against history, all before the channel is saved.
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/workspace_fixture.h"
+#include "tests/ui/preview_channel.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
 #include "ui/messages/browser/message_browser.h"
@@ -32,6 +32,8 @@ private Q_SLOTS:
     void cleanup();
     void savesAMessageAsATestAndRunsIt();
     void catchesARegressionInHistory();
+    void usesEditedCodeTemplates();
+    void dropsOutdatedResults();
 
 private:
     void breakTheStep();
@@ -191,6 +193,43 @@ void tst_TestAChannel::catchesARegressionInHistory()
     QVERIFY(m_user->click("tool.tests.ignoreInHistory"));
     QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
     QCOMPARE(m_workspace->engine().channels().snapshots().front().statistics.lifetime.received, 5);
+}
+
+void tst_TestAChannel::usesEditedCodeTemplates()
+{
+    QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()}))
+                .ok());
+    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"history"_s, u"check"_s}});
+    QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
+
+    m_user->window()->navigateTo({u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}});
+    QVERIFY(waitForIdle());
+    m_user->type(u"if (typeof msg != 'undefined') throw 'edited'; "_s);
+    QVERIFY(m_user->page()->isModified());
+    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"history"_s}});
+    QVERIFY2(barText("historyBar").contains(u"has changed"), qPrintable(barText("historyBar")));
+    QVERIFY(m_user->clickLink(u"Check again"_s));
+    QCOMPARE(barText("historyBar"), u"Differences in 5 of 5 messages."_s);
+    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"saved"_s}});
+    QCOMPARE(summary(), u"0 passed, 3 failed"_s);
+}
+
+void tst_TestAChannel::dropsOutdatedResults()
+{
+    const NavigationTarget allTests{u"tests"_s, {}, {}};
+    m_user->window()->navigateTo(allTests);
+    QVERIFY(m_user->click("tool.tests.runAll"));
+    QCOMPARE(summary(), u"3 passed, 0 failed"_s);
+
+    ChannelTest test = savedTests().front();
+    test.replies[3] = {SimulatedReply::Kind::Timeout};
+    QVERIFY(await(m_workspace->engine().services().tests.saveTest(m_channel, test)).ok());
+    QCOMPARE(summary(), u"2 passed, 0 failed"_s);
+
+    breakTheStep();
+    m_user->window()->navigateTo(allTests);
+    QCOMPARE(summary(), QString());
+    QCOMPARE(m_user->cell("testList", savedTests().back().name, u"Result"_s), u"Not run"_s);
 }
 
 MILLRACE_GUI_TEST(tst_TestAChannel)

@@ -129,9 +129,11 @@ Page *makeTests(const NavigationTarget &location, const PageContext &context, QW
 {
     if (!location.subject.isEmpty() && !context.channels.find(location.subject))
         return nullptr;
-    return new TestsPage(context.services.tests, context.services.channels,
-                         context.services.configuration, context.channels, context.documents,
-                         location.subject, parent);
+    auto *page = new TestsPage(context.services.tests, testSetupLookup(context.previews),
+                               context.channels, context.documents, location.subject, parent);
+    QObject::connect(&context.previews, &Previews::sharedCodeChanged, page,
+                     &TestsPage::scheduleRefresh);
+    return page;
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)

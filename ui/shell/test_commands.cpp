@@ -5,15 +5,26 @@
 #include "ui/commands/channel_maker.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
+#include "ui/document/channel_document.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/preview/previews.h"
 #include "ui/shell/page_area.h"
 #include "ui/testing/example_tests.h"
 #include "ui/testing/test_dialog.h"
 #include "ui/testing/tests_page.h"
 
 namespace millrace::ui {
+
+SetupLookup testSetupLookup(const Previews &previews)
+{
+    return [&previews](const ChannelId &id) {
+        if (const std::shared_ptr<ChannelDocument> document = previews.document(id))
+            document->flush();
+        return previews.editedSetup(id);
+    };
+}
 
 void addTestCommands(const PageContext &context, PageArea *pages)
 {
@@ -70,8 +81,7 @@ void connectSaveAsTest(const PageContext &context, MessagesPage *page)
     };
     QObject::connect(actions, &MessageActions::testRequested, page, [context, page, id, announce] {
         auto *dialog = new TestDialog(
-            context.services.tests,
-            {editedChannel(context.services.channels, context.documents, id)}, {},
+            context.services.tests, testSetupLookup(context.previews)(id), {},
             page->isMasking() ? PatientText::Masked : PatientText::Shown, page);
         QObject::connect(dialog, &TestDialog::saved, page, announce);
         dialog->loadMessage(page->browser()->shownMessage());

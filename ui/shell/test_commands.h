@@ -5,11 +5,15 @@
 /// Connects the tests of channels to the rest of the window. No function can fail. UI thread only.
 
 #include "ui/shell/pages.h"
+#include "ui/testing/test_display.h"
 
 namespace millrace::ui {
 
 class MessagesPage;
 class PageArea;
+
+/// Returns the lookup of what tests run: the same edits that `previews` run.
+SetupLookup testSetupLookup(const Previews &previews);
 
 /// Registers the commands that open the tests of the selected channel, applies the Mask to the
 /// tests pages in `pages`, and gives the example its tests when it is created.

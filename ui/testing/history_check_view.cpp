@@ -50,8 +50,8 @@ QTreeWidgetItem *addMessageItem(QTreeWidgetItem *parent, MessageId id)
 
 } // namespace
 
-HistoryCheckView::HistoryCheckView(TestService &service, std::function<ChannelConfig()> channel)
-    : m_service(service), m_channel(std::move(channel)), m_bar(new MessageBar),
+HistoryCheckView::HistoryCheckView(TestService &service, std::function<PreviewSetup()> setup)
+    : m_service(service), m_setup(std::move(setup)), m_bar(new MessageBar),
       m_table(
           makeResultTable(u"historyDifferences"_s, tr("Differences by field"),
                           {tr("Field"), tr("Messages"), tr("Before"), tr("After"), tr("Where")})),
@@ -136,9 +136,8 @@ void HistoryCheckView::check(SideEffects allowed)
     m_report.reset();
     showReport();
     m_count->interpretText();
-    m_request = {{.channel = m_channel(), .allowed = allowed},
-                 m_count->value(),
-                 m_ignored->text().split(u',', Qt::SkipEmptyParts)};
+    m_request = {m_setup(), m_count->value(), m_ignored->text().split(u',', Qt::SkipEmptyParts)};
+    m_request.setup.allowed = allowed;
     m_progress->setRange(0, 0);
     m_progress->show();
     m_bar->show(MessageBar::Kind::Info, tr("Checking…"), {},
@@ -175,7 +174,7 @@ void HistoryCheckView::setPatientText(PatientText shown)
 void HistoryCheckView::showSummary()
 {
     const HistoryCheckReport &report = *m_report;
-    if (m_channel().document != m_request.setup.channel.document) {
+    if (!hasSameCode(m_setup(), m_request.setup)) {
         return m_bar->show(MessageBar::Kind::Warning,
                            tr("The channel has changed since this check."), {},
                            {{tr("Check again"), [this] { check(); }}});

@@ -22,14 +22,14 @@ class HistoryCheckView : public QWidget
     Q_OBJECT
 
 public:
-    /// `channel` returns the channel with its unsaved edits. The view's commands are its actions().
-    /// `service` must outlive the view.
-    HistoryCheckView(TestService &service, std::function<ChannelConfig()> channel);
+    /// `setup` returns the channel and the shared code as edited. The view's commands are its
+    /// actions(). `service` must outlive the view.
+    HistoryCheckView(TestService &service, std::function<PreviewSetup()> setup);
     ~HistoryCheckView() override;
 
     /// Starts a check in place of the current one.
     void check(SideEffects allowed = {});
-    /// Says so if the report is about another version of the channel.
+    /// Says so if the report is about another version of the channel or the shared code.
     void channelChanged();
     void setPatientText(PatientText shown);
     /// Returns the toolbar, which the owner must place.
@@ -52,7 +52,7 @@ private:
     MessageId currentMessage() const;
 
     TestService &m_service;
-    const std::function<ChannelConfig()> m_channel;
+    const std::function<PreviewSetup()> m_setup;
     PatientText m_shown = PatientText::Shown;
     HistoryCheckRequest m_request;
     std::optional<HistoryCheckReport> m_report;

@@ -30,10 +30,18 @@ int failureCount(const TestOutcome &outcome)
     return int(std::ranges::count(outcome.differences, false, &TestDifference::isIgnored));
 }
 
+// Returns whether the tests differ only in their names.
+bool checksTheSame(const ChannelTest &a, const ChannelTest &b)
+{
+    return a.input == b.input && a.replies == b.replies && a.maps == b.maps
+        && a.ignored == b.ignored && a.expected == b.expected && a.damage == b.damage
+        && mapToStored(a.sourceMap) == mapToStored(b.sourceMap);
+}
+
 } // namespace
 
 SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels,
-                               ChannelLookup lookup, const ChannelId &channel)
+                               SetupLookup lookup, const ChannelId &channel)
     : m_service(service), m_channels(channels), m_lookup(std::move(lookup)), m_channel(channel),
       m_list(makeResultTable(u"testList"_s, tr("Tests"), {tr("Test"), tr("Result")})),
       m_result(new TestResultView), m_bar(new MessageBar), m_summary(new ElidedLabel)
@@ -177,8 +185,7 @@ void SavedTestsView::showLoaded(Entries loaded)
                 // channel that may have been imported since.
                 const auto old = m_entries.find(key);
                 if (old != m_entries.end() && !channel.needsReview
-                    && old->second.test.input == entry.test.input
-                    && old->second.test.expected == entry.test.expected)
+                    && checksTheSame(old->second.test, entry.test))
                     entry.outcome = std::move(old->second.outcome);
                 showEntry(entry);
                 if (!m_list->currentItem() || key == selected)
@@ -188,12 +195,29 @@ void SavedTestsView::showLoaded(Entries loaded)
         std::erase_if(loaded, [](const auto &each) { return !each.second.item; });
         m_entries = std::move(loaded);
     }
+    for (const auto &[channel, setup] : m_tested)
+        dropOutdatedOutcomes(channel, m_lookup(channel));
     showCurrent();
     // An imported channel runs only when the user asks for it.
     if (const ChannelSnapshot *own = m_channels.find(m_channel); own && !own->needsReview)
         runAll();
     else if (!wanted.second.isEmpty())
         runCurrent();
+}
+
+void SavedTestsView::dropOutdatedOutcomes(const ChannelId &channel, const PreviewSetup &setup)
+{
+    if (hasSameCode(m_tested[channel], setup))
+        return;
+    m_tested[channel] = setup;
+    for (auto &[key, entry] : m_entries) {
+        if (key.first != channel || !entry.outcome)
+            continue;
+        entry.outcome.reset();
+        showEntry(entry);
+        if (key == currentKey())
+            showCurrent();
+    }
 }
 
 void SavedTestsView::showEntry(const Entry &entry)
@@ -226,7 +250,8 @@ void SavedTestsView::showCurrent()
     const Entry *entry = currentEntry();
     m_result->bar()->dismiss();
     if (entry) {
-        m_result->showTest(entry->test, entry->outcome, m_lookup(currentKey().first), m_shown);
+        m_result->showTest(entry->test, entry->outcome, m_lookup(currentKey().first).channel,
+                           m_shown);
         showVerdict(*entry);
     } else {
         m_result->clear();
@@ -341,25 +366,32 @@ void SavedTestsView::runNext()
     if (m_queue.empty())
         return;
     const Key key = m_queue.front();
-    m_test = m_service.runTest({.channel = m_lookup(key.first), .allowed = m_allowed},
-                               m_entries[key].test);
-    whenReady(this, m_test, [this, key, number = m_running](const Result<TestOutcome> &outcome) {
-        if (number != m_running)
-            return;
-        m_queue.pop_front();
-        if (const auto found = m_entries.find(key); found != m_entries.end()) {
-            found->second.outcome = outcome ? *outcome : TestOutcome{{outcome.error().message}};
-            showEntry(found->second);
-            if (key == currentKey())
-                showCurrent();
-        }
-        runNext();
-    });
+    PreviewSetup setup = m_lookup(key.first);
+    setup.allowed = m_allowed;
+    dropOutdatedOutcomes(key.first, setup);
+    const ChannelTest test = m_entries[key].test;
+    m_test = m_service.runTest(setup, test);
+    whenReady(this, m_test,
+              [this, key, setup, test, number = m_running](const Result<TestOutcome> &outcome) {
+                  if (number != m_running)
+                      return;
+                  m_queue.pop_front();
+                  const auto found = m_entries.find(key);
+                  if (found != m_entries.end() && checksTheSame(found->second.test, test)
+                      && hasSameCode(m_tested[key.first], setup)) {
+                      found->second.outcome = outcome ? *outcome
+                                                      : TestOutcome{{outcome.error().message}};
+                      showEntry(found->second);
+                      if (key == currentKey())
+                          showCurrent();
+                  }
+                  runNext();
+              });
 }
 
 void SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)
 {
-    auto *dialog = new TestDialog(m_service, {m_lookup(channel)}, {test}, m_shown, this);
+    auto *dialog = new TestDialog(m_service, m_lookup(channel), {test}, m_shown, this);
     connect(dialog, &TestDialog::saved, this,
             [this, channel](const QString &folder) { reloadAndRun({channel, folder}); });
     dialog->open();

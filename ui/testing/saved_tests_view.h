@@ -15,11 +15,9 @@ namespace millrace::ui {
 class ChannelList;
 class TestResultView;
 
-/// Returns a channel with its unsaved edits, or an empty one if it does not exist.
-using ChannelLookup = std::function<ChannelConfig(const ChannelId &)>;
-
 /// Lists, runs and changes the saved tests of one channel or of all. The tests of one channel run
-/// whenever they are loaded. Errors appear in the view. UI thread only.
+/// whenever they are loaded. Loading drops the results of what has changed since. Errors appear in
+/// the view. UI thread only.
 class SavedTestsView : public QWidget
 {
     Q_OBJECT
@@ -27,7 +25,7 @@ class SavedTestsView : public QWidget
 public:
     /// An empty `channel` means all. The view's commands are its actions().
     /// `service` and `channels` must outlive the view.
-    SavedTestsView(TestService &service, const ChannelList &channels, ChannelLookup lookup,
+    SavedTestsView(TestService &service, const ChannelList &channels, SetupLookup lookup,
                    const ChannelId &channel);
     ~SavedTestsView() override;
 
@@ -53,6 +51,7 @@ private:
 
     void addCommands();
     void showLoaded(Entries loaded);
+    void dropOutdatedOutcomes(const ChannelId &channel, const PreviewSetup &setup);
     void showEntry(const Entry &entry);
     void showCurrent();
     void showVerdict(const Entry &entry);
@@ -76,10 +75,11 @@ private:
 
     TestService &m_service;
     const ChannelList &m_channels;
-    const ChannelLookup m_lookup;
+    const SetupLookup m_lookup;
     const ChannelId m_channel;
     PatientText m_shown = PatientText::Shown;
     Entries m_entries;
+    std::map<ChannelId, PreviewSetup> m_tested; ///< What the outcomes in m_entries are about.
     Key m_wanted; ///< To be selected once it is loaded.
     int m_loading = 0; ///< Tells the answers to earlier requests from current ones.
     int m_running = 0; ///< Likewise.

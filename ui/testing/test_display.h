@@ -15,6 +15,14 @@ namespace millrace::ui {
 /// Whether patient data is shown or hidden by the Mask.
 enum class PatientText { Shown, Masked };
 
+/// Returns a channel with its unsaved edits and those of the code templates and global scripts. The
+/// channel is empty if it does not exist.
+using SetupLookup = std::function<PreviewSetup(const ChannelId &)>;
+
+/// Returns whether the channel, the code templates and the global scripts are the same, so that a
+/// result for `a` also holds for `b`.
+bool hasSameCode(const PreviewSetup &a, const PreviewSetup &b);
+
 /// Returns a label such as "D1 Lab · Encoded" for a key of TestResults.
 QString partLabel(const QString &part, const ChannelConfig &channel);
 /// Returns the start of a part's value, with LF line ends. Statuses are never masked.

@@ -32,20 +32,9 @@ std::shared_ptr<ChannelDocument> openDocument(const ChannelDocuments &documents,
 
 } // namespace
 
-ChannelConfig editedChannel(const ChannelService &channelService, const ChannelDocuments &documents,
-                            const ChannelId &id)
-{
-    if (const std::shared_ptr<ChannelDocument> document = openDocument(documents, id)) {
-        document->flush();
-        return document->channel();
-    }
-    const Result<ChannelConfig> saved = channelService.channelConfig(id);
-    return saved ? *saved : ChannelConfig();
-}
-
-TestsPage::TestsPage(TestService &testService, const ChannelService &channelService,
-                     const ConfigurationService &configurationService, const ChannelList &channels,
-                     const ChannelDocuments &documents, const ChannelId &channel, QWidget *parent)
+TestsPage::TestsPage(TestService &testService, const SetupLookup &lookup,
+                     const ChannelList &channels, const ChannelDocuments &documents,
+                     const ChannelId &channel, QWidget *parent)
     : Page(parent), m_channels(channels), m_documents(documents), m_channel(channel),
       m_switch(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive)), m_tools(new QStackedWidget),
       m_views(new QStackedWidget), m_pause(new QTimer(this))
@@ -64,9 +53,6 @@ TestsPage::TestsPage(TestService &testService, const ChannelService &channelServ
     layout->addLayout(top);
     layout->addWidget(m_views, 1);
 
-    const ChannelLookup lookup = [&channelService, &documents](const ChannelId &id) {
-        return editedChannel(channelService, documents, id);
-    };
     m_saved = new SavedTestsView(testService, channels, lookup, channel);
     addView(m_saved, m_saved->tools(), tr("Saved tests"));
     connect(m_saved, &SavedTestsView::messagesRequested, this,
@@ -90,16 +76,15 @@ TestsPage::TestsPage(TestService &testService, const ChannelService &channelServ
     m_pause->setSingleShot(true);
     m_pause->setInterval(300);
     connect(m_pause, &QTimer::timeout, this, &TestsPage::refresh);
-    connect(&configurationService, &ConfigurationService::workspaceChanged, this,
-            [this] { m_pause->start(); });
     connect(&channels, &ChannelList::listChanged, this, [this] {
         if (!m_channel.isEmpty() && !m_channels.find(m_channel))
             return Q_EMIT subjectRemoved();
-        m_pause->start();
+        scheduleRefresh();
         Q_EMIT titleChanged();
     });
     connect(&documents, &ChannelDocuments::opened, this, &TestsPage::watch);
-    watch(openDocument(documents, channel).get());
+    for (const std::shared_ptr<ChannelDocument> &document : documents.all())
+        watch(document.get());
 }
 
 void TestsPage::addView(QWidget *view, QWidget *tools, const QString &title)
@@ -115,8 +100,16 @@ void TestsPage::addView(QWidget *view, QWidget *tools, const QString &title)
 
 void TestsPage::watch(const ChannelDocument *document)
 {
-    if (document && document->id() == m_channel)
-        connect(document, &ChannelDocument::changed, this, [this] { m_pause->start(); });
+    if (!m_channel.isEmpty() && document->id() != m_channel)
+        return;
+    connect(document, &ChannelDocument::changed, this, &TestsPage::scheduleRefresh);
+    // Closing the document discards its unsaved edits.
+    connect(document, &QObject::destroyed, m_pause, qOverload<>(&QTimer::start));
+}
+
+void TestsPage::scheduleRefresh()
+{
+    m_pause->start();
 }
 
 // A hidden page catches up when it is shown.

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/api/channel_service.h"
-#include "engine/api/configuration_service.h"
 #include "engine/api/test_service.h"
 #include "ui/core/page.h"
 #include "ui/testing/test_display.h"
@@ -19,10 +17,6 @@ class HistoryCheckView;
 class SavedTestsView;
 class SegmentedSwitch;
 
-/// Returns a channel with the edits of its open document, or an empty one if it does not exist.
-ChannelConfig editedChannel(const ChannelService &channelService, const ChannelDocuments &documents,
-                            const ChannelId &id);
-
 /// The saved tests of a channel and its check against history, both of which use the unsaved
 /// edits. Without a subject, it has the saved tests of all channels. It shows its own errors.
 ///
@@ -33,8 +27,7 @@ class TestsPage : public Page
     Q_OBJECT
 
 public:
-    TestsPage(TestService &testService, const ChannelService &channelService,
-              const ConfigurationService &configurationService, const ChannelList &channels,
+    TestsPage(TestService &testService, const SetupLookup &lookup, const ChannelList &channels,
               const ChannelDocuments &documents, const ChannelId &channel,
               QWidget *parent = nullptr);
 
@@ -45,6 +38,8 @@ public:
     QString statusText() const override;
     QString helpKeyword() const override;
 
+    /// Reports that tests, code templates or global scripts may have changed.
+    void scheduleRefresh();
     /// Sets whether the Mask is on.
     void setPatientText(PatientText shown);
 
