@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
+#include <QSettings>
 #include <QTableView>
 #include <QTextBrowser>
 #include <QTreeWidget>
@@ -117,6 +118,24 @@ private Q_SLOTS:
             ->exportFile(AlertsPage::Scope::Selected, file.fileName());
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(authoring::readAlert(file.readAll())->document.value("properties/plugin"), "kept");
+    }
+
+    void sessionKeepsNoMessageFilter()
+    {
+        deploy({.name = "Lab"});
+        send(u"Lab"_s);
+        open(u"view.dashboard"_s);
+        m_user->window()->navigateTo(
+            {u"messages"_s, u"Lab"_s, {u"filter"_s, u"-Sampleson"_s, u"message"_s, u"1"_s}});
+        QVERIFY(waitForIdle());
+        QVERIFY(m_user->page()->location().toString().contains(u"Sampleson"));
+        m_user.reset();
+        const QSettings settings;
+        for (const QString &key : settings.allKeys())
+            QVERIFY2(!settings.value(key).toByteArray().contains("Sampleson"), qPrintable(key));
+        m_user = std::make_unique<SimulatedUser>(engine());
+        QVERIFY(waitForIdle());
+        QCOMPARE(m_user->page()->location().toString(), u"messages/Lab/message/1"_s);
     }
 
     void searchesAndExportsEvents()

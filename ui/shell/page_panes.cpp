@@ -2,6 +2,7 @@
 #include "ui/shell/page_panes.h"
 
 #include "engine/base/literals.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
 
 #include <QApplication>
@@ -321,7 +322,7 @@ std::vector<PagePanes::State> PagePanes::state() const
         for (const Page *page : pane->pages()) {
             if (page == pane->current())
                 state.current = int(state.locations.size());
-            state.locations << page->location().toString();
+            state.locations << withoutMessageFilter(page->location()).toString();
         }
         all.push_back(std::move(state));
     }

@@ -52,6 +52,13 @@ NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus statu
         pageName, channel, {filterSubpath, messageFilterLine({status}, connector, connectorName)}};
 }
 
+NavigationTarget withoutMessageFilter(NavigationTarget target)
+{
+    if (target.page == pageName && target.subpath.value(0) == filterSubpath)
+        target.subpath = target.subpath.mid(2);
+    return target;
+}
+
 MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
                            MessageService &messageService,
                            ConfigurationService &configurationService, const ChannelList &channels,

@@ -29,6 +29,10 @@ NavigationTarget targetForMessages(ChannelService &channelService, const Channel
 NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus status,
                                    MetaDataId connector, const QString &connectorName);
 
+/// Returns `target` without the filter of a Message Browser, which can hold patient data. Use this
+/// before writing a target to disk.
+NavigationTarget withoutMessageFilter(NavigationTarget target);
+
 /// The page that hosts a channel's MessageBrowser, which displays any errors.
 ///
 /// goTo() accepts key/value pairs: {"filter", text} runs a filter and {"message", id} shows a
