@@ -70,6 +70,28 @@ private Q_SLOTS:
         QVERIFY(!window.find("question"));
     }
 
+    void reprocessingOffersToSaveUsedCode()
+    {
+        ExampleWindow window;
+        QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, window.id())).ok());
+        RawMessage message;
+        message.content = sampleMessages().front().content;
+        QVERIFY(await(window.engine().messages().send(window.id(), message)).ok());
+        QVERIFY(addLibraries(window) && typeCode(window, u"codeTemplates"_s, u"used"_s));
+        QVERIFY(window.open(u"messages"_s, {u"message"_s, u"1"_s}));
+        const auto deployAndReprocess = [&window](const QString &answer) {
+            return window.run(u"messages.reprocess"_s) && window.find("deployFirst")
+                && window.click(window.find("jobStart")) && window.clickLink(answer);
+        };
+        QVERIFY(deployAndReprocess(u"Cancel"_s));
+        QCOMPARE(window.snapshot().statistics.lifetime.received, 1);
+
+        QVERIFY(deployAndReprocess(u"Save and deploy"_s));
+        QVERIFY(window->pages()->modifiedPages().isEmpty());
+        QCOMPARE(window.snapshot().changedCode, QStringList());
+        QCOMPARE(window.snapshot().statistics.lifetime.received, 2);
+    }
+
     void ignoresUnusedCode()
     {
         ExampleWindow window;

@@ -175,9 +175,12 @@ void MainWindow::makeCentralWidget()
     m_question->setObjectName(u"question"_s);
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
+    const auto deployGuard = [this](const ChannelId &id, const std::function<void()> &deploy) {
+        m_unsaved->whenUsedEditsAreSaved({id}, deploy);
+    };
     m_pages = new PageArea(pageTypes(),
                            {m_services, m_theme, m_channels, m_activity, m_commands, m_documents,
-                            m_maker, *m_registry, m_problems, m_previews},
+                            m_maker, *m_registry, m_problems, m_previews, deployGuard},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_services.dataDir, m_services.recoveryKey);

@@ -14,6 +14,7 @@
 #include "ui/history/files_page.h"
 #include "ui/history/history_page.h"
 #include "ui/messages/browser/compare_page.h"
+#include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -94,6 +95,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.channels, location.subject, parent);
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
+    page->browser()->messageActions()->setDeployGuard(context.deployGuard);
     connectSaveAsTest(context, page);
     QObject::connect(page, &MessagesPage::sampleChosen, page,
                      [&previews = context.previews](const QString &channel, MessageId message) {

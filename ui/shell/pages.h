@@ -35,6 +35,9 @@ struct PageContext
     CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
     Previews &previews;
+    /// Offers to save the shared code that the channel uses, and then calls `deploy`.
+    std::function<void(const ChannelId &channel, const std::function<void()> &deploy)> deployGuard =
+        {};
 };
 
 /// Describes one kind of page and how to create it.

@@ -11,6 +11,7 @@
 #include <QDesktopServices>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QPointer>
 #include <QUrl>
 
 #include <algorithm>
@@ -154,6 +155,17 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
 }
 
 void MessageActions::deployThen(const std::function<void()> &next)
+{
+    if (!m_deployGuard)
+        return reviewAndDeploy(next);
+    // The browser may be closed while the guard waits for an answer.
+    m_deployGuard(m_channel.id, [self = QPointer(this), next] {
+        if (self)
+            self->reviewAndDeploy(next);
+    });
+}
+
+void MessageActions::reviewAndDeploy(const std::function<void()> &next)
 {
     whenReviewed(m_deploymentService, {m_channel.id}, this, [this, next] {
         m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));

@@ -40,6 +40,11 @@ public:
     JobPanel *panel() const { return m_panel; }
     MessageBar *bar() const { return m_bar; }
     void setChannel(const ChannelConfig &channel) { m_channel = channel; }
+    /// Decides whether and when the channel is deployed, by calling `deploy`.
+    using DeployGuard =
+        std::function<void(const ChannelId &channel, const std::function<void()> &deploy)>;
+    /// Sets a function that every deployment goes through.
+    void setDeployGuard(DeployGuard guard) { m_deployGuard = std::move(guard); }
     /// Whether the browser is showing a message.
     enum class Message { None, Shown };
     /// Enables the actions that currently apply.
@@ -79,12 +84,14 @@ private:
     void showOutcome(const QString &done, const JobOutcome &outcome);
     void showReprocessed(const JobOutcome &outcome, const QString &newOnes);
     void deployThen(const std::function<void()> &next);
+    void reviewAndDeploy(const std::function<void()> &next);
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;
     MessageService &m_messageService;
     ChannelConfig m_channel;
     const std::function<JobScope()> m_scope;
+    DeployGuard m_deployGuard;
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;
