@@ -219,11 +219,16 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
         ++m_counts[alert.id];
     }
     const ConnectorMessage scope = variables(alert, error, m_serverId);
+    // These variables may quote the message, so the event log gets their names.
+    ConnectorMessage eventScope = scope;
+    for (const QString &name : {u"error"_s, u"errorMessage"_s})
+        eventScope.channelMap.insert(name, QString(u"${"_s + name + u'}'));
     for (const AlertActionGroup &group : alert.actionGroups) {
-        // The event gets the subject as written, because its variables may quote the message.
         const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
                                                                   : group.subject;
         const QString subjectLine = QString::fromUtf8(renderTemplate(subject, scope)).simplified();
+        const QString eventSubject =
+            QString::fromUtf8(renderTemplate(subject, eventScope)).simplified();
         const QByteArray text = renderTemplate(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {
             const auto sent = send(alert, action, subjectLine, text);
@@ -235,7 +240,7 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
                                          {u"alertName"_s, alert.name},
                                          {u"protocol"_s, action.protocol},
                                          {u"recipient"_s, action.recipient},
-                                         {u"subject"_s, subject},
+                                         {u"subject"_s, eventSubject},
                                          {u"channelId"_s, error.channelId},
                                          {u"errorType"_s, errorEventTypeName(error.type)}}));
         }

@@ -8,6 +8,7 @@
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/alerts/alerts_page.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/monitor/event_model.h"
 #include "ui/monitor/events_page.h"
@@ -62,6 +63,7 @@ private Q_SLOTS:
         QVERIFY(m_user->clickLink(u"Add action"_s));
         QVERIFY(m_user->choose("alertProtocol1", u"Channel"_s));
         QVERIFY(m_user->choose("alertRecipientChannel1", u"Alarms"_s));
+        QVERIFY(m_user->write("alertSubject", u"${errorType}: ${errorMessage}"_s));
         QVERIFY(m_user->write("alertTemplate", u"In "_s));
         QVERIFY(m_user->chooseFromMenu("alertVariables", {u"channelName"_s}));
         m_user->press(Qt::Key_S, Qt::ControlModifier);
@@ -91,6 +93,28 @@ private Q_SLOTS:
         QVERIFY(!m_user->page()->isModified());
         QVERIFY(m_user->click("tool.alerts.remove") && m_user->click("pageSave") && waitForIdle());
         QVERIFY(alerts().empty());
+
+        engine().flushEvents();
+        open(u"tools.events"_s);
+        QCOMPARE(eventDetails(u"Alert Dispatched"_s),
+                 u"Lab · Lab errors · TRANSFORMER: ${errorMessage}"_s);
+    }
+
+    void eventsNameWhatWasSavedOrImported()
+    {
+        const Result<ImportOutcome> imported = await(
+            engine().channels().importXml(exampleChannel(freePort())));
+        QVERIFY(imported.ok());
+        const Result<ChannelConfig> channel = engine().channels().channelConfig(
+            imported->channels.front());
+        QVERIFY(await(engine().channels().saveChannel(*channel)).ok());
+        QVERIFY(await(
+            engine().monitor().recordEvent(u"Import certificate"_s, {{u"alias"_s, u"lab"_s}})));
+        engine().flushEvents();
+        open(u"tools.events"_s);
+        QCOMPARE(eventDetails(u"Import"_s), u"ADT example"_s);
+        QCOMPARE(eventDetails(u"Save channel"_s), u"ADT example"_s);
+        QCOMPARE(eventDetails(u"Import certificate"_s), u"alias: lab"_s);
     }
 
     void alertEditsAreRecoveredAndKeepOtherChanges()
@@ -342,6 +366,14 @@ private:
             return false;
         m_user->press(Qt::Key_Space);
         return true;
+    }
+    // Returns the Details of the latest event called `name`.
+    QString eventDetails(const QString &name)
+    {
+        const QAbstractItemModel *model = m_user->see<QTableView>("eventTable")->model();
+        const QModelIndexList found = model->match(model->index(0, EventModel::Name),
+                                                   Qt::DisplayRole, name, 1, Qt::MatchExactly);
+        return found.value(0).siblingAtColumn(EventModel::Details).data().toString();
     }
     // Checks that the page fits a small window.
     void look(const char *name)

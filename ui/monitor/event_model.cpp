@@ -87,11 +87,28 @@ QString EventModel::text(const ServerEvent &event, Column column) const
     case ColumnCount: break;
     }
     constexpr qsizetype maxLength = 200;
+    // Saves and imports list the IDs of channels, which may have been deleted since.
+    QStringList channels = attribute("channels").split(u", "_s, Qt::SkipEmptyParts);
+    for (QString &id : channels) {
+        if (m_channels.find(id))
+            id = m_channels.name(id);
+    }
     QStringList parts{attribute("channel").isEmpty() ? m_channels.name(attribute("channelId"))
                                                      : attribute("channel"),
-                      attribute("alertName"), attribute("address"), attribute("changes"),
+                      channels.join(u", "_s),
+                      attribute("alertName"),
+                      attribute("subject"),
+                      attribute("address"),
+                      attribute("changes"),
                       attribute("error")};
     parts.removeAll(QString());
+    if (parts.isEmpty()) {
+        static const QStringList actorKeys{u"user"_s, u"loginUser"_s, u"process"_s};
+        for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it) {
+            if (!actorKeys.contains(it.key()) && !it.value().isEmpty())
+                parts << it.key() + u": "_s + it.value().left(maxLength);
+        }
+    }
     return parts.join(u" · "_s).left(maxLength).simplified();
 }
 
