@@ -9,6 +9,7 @@
 #include "ui/search/search_page.h"
 #include "ui/search/search_results.h"
 #include "ui/shell/page_area.h"
+#include "ui/theme/fonts.h"
 
 #include <QLabel>
 #include <QListView>
@@ -112,6 +113,16 @@ private Q_SLOTS:
                  qPrintable(differences()));
         m_user->keepScreen("history");
         auto *table = m_user->see<QTreeWidget>("revisionTable");
+        // The width of a time depends on its digits.
+        QTreeWidgetItem *latest = table->topLevelItem(0);
+        for (int minute = 10; minute < 20; ++minute) {
+            const QString time = u"2026-12-26 07:%1"_s.arg(minute);
+            for (int row = 0; row < table->topLevelItemCount(); ++row)
+                table->topLevelItem(row)->setText(1, time);
+            QVERIFY(waitForIdle());
+            const int room = table->columnWidth(1) - 2 * scaled(8, table);
+            QCOMPARE(table->fontMetrics().elidedText(latest->text(1), Qt::ElideRight, room), time);
+        }
         QVERIFY(m_user->clickItem(table, SimulatedUser::row(table, u"1"_s)));
         QVERIFY(differences().contains(u"Password\n+ ********"));
         QVERIFY(m_user->click("tool.history.revert") && waitForIdle());

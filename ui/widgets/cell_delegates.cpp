@@ -8,6 +8,7 @@
 #include <QApplication>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QtMath>
 
 namespace millrace::ui {
 
@@ -107,7 +108,10 @@ QSize TextDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInd
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
-    int width = itemOption.fontMetrics.horizontalAdvance(itemOption.text)
+    // Round up, because eliding compares fractional widths.
+    const QFontMetricsF metrics(index.data(BoldRole).toBool() ? semibold(itemOption.font)
+                                                              : itemOption.font);
+    int width = qCeil(metrics.horizontalAdvance(itemOption.text))
         + 2 * scaled(cellPadding, itemOption.font);
     if (!index.data(IconRole).toString().isEmpty())
         width += scaled(22, itemOption.font);
