@@ -9515,16 +9515,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Arbeitsbereich ein- oder ausblenden</translation>
     </message>
     <message>
-        <source>Next &amp;pane</source>
-        <translation>Nächster B&amp;ereich</translation>
-    </message>
-    <message>
         <source>Move to the next pane</source>
         <translation>Zum nächsten Bereich wechseln</translation>
-    </message>
-    <message>
-        <source>Pre&amp;vious pane</source>
-        <translation>V&amp;origer Bereich</translation>
     </message>
     <message>
         <source>Move to the previous pane</source>
@@ -9821,6 +9813,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>List the variables and functions that scripts can use</source>
         <translation>Variablen und Funktionen auflisten, die Skripte verwenden können</translation>
+    </message>
+    <message>
+        <source>N&amp;ext pane</source>
+        <translation>Nächster B&amp;ereich</translation>
+    </message>
+    <message>
+        <source>P&amp;revious pane</source>
+        <translation>V&amp;origer Bereich</translation>
     </message>
 </context>
 <context>
@@ -14730,10 +14730,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Farbschema</translation>
     </message>
     <message>
-        <source>S&amp;cale</source>
-        <translation>S&amp;kalierung</translation>
-    </message>
-    <message>
         <source>&amp;Language</source>
         <translation>S&amp;prache</translation>
     </message>
@@ -14764,6 +14760,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>New channel</source>
         <translation>Neuer Kanal</translation>
+    </message>
+    <message>
+        <source>&amp;Scale</source>
+        <translation>S&amp;kalierung</translation>
     </message>
 </context>
 <context>

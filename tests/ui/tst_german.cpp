@@ -107,6 +107,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void isChosenAndRemembered();
+    void mnemonicsDiffer_data();
     void mnemonicsDiffer();
     void screens_data();
     void screens();
@@ -195,9 +196,17 @@ void tst_German::isChosenAndRemembered()
     QCOMPARE(fileMenu(), u"File"_s);
 }
 
+void tst_German::mnemonicsDiffer_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::newRow("German") << u"de"_s;
+    QTest::newRow("English") << u"en"_s;
+}
+
 void tst_German::mnemonicsDiffer()
 {
-    QSettings().setValue(u"language"_s, u"de"_s);
+    QFETCH(QString, language);
+    QSettings().setValue(u"language"_s, language);
     open();
     m_window->navigateTo({u"messages"_s, addChannel(), {}});
     QStringList flaws;

@@ -238,10 +238,10 @@ void MainWindow::makeCommands()
     workspace->setChecked(true);
     connect(workspace, &QAction::toggled, m_workspace, &QWidget::setVisible);
     m_registry->add(u"window.nextPane"_s,
-                    {tr("Next &pane"), {}, u"F6"_s, tr("Move to the next pane")},
+                    {tr("N&ext pane"), {}, u"F6"_s, tr("Move to the next pane")},
                     [this] { focusNextPane(1); });
     m_registry->add(u"window.previousPane"_s,
-                    {tr("Pre&vious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
+                    {tr("P&revious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
     m_registry->add(u"help.context"_s,
                     {tr("&Help for this page"), u"info"_s, u"F1"_s,
