@@ -19,11 +19,10 @@ namespace millrace::ui::test {
 class PreviewUser : public SimulatedUser
 {
 public:
-    /// The window is 1280 by 720, unless MILLRACE_WINDOW_WIDTH and MILLRACE_WINDOW_HEIGHT are set.
+    /// The window is 1280 by 720; see askedSize().
     explicit PreviewUser(Engine &engine) : SimulatedUser(engine)
     {
-        window()->resize(qEnvironmentVariable("MILLRACE_WINDOW_WIDTH", u"1280"_s).toInt(),
-                         qEnvironmentVariable("MILLRACE_WINDOW_HEIGHT", u"720"_s).toInt());
+        window()->resize(askedSize({1280, 720}));
     }
 
     /// Returns the visible script editor, or null.

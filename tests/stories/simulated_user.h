@@ -14,6 +14,15 @@
 
 namespace millrace::ui::test {
 
+/// Returns `usual`, unless MILLRACE_WINDOW_WIDTH and MILLRACE_WINDOW_HEIGHT ask for screenshots of
+/// another size.
+inline QSize askedSize(QSize usual)
+{
+    const QSize asked(qEnvironmentVariableIntValue("MILLRACE_WINDOW_WIDTH"),
+                      qEnvironmentVariableIntValue("MILLRACE_WINDOW_HEIGHT"));
+    return asked.isEmpty() ? usual : asked;
+}
+
 /// Drives a MainWindow with the mouse and keyboard, finding visible widgets by object name or text.
 /// An action that is not possible logs a warning and returns false or null, so wrap it in QVERIFY.
 /// UI thread only.

@@ -5,6 +5,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
@@ -144,7 +145,7 @@ void tst_ContactSheet::open(const QString &theme, int scale)
     QSettings().setValue(u"theme"_s, theme);
     QSettings().setValue(u"scale"_s, scale);
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
-    m_window->resize(QSize(1440, 900) * scale / 100);
+    m_window->resize(askedSize({1440, 900}) * scale / 100);
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -514,7 +515,7 @@ void tst_ContactSheet::look(const QString &screen)
     QWidget *shown = dialog ? static_cast<QWidget *>(dialog) : m_window.get();
     for (const QString &cut : cutTexts(*shown))
         m_flaws << screen + u": "_s + cut;
-    const QSize size = QSize(1440, 900) * m_scale / 100;
+    const QSize size = askedSize({1440, 900}) * m_scale / 100;
     if (m_window->size() != size)
         m_flaws << u"%1: the window grew to %2 × %3"_s.arg(screen)
                        .arg(m_window->width())

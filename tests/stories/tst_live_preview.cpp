@@ -86,7 +86,7 @@ private Q_SLOTS:
                                          "    count = count + 1;\n$gc('contacts', count);")}));
         go(u"steps"_s, u"0/transformer/0"_s);
         VERIFY_CONTAINS(m_person->note(1), QRegularExpression(u"^name = .Sampleson.$"_s));
-        VERIFY_CONTAINS(m_person->note(3), u"Admitted Sampleson"_s);
+        QCOMPARE(m_person->note(3), u"Log: Admitted Sampleson"_s);
         QCOMPARE(outcome(0), u"PID-5.1 = SAMPLESON, short = Sampl"_s);
         QCOMPARE(m_person->changedFields(), QStringList{u"SAMPLESON"_s});
         QCOMPARE(cutTexts(*m_person->window()), QStringList());

@@ -68,7 +68,7 @@ void tst_TestAChannel::init()
 {
     m_workspace = std::make_unique<Workspace>();
     m_user = std::make_unique<SimulatedUser>(m_workspace->engine());
-    m_user->window()->resize(1280, 720);
+    m_user->window()->resize(askedSize({1280, 720}));
     QVERIFY(m_user->click("example0"));
     QVERIFY(waitForIdle());
 }

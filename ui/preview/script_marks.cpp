@@ -149,8 +149,16 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
         if (note.details.size() < 10 * maxNoteLength)
             note.details += (note.details.isEmpty() ? QString() : u"\n"_s) + details;
     };
+    // The argument of a call such as logger.info() appears below as a log entry.
+    const auto repeatsLog = [&](const LineValues &values) {
+        static const QStringList methods{u"trace"_s, u"debug"_s, u"info"_s, u"warn"_s, u"error"_s};
+        return methods.contains(values.name)
+            && std::ranges::any_of(result.log, [&](const PreviewLogEntry &entry) {
+                   return script.lineOf(entry.position) == script.lineOf(values.position);
+               });
+    };
     for (const LineValues &values : result.lines) {
-        if (const int line = script.lineOf(values.position); line > 0)
+        if (const int line = script.lineOf(values.position); line > 0 && !repeatsLog(values))
             add(line, valuesText(values, mask, u", "), valuesText(values, mask, u"\n    "));
     }
     for (const PreviewLogEntry &entry : result.log) {
