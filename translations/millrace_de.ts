@@ -12251,6 +12251,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Remove all breakpoints</source>
         <translation>Alle Haltepunkte entfernen</translation>
     </message>
+    <message>
+        <source>Save as test…</source>
+        <translation>Als Test speichern…</translation>
+    </message>
+    <message>
+        <source>Keep the sample and its results as a test</source>
+        <translation>Das Beispiel und seine Ergebnisse als Test behalten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchBar</name>

@@ -4,6 +4,9 @@
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
+#include "ui/shell/page_area.h"
 
 #include <QListWidget>
 
@@ -26,6 +29,7 @@ private Q_SLOTS:
         m_workspace.reset();
     }
     void fixesFailedMessage();
+    void savesTemplateAndReplyAsTest();
     void stopsAtBreakpointInCodeTemplate();
 
 private:
@@ -33,8 +37,9 @@ private:
     void letMessageFail();
     void seeErrorInPreview();
     void fixByTyping();
-    void deployAndReprocess();
+    void saveTestDialog();
     void saveAsTest();
+    void deployAndReprocess();
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<PreviewUser> m_person;
@@ -89,6 +94,28 @@ void tst_FixInPreview::fixByTyping()
     QCOMPARE(engine().channels().snapshots().front().statistics.lifetime.received, 1);
 }
 
+void tst_FixInPreview::saveTestDialog()
+{
+    QVERIFY(m_person->click("testSave"));
+    QVERIFY(SimulatedUser::expect(u"the test to be saved"_s,
+                                  [this] { return !m_person->find("testDialog"); }));
+    m_person->window()->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_person->window(), pollTimeoutMs));
+}
+
+void tst_FixInPreview::saveAsTest()
+{
+    m_person->press(Qt::Key_T, Qt::ControlModifier);
+    saveTestDialog();
+    const std::vector<ChannelTest> tests = *await(engine().services().tests.tests(m_channel));
+    QCOMPARE(tests.size(), 1u);
+    QCOMPARE(tests[0].input, admission("Undated", ""));
+    QCOMPARE(tests[0].expected[u"source/status"_s], "TRANSFORMED");
+    QVERIFY(tests[0].expected[u"source/encoded"_s].contains("|UNDATED^"));
+    QVERIFY(m_person->page()->isModified()); // The results are those of the unsaved fix.
+    m_person->keepScreen("preview-2-test-saved");
+}
+
 void tst_FixInPreview::deployAndReprocess()
 {
     QVERIFY(m_person->click("stepsDeploy"));
@@ -107,26 +134,40 @@ void tst_FixInPreview::deployAndReprocess()
     QCOMPARE(again->connectorMessages.front().channelMap.value(u"age"_s).toText(), u"26.0"_s);
 }
 
-void tst_FixInPreview::saveAsTest()
-{
-    m_person->window()->navigateTo(targetForMessage(m_channel, 2));
-    QVERIFY(waitForIdle());
-    m_person->press(Qt::Key_T, Qt::ControlModifier);
-    QVERIFY(m_person->click("testSave"));
-    QVERIFY(SimulatedUser::expect(u"the test to be saved"_s,
-                                  [this] { return !m_person->find("testDialog"); }));
-    QCOMPARE(await(engine().services().tests.tests(m_channel))->size(), 1u);
-}
-
 void tst_FixInPreview::fixesFailedMessage()
 {
     letMessageFail();
     m_person = std::make_unique<PreviewUser>(engine());
     for (const auto part : {&tst_FixInPreview::seeErrorInPreview, &tst_FixInPreview::fixByTyping,
-                            &tst_FixInPreview::deployAndReprocess, &tst_FixInPreview::saveAsTest}) {
+                            &tst_FixInPreview::saveAsTest, &tst_FixInPreview::deployAndReprocess}) {
         if (!QTest::currentTestFailed())
             (this->*part)();
     }
+}
+
+void tst_FixInPreview::savesTemplateAndReplyAsTest()
+{
+    PropertyTree document = previewChannel({});
+    setMessageTemplate(document, {2, StepPart::Transformer}, TemplateSide::Inbound,
+                       admission("Other"));
+    m_channel = savePreviewChannel(engine(), document);
+    m_person = std::make_unique<PreviewUser>(engine());
+    PreviewSession &session = m_person->window()->pages()->context().previews.session(m_channel);
+    m_person->window()->navigateTo({u"steps"_s, m_channel, {u"2"_s, u"transformer"_s}});
+    session.setSample({.connector = 2});
+    QVERIFY(waitForIdle() && session.isFresh());
+    QVERIFY(!m_person->find("preview.saveAsTest.tool")->isEnabled());
+
+    session.setSample({});
+    session.setReply(2, {ReplyChoice::Kind::Timeout});
+    QVERIFY(m_person->click("preview.saveAsTest.tool"));
+    saveTestDialog();
+    const ChannelTest test = await(engine().services().tests.tests(m_channel))->at(0);
+    QCOMPARE(test.input, admission("Sampleson"));
+    QCOMPARE(test.replies.at(2).kind, SimulatedReply::Kind::Timeout);
+    QCOMPARE(test.expected[u"d2/status"_s], "ERROR");
+    QVERIFY(m_person->clickLink(u"Show tests"_s));
+    QCOMPARE(m_person->label("testSummary"), u"1 passed, 0 failed"_s);
 }
 
 void tst_FixInPreview::stopsAtBreakpointInCodeTemplate()

@@ -31,6 +31,9 @@ PreviewCommands::PreviewCommands(QObject *owner)
     newerMessage = make("preview.newerMessage",
                         {ScriptWorkbench::tr("Preview the next stored message"), u"chevron-right"_s,
                          u"Alt+PgDown"_s});
+    saveAsTest = make("preview.saveAsTest",
+                      {ScriptWorkbench::tr("Save as test…"), u"flask"_s, u"Ctrl+T"_s,
+                       ScriptWorkbench::tr("Keep the sample and its results as a test")});
     autoRun = make("preview.autoRun", {ScriptWorkbench::tr("Run while typing")});
     values = make("preview.values", {ScriptWorkbench::tr("Show values beside the lines")});
     mask = make("preview.mask", {ScriptWorkbench::tr("Mask patient data in the preview")});
@@ -55,9 +58,9 @@ PreviewCommands::PreviewCommands(QObject *owner)
 
 QList<QAction *> PreviewCommands::all() const
 {
-    return {run,      olderMessage, newerMessage, autoRun,    values,
-            mask,     pane,         reference,    debug,      stepOver,
-            stepInto, stepOut,      stop,         breakpoint, clearBreakpoints};
+    return {run,     olderMessage, newerMessage, saveAsTest,      autoRun,  values,
+            mask,    pane,         reference,    debug,           stepOver, stepInto,
+            stepOut, stop,         breakpoint,   clearBreakpoints};
 }
 
 } // namespace millrace::ui

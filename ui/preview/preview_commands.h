@@ -18,6 +18,7 @@ struct PreviewCommands
     QAction *run;
     QAction *olderMessage;
     QAction *newerMessage;
+    QAction *saveAsTest;
     QAction *autoRun;
     QAction *values;
     QAction *mask;

@@ -138,7 +138,7 @@ QWidget *PreviewPane::makeHeader(const PreviewCommands &commands)
         layout->addWidget(button);
         return button;
     };
-    for (QAction *action : {commands.run, commands.debug, commands.reference})
+    for (QAction *action : {commands.run, commands.debug, commands.saveAsTest, commands.reference})
         addButton(action->objectName() + u".tool"_s, action->text())->setDefaultAction(action);
     auto *menu = new QMenu(this);
     menu->addActions({commands.autoRun, commands.values, commands.mask});

@@ -365,6 +365,29 @@ void PreviewSession::finish(Obstacle obstacle)
     Q_EMIT resultChanged();
 }
 
+bool PreviewSession::canBecomeTest() const
+{
+    const std::optional<PreviewInput> in = m_lastRun
+        ? previewInput(m_lastRun->channel, m_sample, m_connector)
+        : std::nullopt;
+    return in && !in->skipsSource && !m_isLoadingSample;
+}
+
+ChannelTest PreviewSession::draftTest() const
+{
+    const ChannelConfig channel = m_previews.editedChannel(m_channelId);
+    ChannelTest test;
+    if (const std::optional<PreviewInput> in = previewInput(channel, m_sample, m_connector)) {
+        const RawMessage &message = in->message;
+        test.name = in->name;
+        test.input = message.form == ContentForm::Binary ? message.content.toBase64()
+                                                         : message.content;
+    }
+    for (const ConnectorConfig &destination : channel.destinations)
+        test.replies[destination.metaDataId] = simulated(reply(destination));
+    return test;
+}
+
 bool PreviewSession::isFresh() const
 {
     return m_obstacle == Obstacle::None

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_test.h"
 #include "ui/preview/debugger.h"
 #include "ui/preview/preview_input.h"
 #include "ui/preview/preview_run.h"
@@ -93,6 +94,13 @@ public:
     void fail(const QString &reason);
     /// Returns the calls that the latest attempt was not allowed to make.
     const std::vector<BlockedCall> &blocked() const { return m_blocked; }
+
+    /// Returns whether the sample has run, and is an input of the channel rather than of one of its
+    /// destinations.
+    bool canBecomeTest() const;
+    /// Returns a test with the name, input and replies of this preview. A stored sample lacks its
+    /// attachments and source map; TestService::draftTest() has them.
+    ChannelTest draftTest() const;
 
 Q_SIGNALS:
     /// Emitted when state(), obstacle(), the sample or a choice has changed.

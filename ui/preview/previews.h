@@ -83,6 +83,8 @@ Q_SIGNALS:
     void currentChannelChanged();
     /// Emitted when an option or isMasked() changes.
     void optionsChanged();
+    /// The user wants to save the sample of the channel's session as a test.
+    void testRequested(const QString &channelId);
     void navigationRequested(const millrace::ui::NavigationTarget &target);
 
 private:

@@ -83,6 +83,7 @@ void ScriptWorkbench::connectCommands()
         connect(action, &QAction::triggered, this, run);
     };
     on(m_commands.run, [this] { m_session->run(); });
+    on(m_commands.saveAsTest, [this] { Q_EMIT m_previews.testRequested(m_session->channelId()); });
     on(m_commands.debug, [this] { debug(DebugStep::Continue); });
     on(m_commands.stepOver, [this] { debug(DebugStep::Over); });
     on(m_commands.stepInto, [this] { debug(DebugStep::Into); });
@@ -108,6 +109,7 @@ void ScriptWorkbench::updateCommands()
         action->setEnabled(canRun);
     for (QAction *action : {m_commands.debug, m_commands.stepOver, m_commands.stepInto})
         action->setEnabled(canRun);
+    m_commands.saveAsTest->setEnabled(canRun && m_session->canBecomeTest());
     m_commands.stepOut->setEnabled(state != Debugger::State::Inactive);
     m_commands.stop->setEnabled(state != Debugger::State::Inactive);
     m_commands.breakpoint->setEnabled(isShown && m_editor);

@@ -93,7 +93,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     m_commands.setDocuments(&m_documents);
     makeCentralWidget();
     makeCommands();
-    addTestCommands(m_pages->context(), m_pages);
+    addTestCommands(m_pages->context(), m_pages, m_notice);
     makePageCommands();
     makePanels();
     makeMenus();

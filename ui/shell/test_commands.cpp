@@ -9,6 +9,7 @@
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/shell/page_area.h"
 #include "ui/testing/example_tests.h"
@@ -16,6 +17,42 @@
 #include "ui/testing/tests_page.h"
 
 namespace millrace::ui {
+
+namespace {
+
+// Returns the dialog, which is open. `bar` announces the saved test.
+TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, const TestDraft &draft,
+                           Page *page, MessageBar *bar)
+{
+    Previews *previews = &context.previews;
+    const bool isMasked = page->isMasking() || previews->isMasked();
+    auto *dialog = new TestDialog(context.services.tests, testSetupLookup(*previews)(id), draft,
+                                  isMasked ? PatientText::Masked : PatientText::Shown, page);
+    QObject::connect(dialog, &TestDialog::saved, bar, [previews, bar, id](const QString &folder) {
+        const auto showTests = [previews, bar, id, folder] {
+            bar->dismiss();
+            Q_EMIT previews->navigationRequested({u"tests"_s, id, {u"saved"_s, folder}});
+        };
+        bar->show(MessageBar::Kind::Good, TestsPage::tr("The test was saved."), {},
+                  {{TestsPage::tr("Show tests"), showTests}});
+    });
+    dialog->open();
+    return dialog;
+}
+
+void savePreviewAsTest(const PageContext &context, const ChannelId &id, Page *page, MessageBar *bar)
+{
+    const PreviewSession &session = context.previews.session(id);
+    TestDraft draft{session.draftTest()};
+    if (session.sample().kind != PreviewSample::Kind::Stored) {
+        openTestDialog(context, id, draft, page, bar);
+        return;
+    }
+    draft.test.input.clear(); // It must not be recorded without its attachments.
+    openTestDialog(context, id, draft, page, bar)->loadMessage(session.sample().message.messageId);
+}
+
+} // namespace
 
 SetupLookup testSetupLookup(const Previews &previews)
 {
@@ -26,7 +63,7 @@ SetupLookup testSetupLookup(const Previews &previews)
     };
 }
 
-void addTestCommands(const PageContext &context, PageArea *pages)
+void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *notice)
 {
     ChannelCommands *commands = &context.commands;
     const auto add = [&](const QString &id, const CommandAppearance &face,
@@ -49,6 +86,11 @@ void addTestCommands(const PageContext &context, PageArea *pages)
          TestsPage::tr("Run the channel over its stored messages and show what changes")},
         {u"history"_s, u"check"_s});
 
+    QObject::connect(&context.previews, &Previews::testRequested, pages,
+                     [context, pages, notice](const ChannelId &id) {
+                         savePreviewAsTest(context, id, pages->current(), notice);
+                     });
+
     const auto updateMask = [pages] {
         const bool isMasking = std::ranges::any_of(pages->pages(), &Page::isMasking);
         for (Page *page : pages->pages()) {
@@ -70,22 +112,9 @@ void addTestCommands(const PageContext &context, PageArea *pages)
 void connectSaveAsTest(const PageContext &context, MessagesPage *page)
 {
     MessageActions *actions = page->browser()->messageActions();
-    const ChannelId id = page->browser()->channelId();
-    const auto announce = [page, actions, id](const QString &folder) {
-        const auto showTests = [page, actions, id, folder] {
-            actions->bar()->dismiss();
-            Q_EMIT page->navigationRequested({u"tests"_s, id, {u"saved"_s, folder}});
-        };
-        actions->bar()->show(MessageBar::Kind::Good, TestsPage::tr("The test was saved."), {},
-                             {{TestsPage::tr("Show tests"), showTests}});
-    };
-    QObject::connect(actions, &MessageActions::testRequested, page, [context, page, id, announce] {
-        auto *dialog = new TestDialog(
-            context.services.tests, testSetupLookup(context.previews)(id), {},
-            page->isMasking() ? PatientText::Masked : PatientText::Shown, page);
-        QObject::connect(dialog, &TestDialog::saved, page, announce);
-        dialog->loadMessage(page->browser()->shownMessage());
-        dialog->open();
+    QObject::connect(actions, &MessageActions::testRequested, page, [context, page, actions] {
+        openTestDialog(context, page->browser()->channelId(), {}, page, actions->bar())
+            ->loadMessage(page->browser()->shownMessage());
     });
 }
 

@@ -2,7 +2,6 @@
 #include "ui/testing/test_dialog.h"
 
 #include "engine/base/when_ready.h"
-#include "engine/model/credential_mask.h"
 #include "ui/testing/content_edit.h"
 #include "ui/testing/replies_form.h"
 #include "ui/theme/fonts.h"
@@ -151,7 +150,8 @@ void TestDialog::loadMessage(MessageId messageId)
                       return m_problem->show(MessageBar::Kind::Error,
                                              tr("The message can't be used."),
                                              draft.error().message);
-                  m_draft = *draft;
+                  const TestDraft before = std::exchange(m_draft, *draft);
+                  m_draft.test.replies = before.test.replies;
                   showDraft();
                   record({});
               });

@@ -31,7 +31,7 @@ public:
                QWidget *parent);
     ~TestDialog() override;
 
-    /// Loads a stored message of the channel in place of the draft.
+    /// Loads a stored message of the channel in place of the draft, whose replies are kept.
     void loadMessage(MessageId messageId);
     /// Saves the test, and closes the dialog if that succeeds.
     void accept() override;
