@@ -142,6 +142,7 @@ void EventsPage::makeTable()
     m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->verticalHeader()->setMinimumSectionSize(scaled(26, this));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(26, this));
     m_table->verticalHeader()->hide();
     QHeaderView *header = m_table->horizontalHeader();

@@ -55,6 +55,7 @@ DebuggerView::DebuggerView(Previews &previews, const QList<QAction *> &buttons, 
     m_parts->setChildrenCollapsible(false);
     m_parts->addWidget(makeStack(buttons));
     m_parts->addWidget(makeValues());
+    m_parts->setStretchFactor(0, 1);
     m_parts->setStretchFactor(1, 1);
     m_parts->setSizes({scaled(250, this), scaled(500, this)});
     auto *layout = new QVBoxLayout(this);

@@ -39,7 +39,7 @@ PreviewFooter::PreviewFooter(Previews &previews, const PreviewCommands &commands
     m_channel->setIcon(icon(u"channel"_s));
     m_channel->hide();
     m_sample = addMenuButton(u"previewSample"_s, tr("Sample"), m_sampleMenu);
-    m_sample->setIcon(icon(u"flask"_s));
+    m_sample->setIcon(icon(u"file"_s));
     for (QAction *action : {commands.olderMessage, commands.newerMessage}) {
         auto *arrow = new QToolButton(this);
         arrow->setDefaultAction(action);

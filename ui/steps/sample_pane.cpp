@@ -155,7 +155,7 @@ QWidget *SamplePane::makeHeader()
     m_take = new QToolButton(header);
     m_take->setObjectName(u"sampleTake"_s);
     m_take->setText(tr("Load"));
-    m_take->setIcon(icon(u"flask"_s));
+    m_take->setIcon(icon(u"import"_s));
     m_take->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_take->setToolTip(tr("Load a message as the sample"));
     m_take->setAccessibleName(m_take->toolTip());
