@@ -98,8 +98,8 @@ public:
     /// Returns whether the sample has run, and is an input of the channel rather than of one of its
     /// destinations.
     bool canBecomeTest() const;
-    /// Returns a test with the name, input and replies of this preview. A stored sample lacks its
-    /// attachments and source map; TestService::draftTest() has them.
+    /// Returns a test with the name, input and replies of this preview. For a stored sample, take
+    /// the input and the source map from TestService::draftTest() instead.
     ChannelTest draftTest() const;
 
 Q_SIGNALS:
