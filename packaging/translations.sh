@@ -8,7 +8,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tools=$(qmake6 -query QT_HOST_LIBEXECS 2>/dev/null || true)
-if ! lupdate=$(command -v "$tools/lupdate" /usr/lib/qt6/bin/lupdate lupdate | head -1) || [ -z "$lupdate" ]; then
+lupdate=$(command -v "$tools/lupdate" || command -v /usr/lib/qt6/bin/lupdate || command -v lupdate || true)
+if [ -z "$lupdate" ]; then
     echo "There is no lupdate here: install qt6-l10n-tools" >&2
     exit 77
 fi
