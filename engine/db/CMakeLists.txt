@@ -14,6 +14,7 @@ millrace_add_module(millrace_db
         sqlite_connection.cpp
         sqlite_sandbox.cpp
         statement_canceler.cpp
+        statement_write.cpp
         writer_pool.cpp
 )
 

@@ -51,7 +51,7 @@ public:
     }
 
 private:
-    // Later versions have only added optional columns, which a copy leaves empty.
+    // Later versions have only added optional columns and new tables, which a copy leaves empty.
     static constexpr int oldestCopiedVersion = 2;
 
     static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
@@ -70,8 +70,11 @@ private:
         const auto channels = Schema::localChannelIds(m_source);
         if (!channels)
             return channels.error();
+        const Result<int> version = Schema::storedVersion(m_source);
+        if (!version)
+            return version.error();
         Result<void> state = Schema::createWorkspaceTables(m_target, {});
-        for (const QString &table : Schema::workspaceTableNames()) {
+        for (const QString &table : Schema::workspaceTableNames(*version)) {
             if (state && table != u"removed_channels") // Their tables are about to be dropped.
                 state = copyTable(table);
         }

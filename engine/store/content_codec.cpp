@@ -104,6 +104,16 @@ RowIdentity RowIdentity::channelDefinition(const ChannelId &channel)
     return RowIdentity('D', {channel}, {});
 }
 
+RowIdentity RowIdentity::brokerMessage(qint64 sequence, qint64 segment, qint64 messageSize)
+{
+    return RowIdentity('B', {}, {sequence, segment, messageSize});
+}
+
+RowIdentity RowIdentity::document(const QString &documentId)
+{
+    return RowIdentity('P', {documentId}, {});
+}
+
 RowIdentity RowIdentity::setting(const QString &category, const QString &name)
 {
     return RowIdentity('S', {category, name}, {});

@@ -25,6 +25,10 @@ public:
                                   const QString &type, qint64 segment, qint64 segmentCount);
     static RowIdentity channelDefinition(const ChannelId &channel);
     static RowIdentity setting(const QString &category, const QString &name);
+    /// A part of a message in the broker. `segment` counts from 0.
+    static RowIdentity brokerMessage(qint64 sequence, qint64 segment, qint64 messageSize);
+    /// A document of the publisher, in the outbound store or the audit log.
+    static RowIdentity document(const QString &documentId);
 
     const QByteArray &bytes() const { return m_bytes; }
 

@@ -93,6 +93,30 @@ CREATE TABLE IF NOT EXISTS event (id KEY PRIMARY KEY, date_created BIGINT NOT NU
 CREATE INDEX IF NOT EXISTS event_date ON event (date_created);
 )sql";
 
+// Added in version 4. The key of a content segment is 256 * sequence + segment. An interest is one
+// subscription's claim on a message; the content is deleted with the last one.
+constexpr const char *messagingTables = R"sql(
+CREATE TABLE IF NOT EXISTS broker_sequence (id KEY PRIMARY KEY, reserved BIGINT NOT NULL);
+CREATE TABLE IF NOT EXISTS broker_destination (id KEY PRIMARY KEY, kind INT NOT NULL, name TEXT NOT NULL, origin INT NOT NULL,
+    settings TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS broker_subscription (id KEY PRIMARY KEY, kind INT NOT NULL, destination TEXT NOT NULL,
+    client_id TEXT NOT NULL, name TEXT NOT NULL, selector BYTES NOT NULL, is_shared INT NOT NULL, no_local INT NOT NULL,
+    delivered_through BIGINT NOT NULL);
+CREATE TABLE IF NOT EXISTS broker_content (id KEY PRIMARY KEY, content BYTES NOT NULL);
+CREATE TABLE IF NOT EXISTS broker_interest (sequence BIGINT NOT NULL, subscription BIGINT NOT NULL, destination BIGINT NOT NULL,
+    priority INT NOT NULL, size INT NOT NULL, expiry BIGINT NOT NULL, delivery_count INT NOT NULL,
+    PRIMARY KEY (sequence, subscription)) CLUSTERED;
+CREATE TABLE IF NOT EXISTS broker_recent_id (producer TEXT NOT NULL, slot INT NOT NULL, sequence BIGINT NOT NULL,
+    digest BYTES NOT NULL, PRIMARY KEY (producer, slot)) CLUSTERED;
+CREATE TABLE IF NOT EXISTS outbound_document (number KEY PRIMARY KEY, connection_name TEXT NOT NULL, document_id TEXT NOT NULL,
+    document_type TEXT NOT NULL, recipient TEXT NOT NULL, publisher TEXT NOT NULL, is_volatile INT NOT NULL,
+    published BIGINT NOT NULL, size BIGINT NOT NULL, attempts INT NOT NULL, content BYTES NOT NULL);
+CREATE INDEX IF NOT EXISTS outbound_document_order ON outbound_document (connection_name, number);
+CREATE TABLE IF NOT EXISTS publish_audit (id KEY PRIMARY KEY, time BIGINT NOT NULL, status TEXT NOT NULL, document_id TEXT NOT NULL,
+    number BIGINT NOT NULL, document_type TEXT NOT NULL, connection_name TEXT NOT NULL, recipient TEXT NOT NULL,
+    publisher TEXT NOT NULL, attempt INT NOT NULL, error BYTES NOT NULL, content BYTES);
+)sql";
+
 // The changes from version 1 to version 2, for the workspace and for each channel.
 constexpr const char *workspaceChanges2 = R"sql(
 CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
@@ -198,7 +222,8 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
 {
     const SqlDialect &dialect = connection.dialect();
     if (const Result<void> created = connection.execute(withTypes(workspaceTables, dialect)
-                                                        + withTypes(eventTable, dialect));
+                                                        + withTypes(eventTable, dialect)
+                                                        + withTypes(messagingTables, dialect));
         !created)
         return created;
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
@@ -237,6 +262,12 @@ Result<void> alterToVersion3(SqlConnection &connection)
     return connection.execute(sql + "UPDATE schema_version SET version = 3;");
 }
 
+Result<void> alterToVersion4(SqlConnection &connection)
+{
+    return connection.execute(withTypes(messagingTables, connection.dialect())
+                              + "UPDATE schema_version SET version = 4;");
+}
+
 Result<QString> storedKeyId(SqlConnection &connection)
 {
     Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
@@ -245,9 +276,10 @@ Result<QString> storedKeyId(SqlConnection &connection)
     return row->next() ? row->value(0).toString() : QString();
 }
 
-QStringList workspaceTableNames()
+QStringList workspaceTableNames(int version)
 {
-    return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable);
+    return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
+        + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)

@@ -31,7 +31,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 3;
+inline constexpr int currentVersion = 4;
 
 /// Returns the schema version, or 0 for an empty database. Fails with Corrupt if this is not a
 /// Millrace database, and with Newer if its schema is too new. Writes nothing.
@@ -42,11 +42,13 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
 Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId);
 /// Changes the tables of version 2 into those of version 3, which adds only optional columns.
 Result<void> alterToVersion3(SqlConnection &connection);
+/// Adds the tables of the broker and the publisher to those of version 3.
+Result<void> alterToVersion4(SqlConnection &connection);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 
-/// Returns the names of the tables that do not belong to a channel.
-QStringList workspaceTableNames();
+/// Returns the names of the tables that do not belong to a channel, in `version` 2 or later.
+QStringList workspaceTableNames(int version);
 /// Returns the names of one channel's tables.
 QStringList channelTableNames(LocalChannelId local);
 /// Returns the local number of every channel that has tables.

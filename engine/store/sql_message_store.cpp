@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/sqlite_connection.h"
+#include "engine/db/statement_write.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/batch_handler.h"
 #include "engine/store/disk_reserve.h"
@@ -253,7 +254,9 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
     pool.database = options.database;
     pool.access = options.access;
     pool.threadName = u"Store Writer"_s;
-    pool.createHandler = [] { return std::make_unique<BatchHandler>(); };
+    pool.createHandler = [] {
+        return std::make_unique<StatementWriteHandler>(std::make_unique<BatchHandler>());
+    };
     QByteArray serverId; // Set before WriterPool::start() returns.
     if (options.access == DatabaseAccess::ReadWrite) {
         const QString runId = QUuid::createUuid().toString(QUuid::WithoutBraces);

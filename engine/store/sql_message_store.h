@@ -47,6 +47,9 @@ public:
     const QString &database() const { return m_options.database; }
     /// Returns the workspace key.
     const SecretKey &key() const { return m_codec.key(); }
+    const ContentCodec &codec() const { return m_codec; }
+    /// Returns the write connections, for modules that submit a StatementWrite.
+    WriterPool &writers() { return *m_writers; }
     /// Returns the channel definitions and settings in the same database.
     ConfigurationStore &configuration() { return m_configuration; }
     /// Returns the event log in the same database.

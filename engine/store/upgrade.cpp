@@ -182,6 +182,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = convertToVersion2(connection, codec);
     if (state && (version == 1 || version == 2))
         state = Schema::alterToVersion3(connection);
+    if (state && version >= 1 && version <= 3)
+        state = Schema::alterToVersion4(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

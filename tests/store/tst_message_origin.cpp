@@ -31,7 +31,9 @@ private Q_SLOTS:
         QCOMPARE(SqlMessageStore::open(m_databases.options(DatabaseAccess::ReadOnly)).error().code,
                  ErrorCode::Invalid);
         open(m_databases.options());
-        QCOMPARE(m_databases.number(u"SELECT version FROM schema_version"_s), 3);
+        QCOMPARE(m_databases.number(u"SELECT version FROM schema_version"_s),
+                 Schema::currentVersion);
+        QCOMPARE(m_databases.number(u"SELECT count(*) FROM broker_interest"_s), 0);
         checkOrigins();
     }
 
@@ -67,7 +69,8 @@ private:
                                                     DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
         QVERIFY_OK((*connection)
-                       ->execute("DROP INDEX d_m1_origin;"
+                       ->execute("DROP TABLE broker_interest;"
+                                 "DROP INDEX d_m1_origin;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_channel_id;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_message_id;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_metadata_id;"
