@@ -263,14 +263,28 @@ SocketOutcome Socket::waitFor(short events, Timeout timeout, const StopSignal &s
     }
 }
 
+Result<std::pair<Socket, Socket>> Socket::connectedPair()
+{
+    int ends[2];
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends) != 0)
+        return Error{ErrorCode::Io, QString::fromStdString(std::generic_category().message(errno))};
+    return std::pair(Socket(FileDescriptor(ends[0])), Socket(FileDescriptor(ends[1])));
+}
+
 std::optional<Socket> Socket::accept(const StopSignal &stop)
 {
     if (waitFor(POLLIN, Timeout::zero(), stop) != SocketOutcome::Done)
         return std::nullopt;
+    Result<Socket> accepted = acceptPending();
+    return accepted ? std::optional(std::move(*accepted)) : std::nullopt;
+}
+
+Result<Socket> Socket::acceptPending()
+{
     FileDescriptor fd(::accept4(m_fd.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!fd.isOpen()) {
         m_error = errno;
-        return std::nullopt;
+        return Error{m_error == EAGAIN ? ErrorCode::NotFound : ErrorCode::Io, errorText()};
     }
     configureStream(fd);
     return Socket(std::move(fd));

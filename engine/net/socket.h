@@ -79,9 +79,14 @@ public:
     /// system choose. Fails with Timeout, Stopped, Io or Invalid (unknown local address).
     static Result<Socket> connectTo(const QString &host, quint16 port, const QString &localHost,
                                     quint16 localPort, Timeout timeout, const StopSignal &stop);
+    /// Returns both ends of a connection within this process. They have no addresses. Fails with
+    /// Io.
+    static Result<std::pair<Socket, Socket>> connectedPair();
 
     /// Waits for a connection. Returns nothing if `stop` is raised or accepting fails.
     std::optional<Socket> accept(const StopSignal &stop);
+    /// Takes a waiting connection without blocking. Fails with NotFound if there is none, or Io.
+    Result<Socket> acceptPending();
     /// Performs a handshake within `timeout`, after which all data is encrypted. Does nothing if
     /// `tls` is null. A client passes the host that it connected to. Fails with Timeout, Stopped,
     /// NotFound (the peer just disconnected, as port monitors do) or Io.

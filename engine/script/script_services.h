@@ -10,7 +10,9 @@
 #include "engine/base/result.h"
 #include "engine/jvm/class_path.h"
 #include "engine/model/channel_state.h"
+#include "engine/model/publisher.h"
 #include "engine/model/value.h"
+#include "engine/net/cancellation.h"
 #include "engine/script/script_access.h"
 
 #include <QByteArray>
@@ -187,6 +189,19 @@ public:
     virtual QString smtpSetting(const QString &name) const = 0;
 };
 
+/// Publishes documents, for the `publisher` object.
+class ScriptPublisher
+{
+public:
+    virtual ~ScriptPublisher() = default;
+
+    /// Blocks, and fails like PublisherService::publish() or with Stopped.
+    virtual Result<publisher::Receipt> publish(const publisher::PublishRequest &request,
+                                               const Cancellation &cancellation) = 0;
+    /// Only checks the request, as a preview does. Fails with NotFound or Invalid.
+    virtual Result<void> validate(const publisher::PublishRequest &request) const = 0;
+};
+
 /// The services available to a run; not owned. A script that uses a null service gets an error.
 struct ScriptServices
 {
@@ -196,6 +211,7 @@ struct ScriptServices
     ScriptKeys *keys = nullptr;
     const ScriptMail *mail = nullptr;
     QString serverId = {};
+    ScriptPublisher *publisher = nullptr;
 };
 
 } // namespace millrace

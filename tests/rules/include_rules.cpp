@@ -24,7 +24,10 @@ const QStringList belowChannel = foundation + QStringList{"engine/events/",   "e
                                                           "engine/datatype/", "engine/template/"};
 const QStringList belowSpi = foundation
     + QStringList{"engine/script/", "engine/datatype/", "engine/template/"};
-const QStringList belowConnectors = belowSpi + QStringList{"engine/channel/spi/", "engine/net/"};
+const QStringList belowConnectors = belowSpi
+    + QStringList{"engine/channel/spi/", "engine/net/", "engine/amqp/"};
+const QStringList belowMessaging = foundation
+    + QStringList{"engine/net/", "engine/amqp/", "engine/db/", "engine/store/"};
 // The engine's public modules.
 const QStringList publicEngine = {"engine/base/", "engine/model/", "engine/authoring/",
                                   "engine/api/"};
@@ -56,6 +59,9 @@ const std::vector<Module> modules = {
     {"engine/store/",
      foundation + QStringList{"engine/db/", "engine/datatype/"},
      {"QtCore", "QtSql"}},
+    {"engine/amqp/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
+    {"engine/broker/", belowMessaging, {"QtCore", "QtSql"}},
+    {"engine/publisher/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/script/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
     {"engine/script_database/",
      foundation + QStringList{"engine/db/", "engine/script/"},

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/broker.h"
+#include "engine/net/socket.h"
+
+#include <functional>
+#include <stop_token>
+
+namespace millrace::amqp {
+
+/// Starts the embedded broker if necessary, and returns a connection to it within this process.
+/// Fails with Io while it is offline. Thread-safe.
+using ConnectLocally = std::function<Result<Socket>()>;
+
+struct ClientOptions
+{
+    /// "amqp://host[:port]" or "amqps://host[:port]". If empty, `connectLocally` is used.
+    QString url = {};
+    ConnectLocally connectLocally = {};
+    SharedTls tls = {}; ///< For amqps. If null, the system's authorities are trusted.
+    QString user = {}; ///< If empty, the client is anonymous.
+    QString password = {};
+    QString clientId = {}; ///< The container ID. If empty, a random one is used.
+    /// For connecting, attaching, and for a broker that has fallen silent.
+    std::chrono::milliseconds timeout = std::chrono::seconds(30);
+    qint64 maxMessageBytes = 128 << 20;
+};
+
+struct SenderOptions
+{
+    broker::DestinationName destination;
+    /// If set, the embedded broker drops a message whose ID it recently accepted under this name.
+    QString deduplicationName = {};
+    /// Asks the embedded broker to release all later messages of this client once it has refused
+    /// one.
+    bool isOrdered = false;
+};
+
+struct ReceiverOptions
+{
+    broker::DestinationName destination;
+    QString selector = {};
+    QString durableName = {}; ///< Makes a subscription to a topic durable.
+    int prefetch = 1; ///< The limit on unsettled messages.
+};
+
+/// What became of a message that was sent.
+struct SendOutcome
+{
+    enum class Kind {
+        Accepted,
+        Rejected,
+        Released, ///< The broker did not take it, through no fault of the message.
+        Unknown, ///< It was written to the connection, which then failed.
+        NotSent,
+    };
+
+    Kind kind = Kind::NotSent;
+    QString error = {};
+};
+
+/// A message that must be settled.
+struct Received
+{
+    qint64 delivery = 0;
+    QByteArray encoded;
+};
+
+enum class Settlement { Accept, Release, Reject };
+
+/// A connection to an AMQP 1.0 broker. It adapts addresses and settlement to the product that the
+/// broker announces, and exchanges heartbeats even while no method is running.
+///
+/// Methods block. Call them from one thread at a time. They fail with Stopped if `stop` is
+/// requested, with Invalid if the broker refuses the request, and with Io or Timeout if the
+/// connection fails, after which the client must be replaced.
+class Client
+{
+public:
+    using LinkId = qint64;
+
+    static Result<std::unique_ptr<Client>> connect(const ClientOptions &options,
+                                                   const std::stop_token &stop);
+    /// Waits briefly for pending settlements and closes. Durable subscriptions remain.
+    virtual ~Client() = default;
+
+    /// Returns false once the connection has failed or the broker has closed it. Thread-safe.
+    virtual bool isConnected() const = 0;
+
+    virtual Result<LinkId> openSender(const SenderOptions &options,
+                                      const std::stop_token &stop) = 0;
+    struct Outgoing
+    {
+        LinkId sender = 0;
+        QByteArray encoded;
+    };
+    /// Sends the messages in order without waiting in between, and returns the outcome of each. It
+    /// sends nothing more after an outcome other than Accepted, and waits without a time limit
+    /// while a live broker withholds credit.
+    virtual std::vector<SendOutcome> send(const std::vector<Outgoing> &messages,
+                                          const std::stop_token &stop) = 0;
+
+    /// Fails with Invalid if the broker would ignore the selector or the durable name.
+    virtual Result<LinkId> openReceiver(const ReceiverOptions &options,
+                                        const std::stop_token &stop) = 0;
+    /// Waits for the next message.
+    virtual Result<Received> receive(LinkId receiver, const std::stop_token &stop) = 0;
+    /// Settles a message and, with a broker that confirms this, waits for the confirmation.
+    virtual Result<void> settle(qint64 delivery, Settlement settlement, const QString &reason,
+                                const std::stop_token &stop) = 0;
+};
+
+} // namespace millrace::amqp
