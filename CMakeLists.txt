@@ -20,6 +20,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Core Concurrent Network Sql Widgets Svg
 find_package(QScintilla 2.13 REQUIRED)
 find_package(Qt6Keychain REQUIRED)
 find_package(QuickJs REQUIRED)
+find_package(Proton 0.37 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(CLI11 2.1 REQUIRED)

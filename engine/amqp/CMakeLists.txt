@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_amqp
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_net
+        Proton::Core
+    SOURCES
+        message_codec.cpp
+        transport.cpp
+        value_codec.cpp
+)
