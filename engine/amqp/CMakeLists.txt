@@ -6,6 +6,8 @@ millrace_add_module(millrace_amqp
         millrace_net
         Proton::Core
     SOURCES
+        broker_product.cpp
+        client.cpp
         message_codec.cpp
         transport.cpp
         value_codec.cpp

@@ -13,6 +13,17 @@ namespace millrace::amqp {
 /// Fails with Io while it is offline. Thread-safe.
 using ConnectLocally = std::function<Result<Socket>()>;
 
+/// Where a URL points.
+struct BrokerAddress
+{
+    /// Reads "amqp://host[:port]" or "amqps://host[:port]". Fails with Invalid for anything else,
+    /// without quoting it.
+    static Result<BrokerAddress> parse(const QString &url);
+
+    SocketAddress socket;
+    bool usesTls = false;
+};
+
 struct ClientOptions
 {
     /// "amqp://host[:port]" or "amqps://host[:port]". If empty, `connectLocally` is used.
@@ -22,6 +33,7 @@ struct ClientOptions
     QString user = {}; ///< If empty, the client is anonymous.
     QString password = {};
     QString clientId = {}; ///< The container ID. If empty, a random one is used.
+    QString virtualHost = {}; ///< The host name in the open frame. If empty, that of `url`.
     /// For connecting, attaching, and for a broker that has fallen silent.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
     qint64 maxMessageBytes = 128 << 20;
@@ -58,6 +70,7 @@ struct SendOutcome
 
     Kind kind = Kind::NotSent;
     QString error = {};
+    QByteArray condition = {}; ///< The error symbol of Rejected, such as "amqp:decode-error".
 };
 
 /// A message that must be settled.
@@ -74,7 +87,8 @@ enum class Settlement { Accept, Release, Reject };
 ///
 /// Methods block. Call them from one thread at a time. They fail with Stopped if `stop` is
 /// requested, with Invalid if the broker refuses the request, and with Io or Timeout if the
-/// connection fails, after which the client must be replaced.
+/// connection fails. Replace the client once isConnected() is false, which a refusal or a stop can
+/// also cause.
 class Client
 {
 public:
@@ -85,7 +99,8 @@ public:
     /// Waits briefly for pending settlements and closes. Durable subscriptions remain.
     virtual ~Client() = default;
 
-    /// Returns false once the connection has failed or the broker has closed it. Thread-safe.
+    /// Returns false once the connection has failed or the broker has closed it or an open link.
+    /// Thread-safe.
     virtual bool isConnected() const = 0;
 
     virtual Result<LinkId> openSender(const SenderOptions &options,
@@ -104,7 +119,7 @@ public:
     /// Fails with Invalid if the broker would ignore the selector or the durable name.
     virtual Result<LinkId> openReceiver(const ReceiverOptions &options,
                                         const std::stop_token &stop) = 0;
-    /// Waits for the next message.
+    /// Waits for the next message. The broker sends none before the first call.
     virtual Result<Received> receive(LinkId receiver, const std::stop_token &stop) = 0;
     /// Settles a message and, with a broker that confirms this, waits for the confirmation.
     virtual Result<void> settle(qint64 delivery, Settlement settlement, const QString &reason,

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/amqp/broker_product.h"
+
+#include "engine/base/literals.h"
+
+namespace millrace::amqp {
+
+BrokerProduct BrokerProduct::find(const QString &product, const QString &version)
+{
+    if (product == "Millrace"_L1)
+        return {.confirmsSettlement = true};
+    if (product == "RabbitMQ"_L1 && version.startsWith("3."_L1)) {
+        // Any other form of address would create a queue that is not durable.
+        return {.name = u"RabbitMQ 3"_s,
+                .queuePrefix = "/amq/queue/",
+                .topicPrefix = "/exchange/amq.topic/",
+                .escaped = "/",
+                .hasSelectors = false,
+                .hasDurableSubscriptions = false,
+                .acceptsForMissingQueues = true};
+    }
+    if (product == "RabbitMQ"_L1) {
+        return {.name = u"RabbitMQ"_s,
+                .queuePrefix = "/queues/",
+                .topicPrefix = "/exchanges/amq.topic/",
+                .escaped = nullptr,
+                .hasSelectors = false,
+                .hasSubscriptions = false,
+                .hasDurableSubscriptions = false,
+                .releasesWithoutSubscribers = true};
+    }
+    if (product.contains("artemis"_L1, Qt::CaseInsensitive))
+        return {.name = u"Artemis"_s, .confirmsSettlement = true};
+    return {};
+}
+
+Result<QByteArray> BrokerProduct::addressOf(const broker::DestinationName &destination,
+                                            Use use) const
+{
+    const bool isTopic = destination.kind == broker::DestinationKind::Topic;
+    if (destination.name.isEmpty() || destination.name.contains(QChar(0)))
+        return Error{ErrorCode::Invalid, u"The destination name is empty or contains NUL."_s};
+    if (isTopic && use == Use::Receiving && !hasSubscriptions) {
+        return Error{ErrorCode::Invalid,
+                     u"%1 has no subscriptions to topics. Bind a queue to the exchange amq.topic "
+                     "and receive from that."_s.arg(name)};
+    }
+    QByteArray text = destination.name.toUtf8();
+    if (!escaped)
+        text = text.toPercentEncoding();
+    for (const char character : QByteArrayView(escaped))
+        text.replace(character, QByteArray(1, character).toPercentEncoding());
+    return (isTopic ? topicPrefix : queuePrefix) + text;
+}
+
+} // namespace millrace::amqp

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/broker.h"
+
+namespace millrace::amqp {
+
+/// What a client must know about a broker, because AMQP leaves it open. A plain value whose
+/// defaults follow the JMS mapping of AMQP.
+struct BrokerProduct
+{
+    enum class Use { Sending, Receiving };
+
+    /// Returns the entry for the `product` and `version` properties of a broker's open frame.
+    static BrokerProduct find(const QString &product, const QString &version);
+    /// Fails with Invalid if the broker cannot use `destination` that way.
+    Result<QByteArray> addressOf(const broker::DestinationName &destination, Use use) const;
+
+    QString name = QStringLiteral("The broker"); ///< To start a sentence.
+    QByteArray queuePrefix = {};
+    QByteArray topicPrefix = {};
+    /// The characters of a name that an address has in percent-encoded form. If null, all but the
+    /// unreserved ones of RFC 3986.
+    const char *escaped = "";
+    bool confirmsSettlement = false; ///< Supports the receiver settlement mode "second".
+    bool hasSelectors = true;
+    bool hasSubscriptions = true;
+    bool hasDurableSubscriptions = true;
+    bool acceptsForMissingQueues = false; ///< And discards those messages.
+    bool releasesWithoutSubscribers = false;
+};
+
+} // namespace millrace::amqp
