@@ -42,8 +42,10 @@ public:
     ~Broker();
 
     Administration &administration();
+    const Limits &limits() const;
 
-    /// Hands the changes made so far to the store, as one commit. Call it before waiting for input.
+    /// Delivers what is due, and hands the changes made so far to the store, as one commit. Call it
+    /// after any other method or posted function, before writing output and waiting for input.
     void flush();
     /// Expires messages, ends redelivery delays and repeats failed commits. Call it every 100 ms.
     void tick();
@@ -72,8 +74,8 @@ public:
               std::optional<TransactionId> transaction, Completion done);
 
     /// Starts without credit. `link` must live until the consumer is closed. A new durable
-    /// subscription is on disk when `done` is called, which happens only if this method succeeds;
-    /// if `done` reports an error, the consumer has been closed.
+    /// subscription is on disk when `done` is called, which happens only if this method succeeds,
+    /// and possibly before it returns.
     Result<ConsumerId> openConsumer(const ConsumerOptions &options, ConsumerLink &link,
                                     Completion done);
     /// Returns the options of a durable subscription, for a client that gives only its name.

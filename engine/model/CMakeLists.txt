@@ -5,6 +5,7 @@ millrace_add_module(millrace_model
         millrace_text
         millrace_xml
     SOURCES
+        broker_settings.cpp
         alert.cpp
         channel_config.cpp
         channel_dependencies.cpp

@@ -90,10 +90,10 @@ struct Limits
 {
     qint64 maxMessages = unlimited;
     qint64 maxBytes = unlimited;
-    qint64 maxMessageBytes = 70 << 20; ///< At most 256 MB.
+    qint64 maxMessageBytes = 70 << 20; ///< At most 255 MB.
     qint64 maxMemoryBytes = 256 << 20; ///< For content that is not stored, or not yet.
     qint64 maxSendsPerTransaction = 1000;
-    qint64 maxAcknowledgementsPerTransaction = 1000;
+    qint64 maxAcknowledgementsPerTransaction = 100;
     bool truncatesDeadMessages = false;
     bool logsDeadMessages = false;
 

@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_broker
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_amqp
+        millrace_store
+    SOURCES
+        administration.cpp
+        broker.cpp
+        broker_store.cpp
+        catalog.cpp
+        content_cache.cpp
+        delivery_trace.cpp
+        dispatcher.cpp
+        intake.cpp
+        ledger.cpp
+        selector.cpp
+        transactions.cpp
+)

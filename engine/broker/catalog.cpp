@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/broker/catalog.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/broker_settings.h"
+
+#include <QUuid>
+
+namespace millrace::broker {
+
+namespace {
+
+constexpr size_t maxDestinations = 10'000;
+
+// "*" stands for one segment, "**" for one or more, and ">" for any number.
+bool matchesPattern(const QString &pattern, const QString &topic)
+{
+    const QList<QStringView> segments = QStringView(topic).split(u'.');
+    // Whether the pattern so far matches the first n segments.
+    std::vector<bool> matches(size_t(segments.size()) + 1);
+    matches[0] = true;
+    for (const QStringView part : QStringView(pattern).split(u'.')) {
+        const bool repeats = part == u"**" || part == u">";
+        std::vector<bool> next(matches.size());
+        next[0] = part == u">" && matches[0];
+        for (size_t n = 1; n < next.size(); ++n) {
+            const bool fits = repeats || part == u"*" || part == segments[qsizetype(n) - 1];
+            next[n] = (fits && matches[n - 1]) || (repeats && next[n - 1])
+                || (part == u">" && matches[n]);
+        }
+        matches = std::move(next);
+    }
+    return matches.back();
+}
+
+bool isReserved(const DestinationName &name)
+{
+    return name.name.startsWith(u"mq.");
+}
+
+template<typename Map>
+typename Map::mapped_type *findIn(Map &map, const typename Map::key_type &key)
+{
+    const auto found = map.find(key);
+    return found == map.end() ? nullptr : &found->second;
+}
+
+} // namespace
+
+bool Subscription::covers(const DestinationName &topic) const
+{
+    // A pattern must not reveal the replies that are meant for another connection.
+    return destination == topic
+        || (topic.kind == DestinationKind::Topic && !isReserved(topic)
+            && Catalog::isPattern(destination) && matchesPattern(destination.name, topic.name));
+}
+
+Result<void> Catalog::load(const BrokerStore::Definitions &definitions)
+{
+    m_lastId = std::max(m_lastId, definitions.highestId);
+    for (const DestinationRow &row : definitions.destinations)
+        add(row).isSaved = true;
+    if (!destination(deadMessagesId)) {
+        add({deadMessagesId,
+             {DestinationKind::Queue, deadMessageQueue},
+             Origin::System,
+             {.maxNumMsgs = 1000,
+              .maxTotalMsgBytes = 10 << 20,
+              .limitBehavior = LimitBehavior::RemoveOldest,
+              .maxNumProducers = unlimited,
+              .maxRedeliveries = unlimited}});
+    }
+    for (const auto &[row, deliveredThrough] : definitions.subscriptions) {
+        Result<Selector> filter = Selector::parse(row.selector);
+        if (!filter)
+            return Error{ErrorCode::Corrupt,
+                         u"subscription %1: %2"_s.arg(row.id).arg(filter.error().message)};
+        m_subscriptions[row.id] = {row, std::move(*filter), true, true};
+    }
+    return {};
+}
+
+Destination *Catalog::destination(DestinationId id)
+{
+    return findIn(m_destinations, id);
+}
+
+Destination *Catalog::destination(const DestinationName &name)
+{
+    const DestinationId *id = findIn(m_names, name);
+    return id ? destination(*id) : nullptr;
+}
+
+Subscription *Catalog::subscription(SubscriptionId id)
+{
+    return findIn(m_subscriptions, id);
+}
+
+Subscription *Catalog::subscription(const QString &clientId, const QString &name, bool isDurable)
+{
+    for (auto &[id, each] : m_subscriptions) {
+        if (!name.isEmpty() && each.name == name && each.clientId == clientId
+            && each.isDurable == isDurable)
+            return &each;
+    }
+    return nullptr;
+}
+
+std::vector<Subscription *> Catalog::subscriptionsOf(const Destination &destination)
+{
+    if (destination.isQueue())
+        return {&m_subscriptions.at(destination.id)};
+    std::vector<Subscription *> found;
+    for (auto &[id, each] : m_subscriptions) {
+        if (each.covers(destination.name))
+            found.push_back(&each);
+    }
+    return found;
+}
+
+DestinationName Catalog::resolve(const Address &address)
+{
+    if (std::optional<DestinationName> name = parseAddress(address.text))
+        return *name;
+    const DestinationName queue{DestinationKind::Queue, address.text};
+    const DestinationName topic{DestinationKind::Topic, address.text};
+    if (address.kind)
+        return {*address.kind, address.text};
+    return !m_names.contains(queue) && (m_names.contains(topic) || isPattern(topic)) ? topic
+                                                                                     : queue;
+}
+
+Result<Destination *> Catalog::use(const DestinationName &name, Timestamp now)
+{
+    Destination *found = destination(name);
+    if (!found) {
+        if (const Result<void> valid = checkName(name.name); !valid)
+            return valid.error();
+        if (isPattern({DestinationKind::Topic, name.name}))
+            return Error{
+                ErrorCode::Invalid,
+                u"%1: only a subscription to a topic can have wildcards"_s.arg(name.address())};
+        if (isReserved(name))
+            return Error{ErrorCode::NotFound,
+                         u"%1 does not exist, and names that start with \"mq.\" are reserved"_s.arg(
+                             name.address())};
+        if (m_destinations.size() >= maxDestinations)
+            return Error{ErrorCode::Exhausted,
+                         u"The broker already has %1 destinations"_s.arg(maxDestinations)};
+        found = &add(
+            {DestinationId(++m_lastId),
+             name,
+             Origin::Automatic,
+             {.maxNumMsgs = 100'000, .maxTotalMsgBytes = 10 << 20, .maxBytesPerMsg = 10 << 20}});
+    }
+    found->lastUsed = now;
+    return found;
+}
+
+Destination &Catalog::addTemporary(DestinationKind kind, ConnectionId owner)
+{
+    const QString name = u"mq.temp."_s + QUuid::createUuid().toString(QUuid::Id128);
+    Destination &added = add(
+        {DestinationId(++m_lastId), {kind, name}, Origin::Temporary, {.useDMQ = false}});
+    added.owner = owner;
+    return added;
+}
+
+Destination &Catalog::add(const DestinationRow &row)
+{
+    m_names[row.name] = row.id;
+    if (row.name.kind == DestinationKind::Queue)
+        m_subscriptions[row.id] = {{row.id, row.name}, {}, row.origin != Origin::Temporary};
+    return m_destinations[row.id] = {row};
+}
+
+Subscription &Catalog::addSubscription(SubscriptionRow row, Selector filter, bool isDurable)
+{
+    row.id = ++m_lastId;
+    return m_subscriptions[row.id] = {row, std::move(filter), isDurable};
+}
+
+void Catalog::erase(const Destination &destination)
+{
+    m_names.erase(destination.name);
+    m_destinations.erase(DestinationId(destination.id));
+}
+
+void Catalog::erase(const Subscription &subscription)
+{
+    m_subscriptions.erase(SubscriptionId(subscription.id));
+}
+
+bool Catalog::isPattern(const DestinationName &name)
+{
+    return name.kind == DestinationKind::Topic
+        && (name.name.contains(u'*') || name.name.contains(u'>'));
+}
+
+Result<void> Catalog::checkName(const QString &name)
+{
+    const bool hasControls = std::ranges::any_of(
+        name, [](QChar c) { return c.category() == QChar::Other_Control; });
+    if (name.trimmed().isEmpty() || name.size() > 255 || hasControls)
+        return Error{ErrorCode::Invalid,
+                     u"A name must have 1 to 255 characters, and no control characters"_s};
+    return {};
+}
+
+} // namespace millrace::broker

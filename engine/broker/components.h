@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/broker/transactions.h"
+
+namespace millrace::broker {
+
+/// The parts of a broker, which Broker and Administration share. Each uses those above it.
+struct Components
+{
+    explicit Components(BrokerOptions brokerOptions) : options(std::move(brokerOptions)) {}
+
+    BrokerOptions options;
+    std::map<ConnectionId, ConnectionStatus> connections;
+    Catalog catalog;
+    DeliveryTrace trace{options.afterStep};
+    Ledger ledger{options, catalog, trace};
+    Intake intake{catalog, ledger, trace};
+    Dispatcher dispatcher{catalog, ledger, trace};
+    Transactions transactions{ledger, intake, dispatcher, trace};
+};
+
+} // namespace millrace::broker

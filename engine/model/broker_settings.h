@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The broker's settings and names as text, for the database and the command line. The functions
+/// are thread-safe, and fail with Invalid, naming the setting.
+
+#include "engine/base/result.h"
+#include "engine/model/broker.h"
+
+#include <QMap>
+
+namespace millrace::broker {
+
+/// Values by the name of the setting, such as "maxNumMsgs".
+using SettingValues = QMap<QString, QString>;
+
+SettingValues toValues(const DestinationSettings &settings);
+/// Returns `settings` with `values` applied. Numbers may end in k or m, for 1024 and its square.
+Result<DestinationSettings> withValues(DestinationSettings settings, const SettingValues &values);
+/// Leaves out the users.
+SettingValues toValues(const Settings &settings);
+Result<Settings> withValues(Settings settings, const SettingValues &values);
+
+/// Parses "queue://name" or "topic://name". Returns nothing for any other text.
+std::optional<DestinationName> parseAddress(const QString &address);
+
+} // namespace millrace::broker
