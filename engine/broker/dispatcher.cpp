@@ -113,8 +113,8 @@ Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QStrin
     Subscription &subscription = **joined;
     if (!isQueue && subscription.isDurable)
         m_ledger.save(change, subscription);
-    // Some clients mark every subscription to a topic as a copy.
-    const Mode mode = !isQueue && options.mode == Mode::Browse ? Mode::Acknowledged : options.mode;
+    // Some clients mark every subscription to a topic as a copy, which they need not settle.
+    const Mode mode = !isQueue && options.mode == Mode::Browse ? Mode::Presettled : options.mode;
     const ConsumerId id = ++m_lastId;
     m_consumers.emplace(id,
                         Consumer{id, options.connection, &subscription, &link, mode,
@@ -305,7 +305,8 @@ Dispatcher::Attempt Dispatcher::deliverNext(Consumer &consumer)
     Subscription &subscription = *consumer.subscription;
     if (consumer.isOpening)
         return Attempt::Waiting;
-    if (consumer.credit <= 0 || !isActive(consumer) || subscription.delayedUntil > m_ledger.now())
+    if (consumer.credit <= 0 || consumer.link->isFull() || !isActive(consumer)
+        || subscription.delayedUntil > m_ledger.now())
         return Attempt::Nothing;
     if (consumer.mode != Mode::Browse
         && std::exchange(consumer.returnsSeen, subscription.returns) != subscription.returns)

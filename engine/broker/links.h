@@ -79,6 +79,9 @@ public:
     virtual ~ConsumerLink() = default;
     /// Sends a message, which uses one unit of credit. `tag` is unique for this consumer.
     virtual void deliver(qint64 tag, const QByteArray &encoded) = 0;
+    /// Returns whether deliveries must wait, despite credit, because earlier ones have not been
+    /// sent yet. Broker::setCredit() resumes them.
+    virtual bool isFull() { return false; }
     /// Answers Broker::drain(). Nothing more is available, and the credit is now 0.
     virtual void drained() = 0;
     /// Reports that the broker has closed the consumer.

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_broker_server
+    DEPENDS
+        millrace_broker
+        millrace_net
+    PRIVATE_DEPENDS
+        millrace_amqp
+    SOURCES
+        connection.cpp
+        consumer_endpoint.cpp
+        coordinator.cpp
+        delivery_state.cpp
+        endpoint.cpp
+        fields.cpp
+        incoming_endpoint.cpp
+        password_checker.cpp
+        producer_endpoint.cpp
+        sasl_server.cpp
+        server.cpp
+        terminus.cpp
+)
