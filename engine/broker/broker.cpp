@@ -96,6 +96,11 @@ void Broker::flush()
     d->ledger.flush();
 }
 
+bool Broker::isCommitting() const
+{
+    return d->ledger.isCommitting();
+}
+
 void Broker::tick()
 {
     const Timestamp now = d->ledger.now();
@@ -108,7 +113,7 @@ void Broker::tick()
     if (isDue(d->lastRetry, retryInterval)) {
         d->ledger.retry();
         // A message that a failed commit brings back needs its destination.
-        if (d->ledger.isIdle())
+        if (!isCommitting())
             d->removeUnusedDestinations(now);
     }
     for (const auto &[id, subscription] : d->catalog.subscriptions()) {

@@ -47,6 +47,8 @@ public:
     /// Delivers what is due, and hands the changes made so far to the store, as one commit. Call it
     /// after any other method or posted function, before writing output and waiting for input.
     void flush();
+    /// Returns whether the result of a commit has yet to be posted.
+    bool isCommitting() const;
     /// Expires messages, ends redelivery delays and repeats failed commits. Call it every 100 ms.
     void tick();
 

@@ -63,8 +63,8 @@ public:
     const QString &problem() const { return m_problem; }
     /// Returns whether a failed commit is waiting to be repeated.
     bool isBehind() const { return !m_retries.empty(); }
-    /// Returns whether all changes have been committed.
-    bool isIdle() const { return m_pending.empty() && !isBehind(); }
+    /// Returns whether a submitted change has no result yet.
+    bool isCommitting() const { return !m_pending.empty(); }
     /// Fails with Io or Corrupt.
     Result<QByteArray> content(const Entries &entries, Entries::const_iterator entry)
     {
