@@ -136,8 +136,10 @@ void Connection::handle(pn_event_t *event)
                            amqp::conditionText(pn_transport_condition(m_transport.transport())))});
         }
         [[fallthrough]];
-    case PN_TRANSPORT_TAIL_CLOSED:
     case PN_TRANSPORT_CLOSED: leaveBroker(Broker::Departure::Lost); break;
+    case PN_TRANSPORT_TAIL_CLOSED: // Proton stops reading at some bad frames, without an error.
+        close({"amqp:decode-error", u"a frame could not be decoded"_s}, Broker::Departure::Lost);
+        break;
     case PN_CONNECTION_REMOTE_CLOSE:
         leaveBroker(Broker::Departure::Closed);
         pn_connection_close(m_transport.connection());
