@@ -15,6 +15,8 @@ endforeach()
 add_fuzzer(xml millrace_datatype PkgConfig::libxml2)
 add_fuzzer(channel millrace_channel_xml)
 add_fuzzer(http millrace_net)
+add_fuzzer(listener millrace_broker_server)
+add_fuzzer(selector millrace_broker)
 add_fuzzer(rewriter millrace_script)
 # Tracing every comparison of tokens would use up the time limit on linear work.
 target_compile_options(millrace_script PRIVATE -fno-sanitize-coverage=trace-cmp)

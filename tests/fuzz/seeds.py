@@ -86,6 +86,50 @@ def http():
     ]
 
 
+def listener():
+    def described(code, *items):
+        return bytes([0, 0x53, code, 0xC0, 1 + len(b"".join(items)), len(items)]) + b"".join(items)
+
+    def frame(code, *fields, payload=b"", kind=0):
+        body = described(code, *fields) + payload
+        return struct.pack(">IBBH", 8 + len(body), 2, kind, 0) + body
+
+    def sized(code):
+        return lambda content: bytes([code, len(content)]) + content
+
+    def uint(value):
+        return bytes([0x52, value])
+
+    def attach(handle, receives, source, target):
+        return frame(0x12, text(b"l%d" % handle), uint(handle), receives, null, null, source, target, null, null, uint(0))
+
+    def transfer(handle, number, body, state=b"\x40", more=b"\x42"):
+        return frame(0x14, uint(handle), uint(number), binary(b"t"), uint(0), false, more, null, state, payload=body)
+
+    binary, text, symbol = sized(0xA0), sized(0xA1), sized(0xA3)
+    null, true, false, value = b"\x40", b"\x41", b"\x42", b"\0\x53\x77"
+    start = b"AMQP\0\1\0\0" + frame(0x10, text(b"c")) + frame(0x11, null, uint(0), uint(99), uint(99))
+    sasl = b"AMQP\3\1\0\0" + frame(0x41, symbol(b"PLAIN"), binary(b"\0a\0b"), kind=1)
+    selector = symbol(b"s") + b"\0" + symbol(b"apache.org:selector-filter:string") + text(b"a IS NULL")
+    transaction = binary(bytes(7) + b"\1")
+    end = frame(0x16, uint(1), true) + frame(0x17) + frame(0x18)
+
+    def session(address, *source):
+        return (attach(0, false, null, described(0x29, address)) + attach(1, true, described(0x28, address, *source), null)
+                + frame(0x13, uint(0), uint(99), uint(0), uint(99), uint(1), uint(0), uint(9))
+                + transfer(0, 0, described(0x70, false), more=true) + transfer(0, 0, value + text(b"m"))
+                + attach(2, false, null, described(0x30)) + attach(3, true, described(0x28, *[null] * 4, true), null)
+                + transfer(2, 1, value + described(0x31)) + transfer(0, 2, value + null, described(0x34, transaction))
+                + frame(0x15, true, uint(0), uint(1), true, described(0x34, transaction, described(0x24)))
+                + transfer(2, 3, value + described(0x32, transaction, false)))
+
+    return [
+        start + session(text(b"q"), *[null] * 6, b"\xC1" + bytes([1 + len(selector), 2]) + selector) + end,
+        sasl + start + session(text(b"topic://t"), uint(2), symbol(b"never")) + end,
+        start + (attach(1, true, null, null) + frame(0x16, uint(1), true)) * 2_000,
+    ]
+
+
 SEEDS = {
     "association": association,
     "channel": lambda: samples("*/channel.xml") + samples("old_channel_*/channel.xml") + hostile_xml() + [
@@ -116,6 +160,7 @@ SEEDS = {
         b"[" * 490 + b"1," * 40_000 + b"1" + b"]" * 490,
         b'{"r":{"' + LONG + b'":[' + b"1," * 20_000 + b"1]}}",
     ],
+    "listener": listener,
     "mllp": lambda: [
         b"noise\x0b" + MSH + b"\x1c\r\x0bcut\x0b" + MSH + b"\x1c\r", b"<<a>>\r<<b<<MSH|>>\r\n",
         b"\x0b" * 100_000, b"\x0bMSH|" * 20_000, b"\x0b\x1c\r" * 30_000,
@@ -128,6 +173,11 @@ SEEDS = {
         b"for each (var s in msg..OBX.(@a == 1)) { delete s.ns::b[0]; s.* += <a b={c}>{d}</a>; }",
         b"default xml namespace = 'u'; try { f(`${a}`, /x/g, x => typeof x) } catch (e if e) {}",
         b"(" * 100_000, b"a" + b".b()" * 25_000, b"a" + b"+a" * 50_000,
+    ],
+    "selector": lambda: [
+        b"n / -1 + u * 0x10 >= 1.5e3 OR NOT b AND d NOT BETWEEN 1L AND 2 OR x IS NOT NULL",
+        b"s LIKE 'a_!%%' ESCAPE '!' AND JMSType IN ('a''b', 'c') AND JMSPriority <> 4",
+        b"(" * 100_000, b"n" + b"+1" * 50_000, b"NOT " * 25_000, b"s LIKE '" + b"%a" * 900 + b"b'",
     ],
     "template": lambda: [
         b"${s.substring(1, 3)} $!{x|'y'} \\$n #if($n > 1 && !$x)a#elseif($s)b#else c#end ## d",
