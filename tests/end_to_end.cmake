@@ -29,6 +29,7 @@ set_tests_properties(cases_on_postgres PROPERTIES SKIP_RETURN_CODE 77)
 add_end_to_end_test(stored_data rig 900 stored_data.py --flips 100)
 add_end_to_end_test(case_runner cases 300 test_run_cases.py)
 
+add_interop_test(broker_proton)
 add_interop_test(dicom_store)
 add_interop_test(document)
 add_interop_test(mail)

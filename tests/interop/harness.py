@@ -44,6 +44,17 @@ def program(name):
     return path
 
 
+def maven_classpath(artifacts):
+    """Returns the JARs of these "group:name:version", which Maven fetches into its local repository."""
+    jars = []
+    for artifact in artifacts:
+        group, name, version = artifact.split(":")
+        jars.append(pathlib.Path.home().joinpath(".m2/repository", *group.split("."), name, version, f"{name}-{version}.jar"))
+        if not jars[-1].exists():
+            subprocess.run([program("mvn"), "-q", "-B", "dependency:get", "-Dtransitive=false", "-Dartifact=" + artifact], check=True)
+    return ":".join(map(str, jars))
+
+
 def apply_settings(parent, settings):
     """Sets the text of the elements named by the keys, preferring children to deeper descendants.
 

@@ -14,7 +14,7 @@ A class passes if it has only the first two.
 """
 import argparse, collections, importlib, json, os, pathlib, random, re, subprocess, sys
 
-from harness import Sandbox, Tally, program
+from harness import Sandbox, Tally, maven_classpath, program
 
 HERE = pathlib.Path(__file__).resolve().parent
 # The versions that OIE 4.5.2 ships.
@@ -38,17 +38,6 @@ print(JSON.stringify(%s.map(function (name) {
 """
 
 
-def classpath():
-    """Returns the JARs, which Maven fetches into its local repository."""
-    jars = []
-    for artifact in ARTIFACTS:
-        group, name, version = artifact.split(":")
-        jars.append(pathlib.Path.home().joinpath(".m2/repository", *group.split("."), name, version, f"{name}-{version}.jar"))
-        if not jars[-1].exists():
-            subprocess.run([program("mvn"), "-q", "-B", "dependency:get", "-Dtransitive=false", "-Dartifact=" + artifact], check=True)
-    return ":".join(map(str, jars))
-
-
 def rhino(box, script):
     """Runs a script with OIE's language version and returns what it prints, parsed as JSON."""
     file = box.folder / "rhino.js"
@@ -56,7 +45,7 @@ def rhino(box, script):
     return json.loads(subprocess.run(
         [program("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Dfile.encoding=UTF-8", "-Duser.language=en",
          "-Duser.country=US", *(f"--add-exports=java.base/sun.{name}=ALL-UNNAMED" for name in ("util.calendar", "nio.cs")),
-         "-cp", classpath(), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
+         "-cp", maven_classpath(ARTIFACTS), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
         stdout=subprocess.PIPE, check=True).stdout)
 
 

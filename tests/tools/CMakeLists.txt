@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_test_tool(fill_store DEPENDS millrace_store SOURCES fill_store.cpp)
+millrace_add_test_tool(broker_host DEPENDS millrace_broker_server SOURCES broker_host.cpp)
+millrace_add_test_tool(broker_load DEPENDS millrace_amqp SOURCES broker_load.cpp)
 
 # The load client never frees its memory, and a leak report would replace its exit code.
 add_executable(mllp_load mllp_load.c)
