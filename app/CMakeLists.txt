@@ -12,12 +12,16 @@ millrace_add_module(millrace_app AUTOMOC
         Qt6::Network
     PRIVATE_DEPENDS
         CLI11::CLI11
+        Qt6::Concurrent
         Qt6Keychain::Qt6Keychain
     SOURCES
         action_request.cpp
         application.cpp
+        broker_json.cpp
+        broker_requests.cpp
         command_line.cpp
         commands/about.cpp
+        commands/broker.cpp
         commands/certificates.cpp
         commands/channel_control.cpp
         commands/connector_action.cpp

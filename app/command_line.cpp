@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/command_line.h"
 
+#include "app/broker_requests.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
@@ -205,6 +206,7 @@ CommandParser::CommandParser()
         .flag("--deploy-all", "Deploy every enabled channel, including imported ones")
         .flag("--log-confidential", "Also log error details, which may contain patient data")
         .flag("--keep-going", "Keep running if an import or deployment fails")
+        .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
         .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
     addChannelCommands();
@@ -213,6 +215,12 @@ CommandParser::CommandParser()
     addCertificateCommands();
     addJavaCommands();
     addTestPeerCommands();
+    add("broker", "Inspect or administer the embedded broker",
+        {" ACTION [ARGUMENT...]", 1, fileList.max})
+        .app->footer("Actions:\n  " + brokerActionHelp().join(u"\n  "_s).toStdString()
+                     + "\n\nADDRESS is queue://NAME or topic://NAME. TARGET is an ADDRESS or the "
+                       "ID of a subscription.\n"
+                       "With keep, messages move to the dead message queue, queue://mq.sys.dmq.");
     addHistoryCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});

@@ -162,6 +162,7 @@ std::map<QString, RequestMembers> membersByCommand()
         add(command, {});
     for (const char *command : {"link-folder", "take-folder", "keep-folder"})
         add(command, {{"argument", name, required}});
+    add("broker", {{"arguments", nonEmptyListOf(text), required}, {"content", isBase64Text}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

@@ -2,6 +2,7 @@
 #include "app/control_server.h"
 
 #include "app/action_request.h"
+#include "app/broker_requests.h"
 #include "app/control_protocol.h"
 #include "app/control_request.h"
 #include "app/history_requests.h"
@@ -21,6 +22,7 @@
 #include <QJsonDocument>
 #include <QLocalSocket>
 #include <QPointer>
+#include <QtConcurrentRun>
 
 namespace millrace {
 
@@ -203,6 +205,13 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
             reply(queues ? successResponse(queuesJson(*queues, m_services.channels.snapshots()))
                          : errorResponse(queues.error()));
         });
+    } else if (command == QLatin1String("broker")) {
+        const auto work = [&service = m_services.broker, request, actor = Actor::current()] {
+            const ActorScope scope(actor);
+            const Result<QJsonValue> result = answerBrokerRequest(service, request);
+            return result ? successResponse(*result) : errorResponse(result.error());
+        };
+        whenReady(this, QtConcurrent::run(&m_blockingRequests, work), reply);
     } else if (command == QLatin1String("connector-action")) {
         answerActionRequest(this, m_services.channels, request,
                             [reply](const Result<QString> &text) {

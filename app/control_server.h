@@ -5,6 +5,7 @@
 
 #include <QJsonObject>
 #include <QLocalServer>
+#include <QThreadPool>
 #include <QTimer>
 
 #include <functional>
@@ -45,6 +46,7 @@ private:
     const EngineServices m_services;
     QLocalServer m_server;
     QTimer m_socketCheck;
+    QThreadPool m_blockingRequests; ///< Its destructor waits for them.
     std::vector<QFuture<Result<SendOutcome>>> m_sends; ///< Includes all that are unfinished.
 };
 

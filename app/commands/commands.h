@@ -31,6 +31,7 @@ ExitCode retry(const CommandLine &line);
 ExitCode trace(const CommandLine &line);
 ExitCode testSend(const CommandLine &line);
 ExitCode testListen(const CommandLine &line);
+ExitCode administerBroker(const CommandLine &line);
 ExitCode clearStatistics(const CommandLine &line);
 ExitCode prune(const CommandLine &line);
 ExitCode prunerSettings(const CommandLine &line);

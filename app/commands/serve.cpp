@@ -5,6 +5,7 @@
 #include "app/control_server.h"
 #include "app/engine_process.h"
 #include "app/workspace_actions.h"
+#include "engine/api/broker_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
@@ -98,6 +99,9 @@ ExitCode serve(const CommandLine &line)
             return ExitCode::Usage;
         }
     }
+    const Result<qint64> brokerPort = line.number(u"--broker-port"_s, 0, 0, 65535);
+    if (!brokerPort)
+        return misused(brokerPort.error());
     const EngineProcess process;
     options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
@@ -119,6 +123,12 @@ ExitCode serve(const CommandLine &line)
     });
     QObject::connect(&process, &EngineProcess::haltRequested, &process,
                      [&engine] { engine->deployment().interruptAll(); });
+    if (line.has(u"--broker-port"_s)) {
+        if (const auto online = engine->services().broker.goOnline(int(*brokerPort)).result();
+            !online)
+            return failed(
+                {online.error().code, u"The broker cannot listen: "_s + online.error().message});
+    }
     ControlServer control(engine->services());
     if (const auto listening = control.listen(); !listening)
         return failed(listening.error());

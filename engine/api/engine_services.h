@@ -16,6 +16,8 @@
 
 namespace millrace {
 
+class BrokerService;
+
 /// All services of one engine, for the code that wires up a client. Other classes take only the
 /// interfaces that they use. The services must outlive their users.
 ///
@@ -42,6 +44,7 @@ struct EngineServices
     PreviewService &preview;
     TestService &tests;
     TestPeerService &testPeer;
+    BrokerService &broker;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

@@ -11,6 +11,7 @@ millrace_add_module(millrace_services
         millrace_script
         millrace_script_database
         millrace_store
+        millrace_broker_server
         millrace_channel
         millrace_preview
         millrace_connectors
@@ -18,6 +19,7 @@ millrace_add_module(millrace_services
         millrace_api
     PRIVATE_DEPENDS
         PkgConfig::libarchive
+        PkgConfig::libcrypto
     SOURCES
         alert_manager.cpp
         certificate_store.cpp
@@ -32,6 +34,7 @@ millrace_add_module(millrace_services
         deployment_registry.cpp
         destination_check.cpp
         disk_monitor.cpp
+        embedded_broker.cpp
         engine.cpp
         event_export.cpp
         event_log.cpp
@@ -41,6 +44,7 @@ millrace_add_module(millrace_services
         folder_tree.cpp
         global_scripts.cpp
         import_screen.cpp
+        local_broker_service.cpp
         local_channel_service.cpp
         local_configuration_service.cpp
         local_deployment_service.cpp

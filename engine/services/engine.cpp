@@ -20,8 +20,10 @@
 #include "engine/services/deployment_record.h"
 #include "engine/services/deployment_registry.h"
 #include "engine/services/disk_monitor.h"
+#include "engine/services/embedded_broker.h"
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/local_broker_service.h"
 #include "engine/services/local_channel_service.h"
 #include "engine/services/local_configuration_service.h"
 #include "engine/services/local_deployment_service.h"
@@ -181,6 +183,7 @@ struct Engine::Components
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
     CertificateStore certificates{store->configuration(), events};
+    EmbeddedBroker embeddedBroker{*store, certificates};
     const ConnectorRegistry connectors = builtinConnectors(
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
@@ -254,19 +257,14 @@ struct Engine::Components
     LocalTestService testService{runner,         reader,   audit, repository,
                                  testRepository, previews, *store};
     LocalTestPeerService testPeerService{runner};
-    const EngineServices services{channelService,
-                                  deploymentService,
-                                  messageService,
-                                  configurationService,
-                                  historyService,
-                                  folderService,
-                                  monitorService,
-                                  storageService,
-                                  previewService,
-                                  testService,
-                                  testPeerService,
-                                  options.dataDir,
-                                  store->key().derive("recovery")};
+    LocalBrokerService brokerService{runner, embeddedBroker};
+    const EngineServices services{channelService,  deploymentService,
+                                  messageService,  configurationService,
+                                  historyService,  folderService,
+                                  monitorService,  storageService,
+                                  previewService,  testService,
+                                  testPeerService, brokerService,
+                                  options.dataDir, store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/broker/server/server.h"
+
+#include <mutex>
+
+namespace millrace {
+
+class CertificateStore;
+class SqlMessageStore;
+
+/// The workspace's broker: its settings and users, and when it runs. It is loaded on first use.
+///
+/// Thread-safe. The methods block, and BrokerService documents them. In a read-only workspace,
+/// those that need the broker fail with Io.
+class EmbeddedBroker
+{
+public:
+    /// The arguments must outlive this object.
+    EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates)
+        : m_store(store), m_certificates(certificates)
+    {}
+
+    /// Starts a stopped broker and returns a connection to it. Fails with Io while it is offline.
+    /// A port that is in use only keeps other programs out.
+    Result<Socket> connectLocally();
+    /// Loads the broker, without going online. The server lives as long as this object.
+    Result<broker::Server *> server();
+    /// Adds the state, the URL and any problem with the port.
+    void describe(broker::Status &status) const;
+
+    Result<void> goOnline(std::optional<int> port);
+    Result<void> goOffline();
+    Result<broker::Settings> settings() const;
+    Result<void> setSettings(const broker::Settings &settings);
+    Result<void> setUser(const QString &name, const std::optional<QString> &password);
+
+private:
+    // These require that m_mutex is locked.
+    Result<void> load();
+    Result<void> listen(const broker::Settings &settings);
+    Result<broker::ListenOptions> listenOptions(const broker::Settings &settings) const;
+
+    SqlMessageStore &m_store;
+    const CertificateStore &m_certificates;
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    broker::State m_state = broker::State::Stopped;
+    std::optional<int> m_port; ///< Overrides the setting.
+    QString m_url;
+    QString m_problem;
+    std::unique_ptr<broker::Server> m_server;
+};
+
+} // namespace millrace

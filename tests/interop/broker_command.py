@@ -1,0 +1,84 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3-qpid-proton
+"""Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
+import json, socket, subprocess, sys
+
+import proton
+from proton.utils import BlockingConnection
+
+from harness import check, expect, main
+
+
+def run(box, *arguments, stdin=b""):
+    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *arguments], capture_output=True, input=stdin, timeout=120)
+    return done.returncode, (done.stdout + done.stderr).decode()
+
+
+def broker(box, *arguments, stdin=b""):
+    code, output = run(box, "broker", *arguments, stdin=stdin)
+    assert code == 0, output
+    return json.loads(output) if output else None
+
+
+def bodies(box, queue):
+    return [broker(box, "show", queue, str(each["number"]))["body"] for each in broker(box, "browse", queue)["messages"]]
+
+
+def is_refused(url, **login):
+    try:
+        BlockingConnection(url, timeout=60, **login).close()
+    except proton.ConnectionException:
+        return True
+    return False
+
+
+@check
+def administers_a_workspace_with_and_without_an_engine(box):
+    broker(box, "save", "queue://orders", "maxTotalMsgBytes=1m")
+    broker(box, "send", "queue://orders", "-", stdin="Müller, Anna".encode())
+    expect(run(box, "broker", "offline")[0], 5)
+    box.serve(options=["--broker-port", "0"])
+    client = BlockingConnection(broker(box, "status")["url"], timeout=60)
+    client.create_sender("orders").send(proton.Message("Smith, John", durable=True))
+    client.close()
+    expect(broker(box, "purge", "queue://orders", "keep"), {"done": 2})
+    dead = broker(box, "browse", "queue://mq.sys.dmq", "JMS_SUN_DMQ_UNDELIVERED_REASON = 'PURGED'")["messages"]
+    broker(box, "resend", *(str(each["number"]) for each in dead))
+    assert "Purge broker destination" in run(box, "events")[1]
+    box.kill()
+    assert not any(b"Smith, John" in file.read_bytes() for file in box.data.rglob("*") if file.is_file())
+
+    expect(run(box, "backup", box.folder / "backup")[0], 0)
+    box.data = box.folder / "restored"
+    expect(run(box, "restore", box.folder / "backup")[0], 0)
+    expect(bodies(box, "queue://orders"), ["Müller, Anna", "Smith, John"])
+
+
+@check
+def goes_offline_and_requires_a_login(box):
+    box.serve(options=["--broker-port", "0"])
+    url = broker(box, "status")["url"]
+    broker(box, "offline")
+    with socket.socket() as probe:
+        assert probe.connect_ex(("127.0.0.1", int(url.rsplit(":", 1)[1]))) != 0
+    broker(box, "set-user", "lab", "-", stdin=b"secret\n")
+    broker(box, "online")
+    url = broker(box, "status")["url"]
+    login = {"user": "lab", "allowed_mechs": "PLAIN", "allow_insecure_mechs": True}
+    expect([is_refused(url), is_refused(url, password="wrong", **login), is_refused(url, password="secret", **login)], [True, True, False])
+
+
+@check
+def names_what_is_wrong(box):
+    box.serve()
+    for arguments, code, text in [(["settings", "host=0.0.0.0"], 1, "certificate"), (["settings", "prot=1"], 1, '"prot"'),
+                                  (["save", "queue://q", "maxNumMsgs=many"], 1, "maxNumMsgs"), (["purge", "queue://q"], 2, "discard|keep"),
+                                  (["purge", "queue://q", "keep"], 1, "does not exist"), (["browse", "1", "a ="], 1, "character 4")]:
+        result = run(box, "broker", *arguments)
+        assert result[0] == code and text in result[1], (arguments, result)
+    expect(broker(box, "status")["state"], "STOPPED")
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
