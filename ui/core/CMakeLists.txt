@@ -11,12 +11,14 @@ millrace_add_module(millrace_ui_core AUTOMOC
         activity.cpp
         channel_list.cpp
         command_registry.cpp
+        dock_table.cpp
         export_notice.cpp
         message_text.cpp
         page.cpp
         navigation_target.cpp
         save_bar.cpp
         script_target.cpp
+        state_model.cpp
         value_text.cpp
         write_file.cpp
 )

@@ -32,7 +32,6 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         bad_frame_dialog.cpp
         bottom_panel.cpp
         channel_dialogs.cpp
-        dock_table.cpp
         engine_panels.cpp
         engine_status.cpp
         environment_label.cpp

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/dock_table.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/shell/bad_frame_dialog.h"
-#include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"

@@ -2,6 +2,7 @@
 #include "ui/test_peer/listener_pane.h"
 
 #include "engine/base/when_ready.h"
+#include "ui/messages/viewer/content_editor.h"
 #include "ui/test_peer/exchange_view.h"
 #include "ui/test_peer/peer_fields.h"
 #include "ui/theme/fonts.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/test_peer/peer_fields.h"
 
-#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/segmented_switch.h"
@@ -9,7 +8,6 @@
 #include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QPlainTextEdit>
 
 namespace millrace::ui {
 
@@ -30,30 +28,6 @@ SegmentedSwitch *makeProtocolSwitch(const QString &name, QWidget *parent)
     protocol->addSegment(QCoreApplication::translate("PeerFields", "MLLP"));
     protocol->addSegment(QCoreApplication::translate("PeerFields", "HTTP"));
     return protocol;
-}
-
-QPlainTextEdit *makeContentEditor(const QString &name, const QString &label, QWidget *parent)
-{
-    auto *editor = new QPlainTextEdit(parent);
-    editor->setObjectName(name);
-    editor->setAccessibleName(label);
-    editor->setPlaceholderText(label);
-    editor->setFont(editorFont());
-    editor->setLineWrapMode(QPlainTextEdit::NoWrap);
-    editor->setTabChangesFocus(true);
-    return editor;
-}
-
-QByteArray editedContent(const QPlainTextEdit &editor)
-{
-    // toPlainText() would also replace no-break spaces.
-    QByteArray content = editor.document()
-                             ->toRawText()
-                             .replace(QChar::ParagraphSeparator, u'\n')
-                             .replace(QChar::LineSeparator, u'\n')
-                             .toUtf8();
-    return authoring::textKindOf(content, {}) == TextKind::Hl7 ? content.replace('\n', '\r')
-                                                               : content;
 }
 
 } // namespace millrace::ui

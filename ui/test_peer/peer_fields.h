@@ -4,11 +4,9 @@
 /// \file
 /// The fields that the test sender and listener share. No function can fail. UI thread only.
 
-#include <QByteArray>
 #include <QString>
 
 class QHBoxLayout;
-class QPlainTextEdit;
 class QWidget;
 
 namespace millrace::ui {
@@ -19,9 +17,5 @@ class SegmentedSwitch;
 QHBoxLayout *makeFieldRow(const QString &label, QWidget *pane);
 /// Returns a switch whose indexes are those of TestProtocol.
 SegmentedSwitch *makeProtocolSwitch(const QString &name, QWidget *parent);
-/// Returns an editor for a message or for headers.
-QPlainTextEdit *makeContentEditor(const QString &name, const QString &label, QWidget *parent);
-/// Returns the editor's text as UTF-8. The lines of an HL7 v2 message end in CR, others in LF.
-QByteArray editedContent(const QPlainTextEdit &editor);
 
 } // namespace millrace::ui

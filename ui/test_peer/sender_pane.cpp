@@ -3,6 +3,7 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
+#include "ui/messages/viewer/content_editor.h"
 #include "ui/test_peer/exchange_view.h"
 #include "ui/test_peer/peer_fields.h"
 #include "ui/theme/fonts.h"

@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         attachments_page.cpp
         base64_fold.cpp
         code_spans.cpp
+        content_editor.cpp
         content_header.cpp
         content_menu.cpp
         content_pane.cpp

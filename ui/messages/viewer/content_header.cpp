@@ -139,6 +139,13 @@ void ContentHeader::setChannel(const ChannelConfig &channel)
     showTitle();
 }
 
+void ContentHeader::setTitle(const QString &title)
+{
+    m_ownTitle = title;
+    m_badge->hide();
+    showTitle();
+}
+
 void ContentHeader::setNumber(int number)
 {
     m_number = number;
@@ -156,13 +163,18 @@ void ContentHeader::setStage(StageKey stage)
 void ContentHeader::showTitle()
 {
     m_title->setText(title());
+    if (!m_ownTitle.isEmpty()) {
+        m_title->setToolTip({});
+        m_title->setAccessibleName(m_ownTitle);
+        return;
+    }
     m_title->setToolTip(tr("%1: choose other content").arg(title()));
     m_title->setAccessibleName(tr("Content of pane %1: %2").arg(m_number).arg(title()));
 }
 
 QString ContentHeader::title() const
 {
-    return m_channel ? stageTitle(*m_channel, m_stage) : QString();
+    return m_channel ? stageTitle(*m_channel, m_stage) : m_ownTitle;
 }
 
 void ContentHeader::setType(const QString &text, const QString &toolTip)
@@ -206,8 +218,12 @@ void ContentHeader::fillMenu()
 {
     QMenu *menu = m_title->menu();
     menu->clear();
+    const auto addSave = [this, menu] {
+        menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
+            ->setEnabled(m_isSavable);
+    };
     if (!m_channel)
-        return;
+        return addSave();
     std::vector<MetaDataId> connectors{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel->destinations)
         connectors.push_back(destination.metaDataId);
@@ -224,8 +240,7 @@ void ContentHeader::fillMenu()
     }
     menu->addSeparator();
     menu->addActions(actions());
-    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
-        ->setEnabled(m_isSavable);
+    addSave();
     menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)
         ->setEnabled(m_isClosable);
 }

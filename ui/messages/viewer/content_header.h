@@ -29,6 +29,8 @@ public:
 
     /// Sets the channel whose connectors the stage menu lists.
     void setChannel(const ChannelConfig &channel);
+    /// Names content that belongs to no channel. The header then has no number and no stages.
+    void setTitle(const QString &title);
     void setNumber(int number);
     void setStage(StageKey stage);
     /// Returns the stage's title, such as "D2 Lab · Sent".
@@ -62,6 +64,7 @@ private:
     void fillMenu();
 
     std::optional<ChannelConfig> m_channel;
+    QString m_ownTitle;
     StageKey m_stage;
     int m_number = 1;
     bool m_isClosable = true;

@@ -24,6 +24,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QMenu>
+#include <QMetaMethod>
 #include <QPainter>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -150,6 +151,12 @@ void ContentPane::buildBody()
 void ContentPane::setChannel(const ChannelConfig &channel)
 {
     m_header->setChannel(channel);
+    setStage(m_stage);
+}
+
+void ContentPane::setTitle(const QString &title)
+{
+    m_header->setTitle(title);
     setStage(m_stage);
 }
 
@@ -586,7 +593,7 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
     QMenu menu(this);
     addCopyActions(menu, m_text);
-    if (!m_mask)
+    if (!m_mask && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::filterRequested)))
         addFilterTerms(menu, *m_text, m_stage,
                        [this](const QString &terms) { Q_EMIT filterRequested(terms); });
     addCopyAsMenu(menu, this,

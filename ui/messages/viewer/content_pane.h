@@ -51,6 +51,8 @@ public:
     explicit ContentPane(QWidget *parent = nullptr);
 
     void setChannel(const ChannelConfig &channel);
+    /// Names content that belongs to no channel, in place of setChannel() and setNumber().
+    void setTitle(const QString &title);
     /// Sets the conversions for "Copy content as". They must outlive the pane.
     void setConversions(const Conversions *conversions) { m_conversions = conversions; }
     /// Sets the names that replace channel IDs in the address of Sent content.

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Table setup and placeholder text shared by the tool panes. No operation can fail. UI thread
-/// only.
+/// Table setup and placeholder text shared by the tool panes and the Broker page. No operation can
+/// fail. UI thread only.
 
 #include <QList>
 #include <QString>

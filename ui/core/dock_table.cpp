@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/shell/dock_table.h"
+#include "ui/core/dock_table.h"
 
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
