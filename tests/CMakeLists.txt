@@ -47,6 +47,7 @@ millrace_use_precompiled_header(ui_tests
     HEADERS <QTest> <QSignalSpy> ${MILLRACE_WIDGET_HEADERS})
 add_subdirectory(app)
 add_subdirectory(ui)
+add_subdirectory(ui_broker)
 add_subdirectory(stories)
 
 millrace_add_test(format TIMEOUT 600 COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)

@@ -5159,6 +5159,85 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::AuditTab</name>
+    <message>
+        <source>Entries</source>
+        <translation>Einträge</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Document type</source>
+        <translation>Dokumenttyp</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Nummer</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Resubmit</source>
+        <translation>Erneut einreichen</translation>
+    </message>
+    <message>
+        <source>Delete document</source>
+        <translation>Dokument löschen</translation>
+    </message>
+    <message>
+        <source>Any status</source>
+        <translation>Jeder Status</translation>
+    </message>
+    <message>
+        <source>No entries match the filter.</source>
+        <translation>Kein Eintrag passt zum Filter.</translation>
+    </message>
+    <message>
+        <source>Documents that could not be published appear here.</source>
+        <translation>Hier erscheinen Dokumente, die nicht veröffentlicht werden konnten.</translation>
+    </message>
+    <message>
+        <source>Document ID</source>
+        <translation>Dokument-ID</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Published by</source>
+        <translation>Veröffentlicht von</translation>
+    </message>
+    <message>
+        <source>Attempt</source>
+        <translation>Versuch</translation>
+    </message>
+    <message>
+        <source>The document was not resubmitted.</source>
+        <translation>Das Dokument wurde nicht erneut eingereicht.</translation>
+    </message>
+    <message>
+        <source>Delete the document %1?</source>
+        <translation>Das Dokument %1 löschen?</translation>
+    </message>
+    <message>
+        <source>This is its only copy. It will never be delivered.</source>
+        <translation>Dies ist die einzige Kopie. Es wird nie zugestellt.</translation>
+    </message>
+    <message>
+        <source>The document was not deleted.</source>
+        <translation>Das Dokument wurde nicht gelöscht.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::BadFrameDialog</name>
     <message>
         <source>Received bytes</source>
@@ -5182,6 +5261,451 @@
     <message>
         <source>Close the tool panes</source>
         <translation>Werkzeugbereiche schließen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerDialogs</name>
+    <message>
+        <source>The name %1 is already in use.</source>
+        <translation>Der Name %1 ist bereits vergeben.</translation>
+    </message>
+    <message>
+        <source>Document to try</source>
+        <translation>Testdokument</translation>
+    </message>
+    <message>
+        <source>It is neither saved nor published.</source>
+        <translation>Es wird weder gespeichert noch veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>Validate</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>The document is valid.</source>
+        <translation>Das Dokument ist gültig.</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>XML</source>
+        <translation>XML</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Guaranteed</source>
+        <translation>Garantiert</translation>
+    </message>
+    <message>
+        <source>Volatile</source>
+        <translation>Flüchtig</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>New destination</source>
+        <translation>Neues Ziel</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Maximum messages</source>
+        <translation>Höchstzahl der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Maximum total bytes</source>
+        <translation>Höchstgröße insgesamt (Bytes)</translation>
+    </message>
+    <message>
+        <source>Maximum bytes per message</source>
+        <translation>Höchstgröße je Nachricht (Bytes)</translation>
+    </message>
+    <message>
+        <source>When a limit is reached</source>
+        <translation>Beim Erreichen einer Grenze</translation>
+    </message>
+    <message>
+        <source>Make producers wait</source>
+        <translation>Producer warten lassen</translation>
+    </message>
+    <message>
+        <source>Reject the newest message</source>
+        <translation>Neueste Nachricht ablehnen</translation>
+    </message>
+    <message>
+        <source>Remove the oldest message</source>
+        <translation>Älteste Nachricht entfernen</translation>
+    </message>
+    <message>
+        <source>Remove the lowest priority</source>
+        <translation>Niedrigste Priorität entfernen</translation>
+    </message>
+    <message>
+        <source>Maximum producers</source>
+        <translation>Höchstzahl der Producer</translation>
+    </message>
+    <message>
+        <source>Active consumers of a queue</source>
+        <translation>Aktive Consumer einer Warteschlange</translation>
+    </message>
+    <message>
+        <source>Backup consumers of a queue</source>
+        <translation>Ersatz-Consumer einer Warteschlange</translation>
+    </message>
+    <message>
+        <source>Unacknowledged messages per consumer</source>
+        <translation>Unquittierte Nachrichten je Consumer</translation>
+    </message>
+    <message>
+        <source>Maximum redeliveries</source>
+        <translation>Höchstzahl erneuter Zustellungen</translation>
+    </message>
+    <message>
+        <source>Redelivery delay (ms)</source>
+        <translation>Pause vor erneuter Zustellung (ms)</translation>
+    </message>
+    <message>
+        <source>Use the dead message queue</source>
+        <translation>Dead Message Queue verwenden</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Send a message to %1</source>
+        <translation>Nachricht an %1 senden</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>Eigenschaften</translation>
+    </message>
+    <message>
+        <source>One name=value on each line. Values are strings.</source>
+        <translation>Je Zeile ein Name=Wert. Werte sind Zeichenketten.</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Time to live (ms, 0 for no limit)</source>
+        <translation>Lebensdauer (ms, 0 für unbegrenzt)</translation>
+    </message>
+    <message>
+        <source>Persistent</source>
+        <translation>Persistent</translation>
+    </message>
+    <message>
+        <source>Line %1 of the properties is not name=value.</source>
+        <translation>Zeile %1 der Eigenschaften hat nicht die Form Name=Wert.</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Senden</translation>
+    </message>
+    <message>
+        <source>Broker settings</source>
+        <translation>Broker-Einstellungen</translation>
+    </message>
+    <message>
+        <source>Local address</source>
+        <translation>Lokale Adresse</translation>
+    </message>
+    <message>
+        <source>Any address other than loopback requires a certificate and users.</source>
+        <translation>Jede Adresse außer Loopback erfordert ein Zertifikat und Benutzer.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>An alias, to require TLS</source>
+        <translation>Ein Alias, um TLS zu verlangen</translation>
+    </message>
+    <message>
+        <source>Maximum bytes in memory</source>
+        <translation>Höchstgröße im Arbeitsspeicher (Bytes)</translation>
+    </message>
+    <message>
+        <source>Messages per transaction</source>
+        <translation>Nachrichten je Transaktion</translation>
+    </message>
+    <message>
+        <source>Acknowledgements per transaction</source>
+        <translation>Quittungen je Transaktion</translation>
+    </message>
+    <message>
+        <source>Discard the bodies of dead messages</source>
+        <translation>Inhalt unzustellbarer Nachrichten verwerfen</translation>
+    </message>
+    <message>
+        <source>Log dead messages</source>
+        <translation>Unzustellbare Nachrichten protokollieren</translation>
+    </message>
+    <message>
+        <source>Broker users</source>
+        <translation>Broker-Benutzer</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Add a user or change a password</source>
+        <translation>Benutzer hinzufügen oder Passwort ändern</translation>
+    </message>
+    <message>
+        <source>Remove a user</source>
+        <translation>Benutzer entfernen</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Not needed to remove a user</source>
+        <translation>Zum Entfernen nicht nötig</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>New document type</source>
+        <translation>Neuer Dokumenttyp</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Storage type</source>
+        <translation>Speicherart</translation>
+    </message>
+    <message>
+        <source>Time to live (s, 0 for no limit)</source>
+        <translation>Lebensdauer (s, 0 für unbegrenzt)</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>XSD or JSON Schema. Optional.</source>
+        <translation>XSD oder JSON Schema. Optional.</translation>
+    </message>
+    <message>
+        <source>New connection</source>
+        <translation>Neue Verbindung</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Trusted certificate</source>
+        <translation>Vertrauenswürdiges Zertifikat</translation>
+    </message>
+    <message>
+        <source>An alias. Optional.</source>
+        <translation>Ein Alias. Optional.</translation>
+    </message>
+    <message>
+        <source>Capacity of the store (documents)</source>
+        <translation>Kapazität des Speichers (Dokumente)</translation>
+    </message>
+    <message>
+        <source>Batch size</source>
+        <translation>Batchgröße</translation>
+    </message>
+    <message>
+        <source>Create a document type first.</source>
+        <translation>Zuerst einen Dokumenttyp anlegen.</translation>
+    </message>
+    <message>
+        <source>Publish a document</source>
+        <translation>Dokument veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Document type</source>
+        <translation>Dokumenttyp</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>All subscribers</source>
+        <translation>Alle Abonnenten</translation>
+    </message>
+    <message>
+        <source>Publish</source>
+        <translation>Veröffentlichen</translation>
+    </message>
+    <message>
+        <source>The broker has accepted document %1.</source>
+        <translation>Der Broker hat Dokument %1 angenommen.</translation>
+    </message>
+    <message>
+        <source>Document %1 is in the outbound store.</source>
+        <translation>Dokument %1 liegt im Ausgangsspeicher.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerPage</name>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
+    <message>
+        <source>Dead messages</source>
+        <translation>Unzustellbar</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Deliveries</source>
+        <translation>Zustellungen</translation>
+    </message>
+    <message>
+        <source>Document types</source>
+        <translation>Dokumenttypen</translation>
+    </message>
+    <message>
+        <source>Outbound store</source>
+        <translation>Ausgangsspeicher</translation>
+    </message>
+    <message>
+        <source>Audit log</source>
+        <translation>Audit-Protokoll</translation>
+    </message>
+    <message>
+        <source>Parts of the Broker page</source>
+        <translation>Bereiche der Seite „Broker“</translation>
+    </message>
+    <message>
+        <source>Mask</source>
+        <translation>Maskieren</translation>
+    </message>
+    <message>
+        <source>Hide patient data in messages and documents</source>
+        <translation>Patientendaten in Nachrichten und Dokumenten verbergen</translation>
+    </message>
+    <message>
+        <source>Broker users…</source>
+        <translation>Broker-Benutzer…</translation>
+    </message>
+    <message>
+        <source>Broker settings…</source>
+        <translation>Broker-Einstellungen…</translation>
+    </message>
+    <message>
+        <source>Put online</source>
+        <translation>Online schalten</translation>
+    </message>
+    <message>
+        <source>Online</source>
+        <translation>Online</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>Offline</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>Take offline</source>
+        <translation>Offline schalten</translation>
+    </message>
+    <message>
+        <source>The broker did not go offline.</source>
+        <translation>Der Broker ist nicht offline gegangen.</translation>
+    </message>
+    <message>
+        <source>The broker did not go online.</source>
+        <translation>Der Broker ist nicht online gegangen.</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerTab</name>
+    <message>
+        <source>The broker is stopped. It starts when a channel uses it or you put it online.</source>
+        <translation>Der Broker ist angehalten. Er startet, wenn ein Kanal ihn verwendet oder er online geschaltet wird.</translation>
+    </message>
+    <message>
+        <source>Move messages to the dead message queue</source>
+        <translation>Nachrichten in die Dead Message Queue</translation>
+    </message>
+    <message>
+        <source>Discard messages</source>
+        <translation>Nachrichten verwerfen</translation>
+    </message>
+    <message>
+        <source>The messages were not removed.</source>
+        <translation>Die Nachrichten wurden nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Messages removed: %1</source>
+        <translation>Entfernte Nachrichten: %1</translation>
     </message>
 </context>
 <context>
@@ -6148,6 +6672,141 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ClientsTab</name>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Producers</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Credit</source>
+        <translation>Kredit</translation>
+    </message>
+    <message>
+        <source>Unacknowledged</source>
+        <translation>Unquittiert</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>Quittiert</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selektor</translation>
+    </message>
+    <message>
+        <source>Transactions</source>
+        <translation>Transaktionen</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>Transaktion</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Acknowledgements</source>
+        <translation>Quittungen</translation>
+    </message>
+    <message>
+        <source>There are no consumers.</source>
+        <translation>Es gibt keine Consumer.</translation>
+    </message>
+    <message>
+        <source>No transactions are open.</source>
+        <translation>Keine Transaktion ist offen.</translation>
+    </message>
+    <message>
+        <source>Close connection</source>
+        <translation>Verbindung schließen</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Zurückrollen</translation>
+    </message>
+    <message>
+        <source>This program</source>
+        <translation>Dieses Programm</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktiv</translation>
+    </message>
+    <message>
+        <source>Standby</source>
+        <translation>Ersatz</translation>
+    </message>
+    <message>
+        <source>No clients are connected.</source>
+        <translation>Kein Client ist verbunden.</translation>
+    </message>
+    <message>
+        <source>Close connection %1?</source>
+        <translation>Verbindung %1 schließen?</translation>
+    </message>
+    <message>
+        <source>Messages that it has not acknowledged will be delivered again.</source>
+        <translation>Nicht quittierte Nachrichten werden erneut zugestellt.</translation>
+    </message>
+    <message>
+        <source>The connection was not closed.</source>
+        <translation>Die Verbindung wurde nicht geschlossen.</translation>
+    </message>
+    <message>
+        <source>Roll back transaction %1?</source>
+        <translation>Transaktion %1 zurückrollen?</translation>
+    </message>
+    <message>
+        <source>What it sent is discarded, and what it received will be delivered again.</source>
+        <translation>Was sie gesendet hat, wird verworfen, und was sie empfangen hat, erneut zugestellt.</translation>
+    </message>
+    <message>
+        <source>The transaction was not rolled back.</source>
+        <translation>Die Transaktion wurde nicht zurückgerollt.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::CodeArea</name>
     <message>
         <source>&amp;Undo</source>
@@ -6985,6 +7644,33 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ContentList</name>
+    <message>
+        <source>Previous page</source>
+        <translation>Vorige Seite</translation>
+    </message>
+    <message>
+        <source>Next page</source>
+        <translation>Nächste Seite</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Page %1</source>
+        <translation>Seite %1</translation>
+    </message>
+    <message>
+        <source>Nothing on this page matches. More pages follow.</source>
+        <translation>Auf dieser Seite passt nichts. Weitere Seiten folgen.</translation>
+    </message>
+    <message>
+        <source>Select one row to see its content.</source>
+        <translation>Eine Zeile auswählen, um ihren Inhalt zu sehen.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ContentPane</name>
     <message>
         <source>Save content as…</source>
@@ -7052,6 +7738,25 @@
     <message>
         <source>Open rule %1</source>
         <translation>Regel %1 öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ContentPreview</name>
+    <message>
+        <source>Properties</source>
+        <translation>Eigenschaften</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>Eigenschaft</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
     </message>
 </context>
 <context>
@@ -7310,6 +8015,41 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DeadMessagesTab</name>
+    <message>
+        <source>Resend</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Not all messages were resent.</source>
+        <translation>Nicht alle Nachrichten wurden erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Delete all</source>
+        <translation>Alle löschen</translation>
+    </message>
+    <message>
+        <source>Delete the selected messages (%1)?</source>
+        <translation>Die ausgewählten Nachrichten (%1) löschen?</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Delete all dead messages?</source>
+        <translation>Alle unzustellbaren Nachrichten löschen?</translation>
+    </message>
+    <message>
+        <source>This includes those that the selector hides. It cannot be undone.</source>
+        <translation>Dazu gehören auch die vom Selektor ausgeblendeten. Dies lässt sich nicht rückgängig machen.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DebuggerView</name>
     <message>
         <source>Click to the left of a line number to set a breakpoint, then start debugging. Without a breakpoint, the debugger pauses at the start of this script.</source>
@@ -7342,6 +8082,49 @@
     <message>
         <source>Remove watch</source>
         <translation>Ausdruck entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DeliveriesTab</name>
+    <message>
+        <source>Recent messages</source>
+        <translation>Letzte Nachrichten</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Nummer</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Folgen</translation>
+    </message>
+    <message>
+        <source>Turn this off to keep the list as it is</source>
+        <translation>Ausschalten, um die Liste festzuhalten</translation>
+    </message>
+    <message>
+        <source>No messages have arrived since the broker started.</source>
+        <translation>Seit dem Start des Brokers ist keine Nachricht eingegangen.</translation>
+    </message>
+    <message>
+        <source>Step %1 of 10</source>
+        <translation>Schritt %1 von 10</translation>
     </message>
 </context>
 <context>
@@ -7544,6 +8327,169 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DestinationsTab</name>
+    <message>
+        <source>Subscription %1</source>
+        <translation>Abonnement %1</translation>
+    </message>
+    <message>
+        <source>Queues and topics</source>
+        <translation>Warteschlangen und Topics</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Unacknowledged</source>
+        <translation>Unquittiert</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Send…</source>
+        <translation>Senden…</translation>
+    </message>
+    <message>
+        <source>Purge</source>
+        <translation>Leeren</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove messages</source>
+        <translation>Nachrichten entfernen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausieren</translation>
+    </message>
+    <message>
+        <source>Pause producers and consumers</source>
+        <translation>Producer und Consumer pausieren</translation>
+    </message>
+    <message>
+        <source>Pause producers</source>
+        <translation>Producer pausieren</translation>
+    </message>
+    <message>
+        <source>Pause consumers</source>
+        <translation>Consumer pausieren</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>The destination was not changed.</source>
+        <translation>Das Ziel wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>producers paused</source>
+        <translation>Producer pausiert</translation>
+    </message>
+    <message>
+        <source>consumers paused</source>
+        <translation>Consumer pausiert</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>pausiert</translation>
+    </message>
+    <message>
+        <source>created on first use</source>
+        <translation>bei erster Verwendung angelegt</translation>
+    </message>
+    <message>
+        <source>Durable subscription</source>
+        <translation>Dauerhaftes Abonnement</translation>
+    </message>
+    <message>
+        <source>Subscription</source>
+        <translation>Abonnement</translation>
+    </message>
+    <message>
+        <source>shared</source>
+        <translation>geteilt</translation>
+    </message>
+    <message>
+        <source>There are no queues or topics.</source>
+        <translation>Es gibt keine Warteschlangen oder Topics.</translation>
+    </message>
+    <message>
+        <source>Select a queue or a subscription to see its messages.</source>
+        <translation>Eine Warteschlange oder ein Abonnement auswählen, um die Nachrichten zu sehen.</translation>
+    </message>
+    <message>
+        <source>Purge %1?</source>
+        <translation>%1 leeren?</translation>
+    </message>
+    <message>
+        <source>This removes all messages that no consumer holds.</source>
+        <translation>Dies entfernt alle Nachrichten, die kein Consumer hält.</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Its clients are detached and its subscriptions are removed.</source>
+        <translation>Die Clients werden getrennt und die Abonnements entfernt.</translation>
+    </message>
+    <message>
+        <source>The destination was not removed.</source>
+        <translation>Das Ziel wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>The broker will no longer keep messages for this subscriber.</source>
+        <translation>Der Broker bewahrt für diesen Abonnenten keine Nachrichten mehr auf.</translation>
+    </message>
+    <message>
+        <source>The subscription was not removed.</source>
+        <translation>Das Abonnement wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Remove the selected messages (%1)?</source>
+        <translation>Die ausgewählten Nachrichten (%1) entfernen?</translation>
+    </message>
+    <message>
+        <source>Messages that a consumer holds will remain.</source>
+        <translation>Nachrichten, die ein Consumer hält, bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>ends with its connection</source>
+        <translation>endet mit der Verbindung</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DestinationsView</name>
     <message>
         <source>Add destination</source>
@@ -7615,6 +8561,81 @@
     <message>
         <source>Differences</source>
         <translation>Unterschiede</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DocumentTypesTab</name>
+    <message>
+        <source>Document types</source>
+        <translation>Dokumenttypen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Storage type</source>
+        <translation>Speicherart</translation>
+    </message>
+    <message>
+        <source>Time to live</source>
+        <translation>Lebensdauer</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Publish…</source>
+        <translation>Veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>There are no document types. Each published document needs one.</source>
+        <translation>Es gibt keine Dokumenttypen. Jedes veröffentlichte Dokument braucht einen.</translation>
+    </message>
+    <message>
+        <source>Unlimited</source>
+        <translation>Unbegrenzt</translation>
+    </message>
+    <message>
+        <source>This type has no schema.</source>
+        <translation>Dieser Typ hat kein Schema.</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Publishing a document of this type will then fail.</source>
+        <translation>Dokumente dieses Typs lassen sich dann nicht mehr veröffentlichen.</translation>
+    </message>
+    <message>
+        <source>The document type was not removed.</source>
+        <translation>Der Dokumenttyp wurde nicht entfernt.</translation>
     </message>
 </context>
 <context>
@@ -8231,6 +9252,17 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Postprocessor</source>
         <translation>Postprocessor</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::FormDialog</name>
+    <message>
+        <source>Unlimited</source>
+        <translation>Unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Enter -1 for no limit.</source>
+        <translation>Für unbegrenzt -1 eingeben.</translation>
     </message>
 </context>
 <context>
@@ -10676,6 +11708,105 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::OutboundTab</name>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Documents</source>
+        <translation>Dokumente</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Nummer</translation>
+    </message>
+    <message>
+        <source>Published</source>
+        <translation>Veröffentlicht</translation>
+    </message>
+    <message>
+        <source>Document type</source>
+        <translation>Dokumenttyp</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Publish…</source>
+        <translation>Veröffentlichen…</translation>
+    </message>
+    <message>
+        <source>New connection…</source>
+        <translation>Neue Verbindung…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Not used yet</source>
+        <translation>Noch nicht verwendet</translation>
+    </message>
+    <message>
+        <source>Publishing directly</source>
+        <translation>Veröffentlicht direkt</translation>
+    </message>
+    <message>
+        <source>Broker unavailable</source>
+        <translation>Broker nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Draining</source>
+        <translation>Wird geleert</translation>
+    </message>
+    <message>
+        <source>store full, publishers waiting: %1</source>
+        <translation>Speicher voll, wartende Publisher: %1</translation>
+    </message>
+    <message>
+        <source>No documents are waiting. Guaranteed ones wait here while the broker is unavailable.</source>
+        <translation>Keine Dokumente warten. Garantierte warten hier, solange der Broker nicht erreichbar ist.</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>The connection was not removed.</source>
+        <translation>Die Verbindung wurde nicht entfernt.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::PageArea</name>
     <message>
         <source>%1 has unsaved changes.</source>
@@ -11353,6 +12484,117 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Change %1</source>
         <translation>%1 ändern</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::QueueBrowser</name>
+    <message>
+        <source>Number</source>
+        <translation>Nummer</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Original destination</source>
+        <translation>Ursprüngliches Ziel</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Redeliveries</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Selector, such as JMSPriority &gt; 4</source>
+        <translation>Selektor, etwa JMSPriority &gt; 4</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selektor</translation>
+    </message>
+    <message>
+        <source>No messages are waiting.</source>
+        <translation>Keine Nachrichten warten.</translation>
+    </message>
+    <message>
+        <source>No messages match the selector.</source>
+        <translation>Keine Nachricht passt zum Selektor.</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartet</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Correlation ID</source>
+        <translation>Korrelations-ID</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>Reply to</source>
+        <translation>Antwort an</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>Inhaltstyp</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Persistent</source>
+        <translation>Persistent</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Läuft ab</translation>
     </message>
 </context>
 <context>
@@ -12619,6 +13861,89 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>All settings of the connector as sent</source>
         <translation>Alle Einstellungen des Konnektors, wie gesendet</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SequenceDiagram</name>
+    <message>
+        <source>Steps of the delivery</source>
+        <translation>Schritte der Zustellung</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>Elapsed</source>
+        <translation>Zeit seit Eingang</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Client library</source>
+        <translation>Client-Bibliothek</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Sent to the broker</source>
+        <translation>An den Broker gesendet</translation>
+    </message>
+    <message>
+        <source>Placed in its destination</source>
+        <translation>Im Ziel abgelegt</translation>
+    </message>
+    <message>
+        <source>Written to the store</source>
+        <translation>In den Speicher geschrieben</translation>
+    </message>
+    <message>
+        <source>Confirmed to the producer</source>
+        <translation>Dem Producer bestätigt</translation>
+    </message>
+    <message>
+        <source>Routed</source>
+        <translation>Zugeordnet</translation>
+    </message>
+    <message>
+        <source>Sent to the client library</source>
+        <translation>An die Client-Bibliothek gesendet</translation>
+    </message>
+    <message>
+        <source>Handed to the consumer</source>
+        <translation>Dem Consumer übergeben</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>Quittiert</translation>
+    </message>
+    <message>
+        <source>Deleted from the store</source>
+        <translation>Aus dem Speicher gelöscht</translation>
+    </message>
+    <message>
+        <source>Acknowledgement confirmed</source>
+        <translation>Quittung bestätigt</translation>
+    </message>
+    <message>
+        <source>Not persistent</source>
+        <translation>Nicht persistent</translation>
+    </message>
+    <message>
+        <source>%1 (consumer %2)</source>
+        <translation>%1 (Consumer %2)</translation>
     </message>
 </context>
 <context>
@@ -14593,6 +15918,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 · Message %2</source>
         <translation>%1 · Nachricht %2</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TrafficChart</name>
+    <message>
+        <source>Depth</source>
+        <translation>Füllstand</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>Rate</translation>
+    </message>
+    <message>
+        <source>In %1/s</source>
+        <translation>Ein %1/s</translation>
+    </message>
+    <message>
+        <source>Out %1/s</source>
+        <translation>Aus %1/s</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
     </message>
 </context>
 <context>

@@ -106,6 +106,7 @@ const std::vector<Module> modules = {
     uiModule("alerts", "theme widgets core forms settings"),
     uiModule("monitor", "theme widgets core settings messages/filter messages/browser"),
     uiModule("test_peer", "theme widgets core commands messages/viewer"),
+    uiModule("broker", "theme widgets core settings messages/viewer"),
     uiModule("history", "theme widgets core document review settings"),
     uiModule("search", "theme widgets core document code problems"),
     uiModule("start", "theme widgets core commands"),

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QSplitter>
+
+#include <optional>
+
+class QAction;
+class QTreeWidget;
+
+namespace millrace::ui {
+
+class ContentPane;
+
+/// The body of a message or document, and its properties as names and values.
+struct PreviewContent
+{
+    QByteArray body;
+    QList<std::pair<QString, QString>> properties = {};
+    QString error = {}; ///< It can quote content that is not in `body`, so all of it is masked.
+};
+
+/// Shows content in a pane of the Message Browser, above its properties. No operation can fail. UI
+/// thread only.
+class ContentPreview : public QSplitter
+{
+    Q_OBJECT
+
+public:
+    /// `mask` is a checkable action that hides patient data. It must outlive this object.
+    ContentPreview(const QString &title, const QAction &mask, QWidget *parent);
+
+    void setContent(const PreviewContent &content);
+    /// Clears the content and shows `text` instead.
+    void setNotice(const QString &text);
+
+private:
+    void showContent();
+
+    const QAction &m_mask;
+    std::optional<PreviewContent> m_content;
+    ContentPane *m_pane;
+    QTreeWidget *m_properties;
+};
+
+} // namespace millrace::ui

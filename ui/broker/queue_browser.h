@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/broker_service.h"
+#include "ui/broker/content_list.h"
+
+class QLineEdit;
+
+namespace millrace::ui {
+
+/// Browses the messages of one subscription, with a selector, without consuming them. UI thread
+/// only.
+class QueueBrowser : public ContentList
+{
+    Q_OBJECT
+
+public:
+    /// Selects the columns. Dead messages show their reason and original destination.
+    enum class Kind { Waiting, Dead };
+
+    /// `service` and `mask` must outlive this object.
+    QueueBrowser(Kind kind, BrokerService &service, const QAction &mask, QWidget *parent);
+
+    /// Shows the subscription `id` of `status`, or `notice` if there is none. Reads the messages
+    /// again only if the counters have changed.
+    void follow(const broker::Status &status, broker::SubscriptionId id, const QString &notice);
+    broker::SubscriptionId subscription() const { return m_subscription; }
+
+private:
+    void load();
+    StateRow rowOf(const broker::QueuedMessage &queued) const;
+    static PreviewContent contentOf(const broker::QueuedMessage &queued);
+
+    const Kind m_kind;
+    BrokerService &m_service;
+    QLineEdit *m_selectorField;
+    QString m_selector; ///< As of the last Enter.
+    broker::SubscriptionId m_subscription = 0;
+    QList<qint64> m_counters;
+};
+
+} // namespace millrace::ui
