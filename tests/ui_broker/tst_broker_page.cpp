@@ -160,8 +160,15 @@ private Q_SLOTS:
         open();
         QCOMPARE(column("brokerMessages", 0).size(), 100);
         const int loads = m_broker.loads;
+        --m_broker.state.subscriptions[1].messages; // Each read is an event in the log.
+        m_broker.state.time += 4000;
         poll();
         QCOMPARE(m_broker.loads, loads);
+        for (int pass = 0; pass < 2; ++pass) {
+            m_broker.state.time += 5000;
+            poll();
+            QCOMPARE(m_broker.loads, loads + 1);
+        }
         field<QToolButton>("Next page")->click();
         settle();
         QCOMPARE(column("brokerMessages", 0).front(), u"101"_s);
@@ -180,8 +187,8 @@ private Q_SLOTS:
 
         // When it is consumed, its neighbor is neither selected nor viewed in its place.
         m_broker.queues[2].erase(m_broker.queues[2].begin());
-        --m_broker.state.subscriptions[1].messages;
-        poll();
+        m_page->findChild<BrokerFeed *>()->pollAfterChange();
+        settle();
         QVERIFY(!shownText().contains(u"ADT^A01"_s));
         QCOMPARE(m_broker.calls, QStringList{u"view 1"_s});
     }

@@ -18,7 +18,7 @@ namespace {
 
 auto thenPoll(const BrokerContext &context)
 {
-    return [&feed = context.feed](const Result<void> &) { feed.poll(); };
+    return [&feed = context.feed](const Result<void> &) { feed.pollAfterChange(); };
 }
 
 QFuture<Result<void>> refusal(const QString &reason)
@@ -96,8 +96,7 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
         dialog->addNumber(tr("Backup consumers of a queue"), settings.maxNumBackupConsumers,
                           unlimited);
     }
-    dialog->addNumber(tr("Unacknowledged messages per consumer"), settings.consumerFlowLimit,
-                      unlimited);
+    dialog->addNumber(tr("Unacknowledged messages per consumer"), settings.consumerFlowLimit, 1);
     dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, unlimited);
     dialog->addNumber(tr("Redelivery delay (ms)"), settings.redeliveryDelay, 0);
     dialog->addCheck(tr("Use the dead message queue"), settings.useDMQ);
@@ -156,10 +155,10 @@ void BrokerDialogs::editSettings(const BrokerContext &context, const broker::Set
     dialog->addNumber(tr("Maximum messages"), limits.maxMessages, unlimited);
     dialog->addNumber(tr("Maximum total bytes"), limits.maxBytes, unlimited);
     dialog->addNumber(tr("Maximum bytes per message"), limits.maxMessageBytes, 1);
-    dialog->addNumber(tr("Maximum bytes in memory"), limits.maxMemoryBytes, unlimited);
-    dialog->addNumber(tr("Messages per transaction"), limits.maxSendsPerTransaction, unlimited);
+    dialog->addNumber(tr("Maximum bytes in memory"), limits.maxMemoryBytes, 1);
+    dialog->addNumber(tr("Messages per transaction"), limits.maxSendsPerTransaction, 1);
     dialog->addNumber(tr("Acknowledgements per transaction"),
-                      limits.maxAcknowledgementsPerTransaction, unlimited);
+                      limits.maxAcknowledgementsPerTransaction, 1);
     dialog->addCheck(tr("Discard the bodies of dead messages"), limits.truncatesDeadMessages);
     dialog->addCheck(tr("Log dead messages"), limits.logsDeadMessages);
     dialog->openFor(
@@ -284,7 +283,7 @@ void BrokerDialogs::publishAs(const BrokerContext &context, const QStringList &t
         tr("Publish"), [context, &request] { return context.publisher.publish(request); },
         [context](const Result<publisher::Receipt> &receipt) {
             showReceipt(context, *receipt);
-            context.feed.poll();
+            context.feed.pollAfterChange();
         });
 }
 

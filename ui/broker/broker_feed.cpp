@@ -53,6 +53,12 @@ void BrokerFeed::poll()
     whenReady(this, m_broker.status(), onStatus, onCanceled);
 }
 
+void BrokerFeed::pollAfterChange()
+{
+    ++m_changes;
+    poll();
+}
+
 void BrokerFeed::finish(const Result<broker::Status> &status,
                         const Result<std::vector<publisher::ConnectionStatus>> &stores)
 {
@@ -67,6 +73,8 @@ void BrokerFeed::finish(const Result<broker::Status> &status,
     }
     if (m_readsAgain)
         poll();
+    else
+        m_shownChanges = m_changes;
     Q_EMIT updated();
 }
 

@@ -37,6 +37,10 @@ public:
 
     /// Reads the state and then emits updated(). If a read is running, another one follows it.
     void poll();
+    /// Polls because the user has changed something.
+    void pollAfterChange();
+    /// Returns the number of the user's changes that status() reflects.
+    int changeCount() const { return m_shownChanges; }
 
     const broker::Status &status() const { return m_status; }
     const std::vector<publisher::ConnectionStatus> &stores() const { return m_stores; }
@@ -62,6 +66,8 @@ private:
     std::map<broker::DestinationName, TrafficHistory> m_destinationHistories;
     std::map<broker::SubscriptionId, TrafficHistory> m_subscriptionHistories;
     std::map<QString, TrafficHistory> m_storeHistories;
+    int m_changes = 0;
+    int m_shownChanges = 0;
     bool m_isReading = false;
     bool m_readsAgain = false;
 };

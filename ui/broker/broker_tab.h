@@ -65,7 +65,7 @@ protected:
         whenReady(this, change, [this, failure](const Result<T> &result) {
             if (!result)
                 m_context.bar.show(MessageBar::Kind::Error, failure, result.error().message);
-            m_context.feed.poll();
+            m_context.feed.pollAfterChange();
         });
     }
     /// Like await(), and reports the number of messages that were removed.

@@ -44,7 +44,7 @@ void DeadMessagesTab::refresh()
     const auto dead = std::ranges::find(all, deadQueueName(),
                                         &broker::SubscriptionStatus::destination);
     m_deleteAll->setEnabled(dead != all.end() && dead->messages > 0);
-    m_browser->follow(status(), dead != all.end() ? dead->id : 0, unlessStopped({}));
+    m_browser->follow(context().feed, dead != all.end() ? dead->id : 0, unlessStopped({}));
 }
 
 void DeadMessagesTab::deleteSelected()

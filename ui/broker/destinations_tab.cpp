@@ -171,7 +171,7 @@ void DestinationsTab::showSelection()
                                                : TrafficHistory();
     m_depth->setHistory(!destination && subscription ? feed.history(subscription->id) : traffic);
     m_rate->setHistory(traffic);
-    m_browser->follow(status(), subscription ? subscription->id : 0,
+    m_browser->follow(feed, subscription ? subscription->id : 0,
                       tr("Select a queue or a subscription to see its messages."));
 }
 

@@ -72,9 +72,10 @@ QueueBrowser::QueueBrowser(Kind kind, BrokerService &service, const QAction &mas
     });
 }
 
-void QueueBrowser::follow(const broker::Status &status, broker::SubscriptionId id,
-                          const QString &notice)
+void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, const QString &notice)
 {
+    constexpr qint64 rereadMillis = 5000;
+    const broker::Status &status = feed.status();
     const auto found = std::ranges::find(status.subscriptions, id, &broker::SubscriptionStatus::id);
     if (found == status.subscriptions.end()) {
         m_subscription = 0;
@@ -82,15 +83,25 @@ void QueueBrowser::follow(const broker::Status &status, broker::SubscriptionId i
     }
     if (std::exchange(m_subscription, id) != id) {
         m_counters.clear();
+        m_readTime = 0;
         reset();
+    }
+    if (found->messages == 0) {
+        m_counters.clear();
+        return reset(tr("No messages are waiting."));
     }
     QList<qint64> counters{found->messages, found->unacknowledged};
     for (const broker::DestinationStatus &destination : status.destinations) {
         if (destination.name == found->destination)
             counters << destination.messagesIn;
     }
-    if (!isLoading() && std::exchange(m_counters, counters) != counters)
-        load();
+    const bool isDue = counters != m_counters && std::abs(status.time - m_readTime) >= rereadMillis;
+    if (isLoading() || (!isDue && feed.changeCount() == m_changeCount))
+        return;
+    m_counters = counters;
+    m_readTime = status.time;
+    m_changeCount = feed.changeCount();
+    load();
 }
 
 void QueueBrowser::load()

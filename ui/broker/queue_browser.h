@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/api/broker_service.h"
+#include "ui/broker/broker_feed.h"
 #include "ui/broker/content_list.h"
 
 class QLineEdit;
@@ -21,9 +21,10 @@ public:
     /// `service` and `mask` must outlive this object.
     QueueBrowser(Kind kind, BrokerService &service, const QAction &mask, QWidget *parent);
 
-    /// Shows the subscription `id` of `status`, or `notice` if there is none. Reads the messages
-    /// again only if the counters have changed.
-    void follow(const broker::Status &status, broker::SubscriptionId id, const QString &notice);
+    /// Shows the subscription `id`, or `notice` if `feed` has none. Browsing is audited, so it
+    /// reads the messages again only if the counters have changed, and then at most every five
+    /// seconds unless the user made a change.
+    void follow(const BrokerFeed &feed, broker::SubscriptionId id, const QString &notice);
     broker::SubscriptionId subscription() const { return m_subscription; }
 
 private:
@@ -36,7 +37,10 @@ private:
     QLineEdit *m_selectorField;
     QString m_selector; ///< As of the last Enter.
     broker::SubscriptionId m_subscription = 0;
+    // The state of the feed when the messages were last read.
     QList<qint64> m_counters;
+    Timestamp m_readTime = 0;
+    int m_changeCount = 0;
 };
 
 } // namespace millrace::ui
