@@ -29,8 +29,7 @@ BrokerProduct BrokerProduct::find(const QString &product, const QString &version
                 .hasDurableSubscriptions = false,
                 .releasesWithoutSubscribers = true};
     }
-    if (product.contains("artemis"_L1, Qt::CaseInsensitive))
-        return {.name = u"Artemis"_s, .confirmsSettlement = true};
+    // Artemis agrees to the settlement mode "second", but then never settles.
     return {};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/amqp/transport.h"
 
+#include <proton/connection.h>
 #include <proton/transport.h>
 
 #include <poll.h>
@@ -126,6 +127,9 @@ bool Transport::isFinished()
 
 bool Transport::finishHandshake()
 {
+    // Until the first event has bound the two, Proton would not report a failure.
+    if (!pn_connection_transport(m_driver.connection))
+        return false;
     if (m_handshakeEvents == 0)
         return true;
     const TlsSession::Step step = m_tls->handshake();
