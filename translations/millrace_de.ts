@@ -3867,6 +3867,114 @@
         <source>Order</source>
         <translation>Reihenfolge</translation>
     </message>
+    <message>
+        <source>Use JNDI</source>
+        <translation>JNDI verwenden</translation>
+    </message>
+    <message>
+        <source>Finds the broker and the destination by their JNDI names.</source>
+        <translation>Findet den Broker und das Ziel über ihre JNDI-Namen.</translation>
+    </message>
+    <message>
+        <source>Provider URL</source>
+        <translation>Provider-URL</translation>
+    </message>
+    <message>
+        <source>The address of the broker, such as amqp://host:5672.</source>
+        <translation>Die Adresse des Brokers, etwa amqp://host:5672.</translation>
+    </message>
+    <message>
+        <source>Initial context factory</source>
+        <translation>Initial Context Factory</translation>
+    </message>
+    <message>
+        <source>Must be org.apache.qpid.jms.jndi.JmsInitialContextFactory.</source>
+        <translation>Muss org.apache.qpid.jms.jndi.JmsInitialContextFactory sein.</translation>
+    </message>
+    <message>
+        <source>Connection factory name</source>
+        <translation>Name der Connection Factory</translation>
+    </message>
+    <message>
+        <source>Usually ConnectionFactory.</source>
+        <translation>Meist ConnectionFactory.</translation>
+    </message>
+    <message>
+        <source>Connection factory class</source>
+        <translation>Klasse der Connection Factory</translation>
+    </message>
+    <message>
+        <source>Empty for the embedded broker. For another AMQP 1.0 broker, org.apache.qpid.jms.JmsConnectionFactory.</source>
+        <translation>Leer für den eingebetteten Broker. Für einen anderen AMQP-1.0-Broker org.apache.qpid.jms.JmsConnectionFactory.</translation>
+    </message>
+    <message>
+        <source>Connection properties</source>
+        <translation>Verbindungseigenschaften</translation>
+    </message>
+    <message>
+        <source>For another broker, set remoteURI to its address, such as amqp://host:5672.</source>
+        <translation>Setzen Sie für einen anderen Broker remoteURI auf seine Adresse, etwa amqp://host:5672.</translation>
+    </message>
+    <message>
+        <source>Destination name</source>
+        <translation>Zielname</translation>
+    </message>
+    <message>
+        <source>The name of the queue or topic. With JNDI, dynamicQueues/NAME or dynamicTopics/NAME.</source>
+        <translation>Der Name der Warteschlange oder des Topics. Mit JNDI dynamicQueues/NAME oder dynamicTopics/NAME.</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>A topic gives each message to every subscriber. A queue gives it to one consumer.</source>
+        <translation>Ein Topic gibt jede Nachricht an alle Abonnenten, eine Warteschlange an einen Empfänger.</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>Identifies the connection to the broker, and names a durable subscription.</source>
+        <translation>Weist die Verbindung beim Broker aus und benennt ein dauerhaftes Abonnement.</translation>
+    </message>
+    <message>
+        <source>The connector now uses the embedded broker.</source>
+        <translation>Der Konnektor verwendet jetzt den eingebetteten Broker.</translation>
+    </message>
+    <message>
+        <source>Use the Embedded Broker</source>
+        <translation>Eingebetteten Broker verwenden</translation>
+    </message>
+    <message>
+        <source>Clears the provider settings and the login.</source>
+        <translation>Leert die Provider-Einstellungen und die Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Selector</source>
+        <translation>Selektor</translation>
+    </message>
+    <message>
+        <source>Receives only the messages whose properties meet this condition, such as ward = &apos;ICU&apos;.</source>
+        <translation>Empfängt nur Nachrichten, deren Eigenschaften diese Bedingung erfüllen, etwa ward = &apos;ICU&apos;.</translation>
+    </message>
+    <message>
+        <source>The time to wait after a failure, in milliseconds.</source>
+        <translation>Die Wartezeit nach einem Fehler, in Millisekunden.</translation>
+    </message>
+    <message>
+        <source>Durable subscription</source>
+        <translation>Dauerhaftes Abonnement</translation>
+    </message>
+    <message>
+        <source>The broker keeps messages while the channel is stopped. This needs a client ID.</source>
+        <translation>Der Broker bewahrt Nachrichten auf, solange der Kanal gestoppt ist. Dafür ist eine Client-ID nötig.</translation>
+    </message>
+    <message>
+        <source>The text of the message.</source>
+        <translation>Der Text der Nachricht.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>

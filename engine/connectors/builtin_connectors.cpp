@@ -14,6 +14,8 @@
 #include "engine/connectors/http/http_sender.h"
 #include "engine/connectors/javascript/javascript_reader.h"
 #include "engine/connectors/javascript/javascript_writer.h"
+#include "engine/connectors/jms/jms_listener.h"
+#include "engine/connectors/jms/jms_sender.h"
 #include "engine/connectors/smtp/smtp_sender.h"
 #include "engine/connectors/tcp/tcp_listener.h"
 #include "engine/connectors/tcp/tcp_sender.h"
@@ -22,18 +24,30 @@
 
 namespace millrace {
 
-ConnectorRegistry builtinConnectors(const ConnectorLimits &limits)
+ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
+                                    const amqp::ConnectLocally &connectLocally)
 {
     std::vector<ConnectorType> types = {
-        TcpListener::descriptor(),      ChannelReader::descriptor(),
-        DatabaseReader::descriptor(),   DicomListener::descriptor(),
-        FileReader::descriptor(),       HttpListener::descriptor(),
-        JavaScriptReader::descriptor(), WebServiceListener::descriptor(),
-        ChannelWriter::descriptor(),    DatabaseWriter::descriptor(),
-        DicomSender::descriptor(),      DocumentWriter::descriptor(),
-        FileWriter::descriptor(),       HttpSender::descriptor(),
-        JavaScriptWriter::descriptor(), SmtpSender::descriptor(),
-        TcpSender::descriptor(),        WebServiceSender::descriptor(),
+        TcpListener::descriptor(),
+        ChannelReader::descriptor(),
+        DatabaseReader::descriptor(),
+        DicomListener::descriptor(),
+        FileReader::descriptor(),
+        HttpListener::descriptor(),
+        JavaScriptReader::descriptor(),
+        JmsListener::descriptor(connectLocally),
+        WebServiceListener::descriptor(),
+        ChannelWriter::descriptor(),
+        DatabaseWriter::descriptor(),
+        DicomSender::descriptor(),
+        DocumentWriter::descriptor(),
+        FileWriter::descriptor(),
+        HttpSender::descriptor(),
+        JavaScriptWriter::descriptor(),
+        JmsSender::descriptor(connectLocally),
+        SmtpSender::descriptor(),
+        TcpSender::descriptor(),
+        WebServiceSender::descriptor(),
     };
     return ConnectorRegistry(std::move(types), limits);
 }

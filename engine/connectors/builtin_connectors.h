@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/amqp/client.h"
 #include "engine/channel/spi/connector_registry.h"
 
 namespace millrace {
 
 /// Returns a registry of all connector types that Millrace includes, in the order that the UI
-/// offers them. Cannot fail and can be called from any thread.
-ConnectorRegistry builtinConnectors(const ConnectorLimits &limits = {});
+/// offers them. `connectLocally` leads to the embedded broker. Cannot fail and can be called from
+/// any thread.
+ConnectorRegistry builtinConnectors(const ConnectorLimits &limits = {},
+                                    const amqp::ConnectLocally &connectLocally = {});
 
 } // namespace millrace

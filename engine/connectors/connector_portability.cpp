@@ -2,6 +2,7 @@
 #include "engine/connectors/connector_portability.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
 #include "engine/model/property_values.h"
 
@@ -18,6 +19,15 @@ bool isResolvedByOie(const ConnectorType &type, const QByteArray &key)
                                           "trustStorePW"};
     static const QByteArrayList authentication{
         "credentials", "credentialsVariable", "locationKey", "opaque", "realm", "verificationURL"};
+    static const QByteArrayList jms{"clientId",
+                                    "connectionFactoryClass",
+                                    "connectionProperties",
+                                    "destinationName",
+                                    "jndiConnectionFactoryName",
+                                    "jndiInitialContextFactory",
+                                    "jndiProviderUrl",
+                                    "password",
+                                    "username"};
     static const std::map<QString, QByteArrayList> namesByConnector{
         {u"Database Reader"_s,
          {"fetchSize", "password", "retryCount", "retryInterval", "url", "username"}},
@@ -33,6 +43,8 @@ bool isResolvedByOie(const ConnectorType &type, const QByteArray &key)
              + QByteArrayList{"binaryMimeTypes", "contextPath", "responseContentType",
                               "responseHeaders", "responseStatusCode", "staticResources",
                               "timeout"}},
+        {u"JMS Listener"_s, jms + QByteArrayList{"reconnectIntervalMillis", "selector"}},
+        {u"JMS Sender"_s, jms},
         {u"TCP Listener"_s, {"remoteAddress", "remotePort", "responseAddress", "responsePort"}},
         {u"Web Service Listener"_s, authentication + QByteArrayList{"className", "serviceName"}},
     };
@@ -64,6 +76,10 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
                  u"without an SSL plugin, OIE ignores these TLS settings and may use plain text. "
                  "Install the plugin there, or use a TLS proxy."_s);
         }
+    }
+    if (type.propertiesClass.contains(".jms.") && JmsProvider::isEmbedded(properties)) {
+        warn("connectionFactoryClass",
+             u"OIE has no embedded broker. Enter the settings of a JMS provider."_s);
     }
     for (const PropertySpec &spec : type.properties) {
         const PropertyTree *element = properties.find(spec.key);

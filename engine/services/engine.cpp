@@ -188,7 +188,8 @@ struct Engine::Components
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
                          .knownHostsFile = QFile::encodeName(
-                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s))}));
+                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s))}),
+        [this] { return embeddedBroker.connectLocally(); });
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;

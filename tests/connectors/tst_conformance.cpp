@@ -39,6 +39,7 @@ struct Participant
         isValid = json.isObject();
         settings = texts(u"settings"_s);
         blocking = texts(u"blocking"_s);
+        closedTables = texts(u"closedTables"_s);
         testedElsewhere = json[u"testedElsewhere"_s].toObject().keys();
         request = json[u"request"_s].toString().toLatin1();
         received = json[u"received"_s].toString(u"good"_s).toUtf8();
@@ -47,6 +48,7 @@ struct Participant
     bool isValid = false;
     QByteArrayList settings;
     QByteArrayList blocking;
+    QByteArrayList closedTables;
     QStringList testedElsewhere;
     QByteArray request;
     QByteArray received;
@@ -123,6 +125,8 @@ public:
         for (const PropertySpec &spec : type.properties) {
             if (spec.kind != PropertyKind::Password && spec.kind != PropertyKind::NameValues
                 && spec.kind != PropertyKind::StringMap)
+                continue;
+            if (participant().closedTables.contains(spec.key))
                 continue;
             if (reveal(spec) || !isOptionalSetting(type, spec))
                 set(spec, secret);
@@ -382,6 +386,16 @@ private Q_SLOTS:
         const QByteArray exposed = m_subject->exposed(m_subject->pipeline.process("good"));
         QVERIFY(m_subject->isSource() || exposed.contains(credentialMask));
         QVERIFY2(!exposed.contains(secret), exposed.constData());
+
+        for (const PropertySpec &spec : m_subject->type.properties) {
+            if (!m_subject->participant().closedTables.contains(spec.key))
+                continue;
+            m_subject->reset();
+            m_subject->set(spec, secret);
+            const QString refusal = m_subject->deploy();
+            QVERIFY2(refusal.contains("credentials"_L1), qPrintable(refusal));
+            QVERIFY(!refusal.contains(QLatin1String(secret)));
+        }
     }
 };
 

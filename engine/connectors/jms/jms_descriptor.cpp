@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/connectors/jms/jms_descriptor.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/shared_properties.h"
+#include "engine/connectors/tls_plugins.h"
+#include "engine/connectors/tls_properties.h"
+
+namespace millrace {
+
+namespace {
+
+std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
+{
+    return {
+        {.key = "useJndi",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Use JNDI"),
+         .help = SpecText::tr("Finds the broker and the destination by their JNDI names.")},
+        {.key = "jndiProviderUrl",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Provider URL"),
+         .help = SpecText::tr("The address of the broker, such as amqp://host:5672."),
+         .shownWhenKey = "useJndi",
+         .shownWhenValues = {"true"}},
+        {.key = "jndiInitialContextFactory",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Initial context factory"),
+         .help = SpecText::tr("Must be org.apache.qpid.jms.jndi.JmsInitialContextFactory."),
+         .shownWhenKey = "useJndi",
+         .shownWhenValues = {"true"}},
+        {.key = "jndiConnectionFactoryName",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Connection factory name"),
+         .help = SpecText::tr("Usually ConnectionFactory."),
+         .shownWhenKey = "useJndi",
+         .shownWhenValues = {"true"}},
+        {.key = "connectionFactoryClass",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Connection factory class"),
+         .help = SpecText::tr("Empty for the embedded broker. For another AMQP 1.0 broker, "
+                              "org.apache.qpid.jms.JmsConnectionFactory."),
+         .shownWhenKey = "useJndi",
+         .shownWhenValues = {"false"}},
+        {.key = "connectionProperties",
+         .kind = PropertyKind::StringMap,
+         .defaultValue = "",
+         .label = SpecText::tr("Connection properties"),
+         .help = SpecText::tr("For another broker, set remoteURI to its address, such as "
+                              "amqp://host:5672.")},
+        {.key = "username",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Username"),
+         .help = SpecText::tr("The username for authentication."),
+         .group = PropertyGroup::Authentication},
+        {.key = "password",
+         .kind = PropertyKind::Password,
+         .defaultValue = "",
+         .label = SpecText::tr("Password"),
+         .help = SpecText::tr("The password for authentication."),
+         .group = PropertyGroup::Authentication},
+        {.key = "destinationName",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Destination name"),
+         .help = SpecText::tr("The name of the queue or topic. With JNDI, dynamicQueues/NAME or "
+                              "dynamicTopics/NAME."),
+         .use = mode == ConnectorMode::Source ? PropertyUse::Literal : PropertyUse::Template,
+         .target = TemplateTarget::Line},
+        {.key = "topic",
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Topic"),
+         .help = SpecText::tr("A topic gives each message to every subscriber. A queue gives it to "
+                              "one consumer.")},
+        {.key = "clientId",
+         .kind = PropertyKind::Text,
+         .defaultValue = "",
+         .label = SpecText::tr("Client ID"),
+         .help = SpecText::tr("Identifies the connection to the broker, and names a durable "
+                              "subscription.")},
+    };
+}
+
+std::optional<SocketAddress> externalBrokerOf(const PropertyTree &properties)
+{
+    const Result<JmsProvider> provider = JmsProvider::from(properties);
+    if (!provider)
+        return std::nullopt;
+    const auto address = amqp::BrokerAddress::parse(provider->options().url);
+    return address ? std::optional(address->socket) : std::nullopt;
+}
+
+std::vector<ExternalResource> jmsResources(const PropertyTree &properties)
+{
+    if (JmsProvider::isEmbedded(properties))
+        return {};
+    const SocketAddress address = externalBrokerOf(properties).value_or(SocketAddress());
+    return {{ExternalResource::Kind::Connects, "destinationName", address.host, address.port}};
+}
+
+// Attaches no link, because that could create a queue or take a message.
+Result<ActionOutcome> testJmsConnection(const ActionRequest &request,
+                                        const amqp::ConnectLocally &connectLocally)
+{
+    const Result<JmsProvider> provider = JmsProvider::from(request.properties);
+    if (!provider)
+        return provider.error();
+    Result<amqp::ClientOptions> options = jmsClientOptions(*provider, request.context,
+                                                           connectLocally);
+    if (!options)
+        return options.error();
+    options->clientId.clear(); // The deployed connector may be using it.
+    options->timeout = std::chrono::seconds(10);
+    if (const auto client = amqp::Client::connect(*options, request.stop); !client)
+        return client.error();
+    return ActionOutcome{u"Connected to %1."_s.arg(options->url.isEmpty() ? u"the embedded broker"_s
+                                                                          : options->url)};
+}
+
+Result<ActionOutcome> useEmbeddedBroker(const ActionRequest &request)
+{
+    const PropertyTree &properties = request.properties;
+    ActionOutcome outcome{SpecText::tr("The connector now uses the embedded broker."),
+                          {{"useJndi", "false"}}};
+    for (const char *key :
+         {"jndiProviderUrl", "jndiInitialContextFactory", "jndiConnectionFactoryName",
+          "connectionFactoryClass", "connectionProperties", "username", "password"})
+        outcome.changes.push_back({key});
+    for (const TlsPlugin &plugin : tlsPlugins()) {
+        if (properties.find(plugin.path))
+            outcome.changes.push_back({plugin.path + '/' + plugin.switchKey, "false"});
+    }
+    if (const auto named = dynamicJndiDestination(properties.trimmed("destinationName"))) {
+        const bool isTopic = named->kind == broker::DestinationKind::Topic;
+        outcome.changes.push_back({"destinationName", named->name.toUtf8()});
+        outcome.changes.push_back({"topic", isTopic ? "true" : "false"});
+    }
+    return outcome;
+}
+
+} // namespace
+
+ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> &ownSpecs,
+                            const amqp::ConnectLocally &connectLocally)
+{
+    ConnectorType type;
+    type.mode = mode;
+    type.properties = joinSpecs({jmsProviderSpecs(mode), ownSpecs});
+    type.elementClasses.emplace("connectionProperties", "linked-hash-map");
+    type.iconName = u"stack"_s;
+    type.summary = jmsSummary;
+    type.externalResources = jmsResources;
+    type.overriddenSettings = [](const PropertyTree &properties) {
+        return blankSettingWarnings(properties, {"destinationName"});
+    };
+    type.addAction({.id = "use-embedded-broker",
+                    .label = SpecText::tr("Use the Embedded Broker"),
+                    .help = SpecText::tr("Clears the provider settings and the login."),
+                    .afterKey = "useJndi"},
+                   useEmbeddedBroker);
+    type.addAction(testConnectionAction("destinationName"),
+                   [connectLocally](const ActionRequest &request) {
+                       return testJmsConnection(request, connectLocally);
+                   });
+    addTlsSettings(type, {TlsRole::Client});
+    offerTlsWhile(type, std::not_fn(&JmsProvider::isEmbedded));
+    return type;
+}
+
+QString jmsSummary(const PropertyTree &properties)
+{
+    const QString name = properties.trimmed("destinationName");
+    const auto address = externalBrokerOf(properties);
+    return address ? u"%1 on %2"_s.arg(name, address->text()) : name;
+}
+
+Result<amqp::ClientOptions> jmsClientOptions(const JmsProvider &provider,
+                                             const ConnectorContext &context,
+                                             const amqp::ConnectLocally &connectLocally)
+{
+    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
+    if (!tls)
+        return tls.error();
+    amqp::ClientOptions options = provider.options();
+    options.tls = *tls;
+    options.connectLocally = connectLocally;
+    options.maxMessageBytes = context.limits().maxFrameBytes;
+    return options;
+}
+
+} // namespace millrace
