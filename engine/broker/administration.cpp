@@ -16,8 +16,6 @@ namespace {
 constexpr int maxBrowsedMessages = 5000;
 constexpr qint64 maxBrowsedBytes = 32 << 20;
 
-using Selection = std::vector<std::pair<Subscription *, Place>>;
-
 Error noSuchDestination(const DestinationName &name)
 {
     return {ErrorCode::NotFound, u"%1 does not exist"_s.arg(name.address())};
@@ -93,38 +91,10 @@ void select(Selection &selection, Subscription &subscription, const Entries &ent
     }
 }
 
-// Whoever asks to keep messages does not expect them to push each other out.
-Result<void> checkRoomForDead(Components &parts, const Selection &selection, Disposal disposal)
-{
-    if (disposal == Disposal::Discard || selection.empty())
-        return {};
-    constexpr qint64 addedBytes = 1000; // An upper bound for the properties of a dead message.
-    const Destination &dead = parts.catalog.deadMessages();
-    qint64 bytes = dead.bytes;
-    for (const auto &[subscription, place] : selection) {
-        if (subscription->id == dead.id)
-            return Error{ErrorCode::Invalid,
-                         u"These messages are in the dead message queue already"_s};
-        bytes += addedBytes
-            + (subscription->ready.contains(place) ? subscription->ready : subscription->delivered)
-                  .at(place)
-                  .size;
-    }
-    const DestinationSettings &limits = dead.settings;
-    if ((limits.maxNumMsgs != unlimited
-         && dead.messages + std::ssize(selection) > limits.maxNumMsgs)
-        || (limits.maxTotalMsgBytes != unlimited && bytes > limits.maxTotalMsgBytes))
-        return Error{
-            ErrorCode::Exhausted,
-            u"The dead message queue has no room for %1 more messages. Raise its limits first."_s
-                .arg(selection.size())};
-    return {};
-}
-
 Result<void> buryAll(Components &parts, Change &change, const Selection &selection,
                      Disposal disposal)
 {
-    Result<void> state = checkRoomForDead(parts, selection, disposal);
+    Result<void> state = parts.ledger.checkRoomForDead(selection, disposal);
     const Death death{u"PURGED"_s, u"An administrator removed it"_s, {}, disposal};
     for (auto each = selection.begin(); state && each != selection.end(); ++each)
         state = parts.ledger.bury(change, *each->first, each->second, death);
@@ -203,11 +173,7 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
     if (!target || !target->covers(*name))
         return Error{ErrorCode::NotFound,
                      u"The subscription of message %1 no longer exists"_s.arg(sequence)};
-    const Result<QByteArray> original = amqp::withProperties(
-        *encoded, {},
-        {DeadProperty::reason, DeadProperty::time, DeadProperty::comment, DeadProperty::exception,
-         DeadProperty::deliveryCount, DeadProperty::destination, DeadProperty::subscription,
-         DeadProperty::sequence, DeadProperty::expiry});
+    const Result<QByteArray> original = withoutDeadProperties(*encoded);
     if (!original)
         return original.error();
     // Making room could bury other messages, and so push dead ones out.
@@ -321,7 +287,7 @@ void Administration::removeDestination(const DestinationName &name, Disposal dis
         }
         return selection;
     };
-    if (const Result<void> room = checkRoomForDead(m_parts, everything(), disposal); !room)
+    if (const Result<void> room = m_parts.ledger.checkRoomForDead(everything(), disposal); !room)
         return done(room);
 
     const Error reason{ErrorCode::NotFound, u"%1 has been removed"_s.arg(name.address())};
@@ -361,13 +327,9 @@ void Administration::removeSubscription(SubscriptionId id, Disposal disposal, Co
         return done(noSuchSubscription(id));
     if (!subscription->consumers.empty())
         return done(Error{ErrorCode::Busy, u"The subscription has consumers"_s});
-    Selection selection;
-    select(selection, *subscription, subscription->delivered);
-    select(selection, *subscription, subscription->ready);
     Change change{Change::OnFailure::Retry};
-    Result<void> state = checkRoomForDead(m_parts, selection, disposal);
-    if (state)
-        state = m_parts.dispatcher.removeSubscription(change, *subscription, disposal);
+    const Result<void> state = m_parts.dispatcher.removeSubscription(change, *subscription,
+                                                                     disposal);
     finish(m_parts, std::move(change), state, done);
 }
 

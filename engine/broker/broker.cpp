@@ -30,17 +30,17 @@ struct Broker::Data : Components
 
     void removeUnusedDestinations(Timestamp now)
     {
+        std::set<DestinationName> subscribed;
+        for (const auto &[id, each] : catalog.subscriptions()) {
+            if (!each.consumers.empty() || each.destination.kind == DestinationKind::Topic)
+                subscribed.insert(each.destination);
+        }
         std::vector<DestinationName> unused;
         for (auto &[id, each] : catalog.destinations()) {
             if (each.origin != Origin::Automatic)
                 continue;
             const bool isUsed = each.messages > 0 || each.producers > 0
-                || each.settings.pause != Pause::None
-                || std::ranges::any_of(
-                                    catalog.subscriptionsOf(each),
-                                    [isQueue = each.isQueue()](const Subscription *subscription) {
-                                        return !subscription->consumers.empty() || !isQueue;
-                                    });
+                || each.settings.pause != Pause::None || subscribed.contains(each.name);
             if (isUsed)
                 each.lastUsed = now;
             else if (now - each.lastUsed >= unusedLifetime)

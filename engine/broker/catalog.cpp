@@ -11,6 +11,9 @@ namespace millrace::broker {
 namespace {
 
 constexpr size_t maxDestinations = 10'000;
+// Each message to a topic is compared with all of them.
+constexpr size_t maxTopicSubscriptions = 5000;
+constexpr qsizetype maxSelectorCharacters = 1 << 20;
 
 // "*" stands for one segment, "**" for one or more, and ">" for any number.
 bool matchesPattern(const QString &pattern, const QString &topic)
@@ -174,10 +177,20 @@ Destination &Catalog::add(const DestinationRow &row)
     return m_destinations[row.id] = {row};
 }
 
-Subscription &Catalog::addSubscription(SubscriptionRow row, Selector filter, bool isDurable)
+Result<Subscription *> Catalog::addSubscription(SubscriptionRow row, Selector filter,
+                                                bool isDurable)
 {
+    size_t count = 0;
+    qsizetype characters = row.selector.size();
+    for (const auto &[id, each] : m_subscriptions) {
+        count += each.destination.kind == DestinationKind::Topic ? 1 : 0;
+        characters += each.selector.size();
+    }
+    if (count >= maxTopicSubscriptions || characters > maxSelectorCharacters)
+        return Error{ErrorCode::Exhausted,
+                     u"The broker has too many subscriptions, or their selectors are too long"_s};
     row.id = ++m_lastId;
-    return m_subscriptions[row.id] = {row, std::move(filter), isDurable};
+    return &(m_subscriptions[row.id] = {row, std::move(filter), isDurable});
 }
 
 void Catalog::erase(const Destination &destination)

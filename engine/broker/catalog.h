@@ -115,8 +115,8 @@ public:
     /// NotFound for a reserved one, or Exhausted.
     Result<Destination *> use(const DestinationName &name, Timestamp now);
     Destination &addTemporary(DestinationKind kind, ConnectionId owner);
-    /// Gives `row` its ID.
-    Subscription &addSubscription(SubscriptionRow row, Selector filter, bool isDurable);
+    /// Gives `row` its ID. Fails with Exhausted.
+    Result<Subscription *> addSubscription(SubscriptionRow row, Selector filter, bool isDurable);
     /// The destination or subscription must be empty.
     void erase(const Destination &destination);
     void erase(const Subscription &subscription);

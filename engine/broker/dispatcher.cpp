@@ -91,7 +91,7 @@ Result<Subscription *> Dispatcher::joinTopic(Change &change, const ConsumerOptio
             !removed)
             return removed.error();
     }
-    return &m_catalog.addSubscription(row, selector, options.isDurable);
+    return m_catalog.addSubscription(row, selector, options.isDurable);
 }
 
 Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QString &clientId,
@@ -153,7 +153,10 @@ void Dispatcher::detach(ConsumerId id, Broker::Departure departure)
         && subscription.requestedThrough > 0 && !m_ledger.isBehind()) {
         subscription.deliverableThrough = subscription.requestedThrough = 0;
         ++subscription.resets;
-        change.store.operations.emplace_back(StoreChange::SetDeliveredThrough{subscription.id, 0});
+        // Not retried, since it could then overwrite the number of a later consumer.
+        Change reset{Change::OnFailure::Undo, change.store};
+        reset.store.operations.emplace_back(StoreChange::SetDeliveredThrough{subscription.id, 0});
+        m_ledger.submit(std::move(reset));
     }
     m_ledger.submit(std::move(change));
 }
@@ -207,15 +210,19 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
                 : u"The subscription \"%1\" was removed or redefined"_s.arg(subscription.name),
         {},
         disposal};
+    Selection backlog;
     for (const Entries *entries : {&subscription.delivered, &subscription.ready}) {
-        while (!entries->empty()) {
-            if (!subscription.isDurable)
-                m_ledger.remove(change, subscription, entries->begin()->first);
-            else if (const Result<void> buried = m_ledger.bury(change, subscription,
-                                                               entries->begin()->first, death);
-                     !buried)
-                return buried;
-        }
+        for (const auto &[place, entry] : *entries)
+            backlog.emplace_back(&subscription, place);
+    }
+    if (const Result<void> room = m_ledger.checkRoomForDead(backlog, disposal); !room)
+        return room;
+    for (const auto &[owner, place] : backlog) {
+        if (!subscription.isDurable)
+            m_ledger.remove(change, subscription, place);
+        else if (const Result<void> buried = m_ledger.bury(change, subscription, place, death);
+                 !buried)
+            return buried;
     }
     if (subscription.isDurable)
         change.store.operations.emplace_back(StoreChange::DeleteSubscription{subscription.id});
@@ -406,9 +413,11 @@ bool Dispatcher::mayDeliver(Subscription &subscription, Sequence sequence)
             StoreChange::SetDeliveredThrough{subscription.id, through});
         // Even if the commit fails, because a full disk must not stop the consumers that empty it.
         change.done = [this, id = subscription.id, resets = subscription.resets,
-                       through](const Result<void> &) {
+                       through](const Result<void> &result) {
             if (Subscription *same = m_catalog.subscription(id); same && same->resets == resets) {
                 same->deliverableThrough = through;
+                if (!result)
+                    same->requestedThrough = 1; // The next delivery asks again.
                 m_catalog.wake(*same);
             }
         };

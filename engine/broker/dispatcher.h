@@ -33,7 +33,7 @@ public:
     /// Closes the consumers of `subscription` and notifies their links.
     void evict(const Subscription &subscription, const Error &reason);
     /// Buries the messages of a subscription without consumers, and erases it. `change` must be
-    /// one that is retried. Fails with Io.
+    /// one that is retried. Fails with Io or Exhausted.
     Result<void> removeSubscription(Change &change, Subscription &subscription, Disposal disposal);
     std::optional<ConnectionId> connectionOf(ConsumerId id) const;
     std::vector<ConsumerStatus> status();

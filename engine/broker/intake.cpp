@@ -11,8 +11,21 @@ namespace millrace::broker {
 namespace {
 
 constexpr int recentIdsPerProducer = 10'000;
+constexpr size_t maxDeduplicationNames = 100;
 // Resuming well below the limit keeps a producer from getting its credit one message at a time.
 constexpr int resumePercent = 80;
+
+bool isBelow(qint64 value, qint64 limit, int percent)
+{
+    return limit == unlimited || value * 100 < limit * percent;
+}
+
+bool isHeldBack(const Destination &target, int percent)
+{
+    return target.settings.limitBehavior == LimitBehavior::FlowControl
+        && !(isBelow(target.messages, target.settings.maxNumMsgs, percent)
+             && isBelow(target.bytes, target.settings.maxTotalMsgBytes, percent));
+}
 
 QByteArray digestOf(const QVariant &messageId)
 {
@@ -47,6 +60,12 @@ Result<ProducerId> Intake::open(const ProducerOptions &options, const QString &c
     if (!options.deduplicationName.isEmpty()) {
         if (const Result<void> valid = Catalog::checkName(options.deduplicationName); !valid)
             return valid.error();
+        if (m_recentIds.size() >= maxDeduplicationNames
+            && !m_recentIds.contains(options.deduplicationName))
+            return Error{ErrorCode::Exhausted,
+                         u"The broker already remembers the message IDs of %1 producers"_s.arg(
+                             maxDeduplicationNames)};
+        m_recentIds.try_emplace(options.deduplicationName);
     }
     Destination *target = nullptr;
     if (options.target) {
@@ -110,16 +129,9 @@ int Intake::countOf(ConnectionId connection) const
 
 bool Intake::hasRoom(const Producer &producer, int percent) const
 {
-    const auto isBelow = [percent](qint64 value, qint64 limit) {
-        return limit == unlimited || value * 100 < limit * percent;
-    };
     const Destination *target = producer.target;
-    if (!isBelow(m_ledger.memoryBytes(), m_ledger.limits().maxMemoryBytes)
-        || (target && target->pauses(Pause::Producers)))
-        return false;
-    return !target || target->settings.limitBehavior != LimitBehavior::FlowControl
-        || (isBelow(target->messages, target->settings.maxNumMsgs)
-            && isBelow(target->bytes, target->settings.maxTotalMsgBytes));
+    return isBelow(m_ledger.memoryBytes(), m_ledger.limits().maxMemoryBytes, percent)
+        && !(target && (target->pauses(Pause::Producers) || isHeldBack(*target, percent)));
 }
 
 bool Intake::acceptsMore(ProducerId id)
@@ -163,7 +175,11 @@ Result<Submission> Intake::prepare(ProducerId id, const QByteArray &encoded)
     // 0 is a queue, 1 a topic, and 2 and 3 are temporary ones (AMQP JMS mapping, section 5.1).
     if (const QVariant kind = message->annotations.value(u"x-opt-jms-dest"_s); kind.isValid())
         address.kind = kind.toInt() % 2 == 0 ? DestinationKind::Queue : DestinationKind::Topic;
-    return Submission{m_catalog.resolve(address), encoded, std::move(*message), producer.clientId};
+    const DestinationName name = m_catalog.resolve(address);
+    // Withholding credit is no way to slow down a producer that has several destinations.
+    if (const Destination *target = m_catalog.destination(name); target && isHeldBack(*target, 100))
+        return Error{ErrorCode::Exhausted, u"%1 is full"_s.arg(name.address())};
+    return Submission{name, encoded, std::move(*message), producer.clientId};
 }
 
 Result<Sequence> Intake::place(Change &change, const Submission &submission)
@@ -216,6 +232,9 @@ Result<void> Intake::accept(Change &change, ProducerId id, const QByteArray &enc
                                                                    : digestOf(messageId);
     if (!digest.isEmpty() && m_recentIds[name].digests.contains(digest))
         return {};
+    // The first copy cannot be confirmed yet, since its commit may still fail.
+    if (!digest.isEmpty() && m_recentIds[name].pending.contains(digest))
+        return Error{ErrorCode::Stopped, u"A message with this ID is still being stored"_s};
     const Result<Sequence> placed = place(change, *submission);
     if (!placed)
         return placed.error();
@@ -225,7 +244,12 @@ Result<void> Intake::accept(Change &change, ProducerId id, const QByteArray &enc
         const int slot = std::exchange(recent.nextSlot,
                                        (recent.nextSlot + 1) % recentIdsPerProducer);
         change.store.operations.emplace_back(RecentIdRow{name, slot, sequence, digest});
-        change.committed.push_back([&recent, slot, digest] { recent.remember(slot, digest); });
+        recent.pending.insert(digest);
+        change.undone.push_back([&recent, digest] { recent.pending.remove(digest); });
+        change.committed.push_back([&recent, slot, digest] {
+            recent.pending.remove(digest);
+            recent.remember(slot, digest);
+        });
     }
     return {};
 }

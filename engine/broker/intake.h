@@ -61,6 +61,7 @@ private:
 
         std::vector<QByteArray> ring;
         QSet<QByteArray> digests;
+        QSet<QByteArray> pending; ///< Not committed yet.
         int nextSlot = 0;
     };
 

@@ -49,6 +49,14 @@ std::optional<Sequence> nextOfPriority(const std::vector<Subscription *> &subscr
 
 } // namespace
 
+Result<QByteArray> withoutDeadProperties(const QByteArray &encoded)
+{
+    using namespace DeadProperty;
+    return amqp::withProperties(encoded, {},
+                                {reason, DeadProperty::time, comment, exception, deliveryCount,
+                                 destination, subscription, sequence, expiry});
+}
+
 Ledger::Ledger(const BrokerOptions &options, Catalog &catalog, DeliveryTrace &trace)
     : m_options(options), m_catalog(catalog), m_trace(trace),
       m_store(
@@ -176,7 +184,7 @@ Result<void> Ledger::evict(Change &change, Destination &destination, qint64 size
     const bool byAge = settings.limitBehavior == LimitBehavior::RemoveOldest;
     const std::vector<Subscription *> subscriptions = m_catalog.subscriptionsOf(destination);
     std::array<Sequence, priorityLevels> passed{};
-    std::vector<std::pair<Subscription *, Place>> victims;
+    Selection victims;
     while (isOver()) {
         std::optional<Place> candidate;
         for (int priority = 0; priority < priorityLevels && (byAge || !candidate); ++priority) {
@@ -328,6 +336,13 @@ void Ledger::remove(Change &change, Subscription &subscription, Place place)
             StoreChange::DeleteInterest{sequenceOf(place), subscription.id});
     if (change.onFailure == Change::OnFailure::Undo) {
         entry.deliveryCount += isDelivered ? 1 : 0;
+        if (isDelivered && entry.isStored) {
+            change.undone.push_back([this,
+                                     update = StoreChange::SetDeliveryCount{
+                                         sequenceOf(place), subscription.id, entry.deliveryCount}] {
+                submit({Change::OnFailure::Retry, {{update}}});
+            });
+        }
         change.undone.push_back(
             std::bind(&Ledger::restore, this, subscription.id, place, entry,
                       entry.isStored ? QByteArray() : *content(entries, found),
@@ -364,6 +379,10 @@ Result<void> Ledger::bury(Change &change, Subscription &subscription, Place plac
     Destination &origin = *m_catalog.destination(entry.destination);
     const bool wasDead = origin.origin == Origin::System;
     const bool isDiscarded = wasDead || death.disposal == Disposal::Discard;
+
+    // Producers are refused at twice the limit, so only pending dead copies can get this far.
+    if (!isDiscarded && memoryBytes() > 3 * limits().maxMemoryBytes)
+        return Error{ErrorCode::Exhausted, u"The broker's memory is full (maxMemoryBytes)"_s};
 
     Result<QByteArray> encoded = isDiscarded ? QByteArray() : content(entries, found);
     if (!encoded && encoded.error().code != ErrorCode::Corrupt)
@@ -423,13 +442,47 @@ void Ledger::addDeadCopy(Change &change, QByteArray encoded, QVariantMap propert
         properties.insert(DeadProperty::bodyTruncated, true);
     }
     const AmqpHeader header{message.header.isDurable, message.header.priority};
+    apply(withoutDeadProperties(encoded)); // Those of a producer could misdirect a resend.
     apply(amqp::withProperties(encoded, properties));
     apply(amqp::withoutExpiryTime(encoded));
     apply(amqp::withHeader(encoded, header));
     Destination &dead = m_catalog.deadMessages();
+    // A message that exceeds the limit on its own goes first, or it would push out all others.
+    if (const qint64 limit = dead.settings.maxTotalMsgBytes;
+        exceeds(dead.bytes, limit) && dead.settings.limitBehavior != LimitBehavior::RejectNewest) {
+        Subscription &queue = *m_catalog.subscription(dead.id);
+        const auto oversized = std::ranges::find_if(
+            queue.ready, [limit](const auto &entry) { return entry.second.size > limit; });
+        if (oversized != queue.ready.end())
+            (void)bury(change, queue, oversized->first, {u"OLDEST"_s}); // Discarding cannot fail.
+    }
     // If nothing can be removed, exceeding the limit is better than losing the message.
     (void)evict(change, dead, encoded.size());
     add(change, dead, {encoded, header}, m_catalog.subscriptionsOf(dead));
+}
+
+Result<void> Ledger::checkRoomForDead(const Selection &selection, Disposal disposal)
+{
+    if (disposal == Disposal::Discard || selection.empty())
+        return {};
+    constexpr qint64 addedBytes = 1000; // An upper bound for the properties of a dead message.
+    const Destination &dead = m_catalog.deadMessages();
+    qint64 bytes = dead.bytes;
+    for (const auto &[subscription, place] : selection) {
+        if (subscription->id == dead.id)
+            return Error{ErrorCode::Invalid,
+                         u"These messages are in the dead message queue already"_s};
+        const Entries &entries = subscription->ready.contains(place) ? subscription->ready
+                                                                     : subscription->delivered;
+        bytes += addedBytes + entries.at(place).size;
+    }
+    if (exceeds(dead.messages + std::ssize(selection), dead.settings.maxNumMsgs)
+        || exceeds(bytes, dead.settings.maxTotalMsgBytes))
+        return Error{
+            ErrorCode::Exhausted,
+            u"The dead message queue has no room for %1 more messages. Raise its limits, or discard them."_s
+                .arg(selection.size())};
+    return {};
 }
 
 void Ledger::expire()

@@ -44,6 +44,12 @@ struct Arrival
     QString producer = {};
 };
 
+/// Messages in subscriptions.
+using Selection = std::vector<std::pair<Subscription *, Place>>;
+
+/// Removes the properties that say why and where a message died. Fails with Invalid.
+Result<QByteArray> withoutDeadProperties(const QByteArray &encoded);
+
 /// Adds and removes messages, and keeps memory and the store in agreement. Memory changes first, so
 /// that limits and order take pending commits into account. Use it on the broker's thread.
 class Ledger
@@ -83,9 +89,11 @@ public:
                  const std::vector<Subscription *> &targets);
     /// Removes a ready or delivered message from one subscription.
     void remove(Change &change, Subscription &subscription, Place place);
-    /// Like remove(), and puts a copy into the dead message queue if one is wanted. Fails with Io,
-    /// and has then changed nothing.
+    /// Like remove(), and puts a copy into the dead message queue if one is wanted. Fails with Io
+    /// or Exhausted, and has then changed nothing.
     Result<void> bury(Change &change, Subscription &subscription, Place place, const Death &death);
+    /// Fails with Exhausted if keeping all of `selection` would push out other dead messages.
+    Result<void> checkRoomForDead(const Selection &selection, Disposal disposal);
     /// Buries the ready messages whose time has passed, or some of them if there are many.
     void expire();
 

@@ -63,6 +63,7 @@ using NodePointer = std::shared_ptr<const Selector::Node>;
 // These bound the stack, and the work per message.
 constexpr int maxSelectorDepth = 100;
 constexpr qsizetype maxSelectorLength = 65'536;
+constexpr qint64 maxLikeSteps = 1'000'000;
 
 Operand operandOf(const QVariant &value)
 {
@@ -106,13 +107,19 @@ Operand identifierValue(const QString &name, const AmqpMessage &message)
     return operandOf(message.properties.value(name));
 }
 
-// Only the last wildcard is ever tried again, so the time is at most quadratic.
-bool isLike(const std::u32string &text, const std::u32string &pattern)
+// Only the last wildcard is ever tried again, so the time is at most quadratic. The result is
+// unknown once `steps` are used up.
+Operand isLike(const QString &value, const std::u32string &pattern, qint64 &steps)
 {
+    if ((steps -= value.size()) < 0)
+        return {};
+    const std::u32string text = value.toStdU32String();
     size_t at = 0;
     size_t in = 0;
     std::optional<std::pair<size_t, size_t>> resume;
     while (at < text.size()) {
+        if (--steps < 0)
+            return {};
         if (in < pattern.size() && pattern[in] == anyText) {
             resume = {at, ++in};
         } else if (in < pattern.size()
@@ -172,7 +179,7 @@ Operand applyBinary(Operator kind, const Operand &left, const Operand &right)
         && kind == (left == right ? Operator::Equal : Operator::NotEqual);
 }
 
-Operand evaluate(const Selector::Node &node, const AmqpMessage &message)
+Operand evaluate(const Selector::Node &node, const AmqpMessage &message, qint64 &likeSteps)
 {
     if (node.kind == Operator::Literal)
         return node.value;
@@ -182,7 +189,7 @@ Operand evaluate(const Selector::Node &node, const AmqpMessage &message)
         const Operand decisive = node.kind == Operator::Or;
         Operand result = node.kind == Operator::And;
         for (const NodePointer &operand : node.operands) {
-            const Operand value = evaluate(*operand, message);
+            const Operand value = evaluate(*operand, message, likeSteps);
             if (value == decisive)
                 return value;
             if (!std::holds_alternative<bool>(value))
@@ -190,7 +197,7 @@ Operand evaluate(const Selector::Node &node, const AmqpMessage &message)
         }
         return result;
     }
-    const Operand first = evaluate(*node.operands.front(), message);
+    const Operand first = evaluate(*node.operands.front(), message, likeSteps);
     if (node.kind == Operator::IsNull)
         return first.index() == 0;
     if (first.index() == 0)
@@ -199,11 +206,12 @@ Operand evaluate(const Selector::Node &node, const AmqpMessage &message)
     switch (node.kind) {
     case Operator::Not:
         return std::holds_alternative<bool>(first) ? Operand(!std::get<bool>(first)) : Operand();
-    case Operator::Like: return text && isLike(text->toStdU32String(), node.pattern);
+    case Operator::Like: return text ? isLike(*text, node.pattern, likeSteps) : Operand(false);
     case Operator::In:
         return std::any_of(node.operands.begin() + 1, node.operands.end(),
                            [&first](const NodePointer &each) { return each->value == first; });
-    default: return applyBinary(node.kind, first, evaluate(*node.operands.back(), message));
+    default:
+        return applyBinary(node.kind, first, evaluate(*node.operands.back(), message, likeSteps));
     }
 }
 
@@ -519,7 +527,8 @@ Result<Selector> Selector::parse(const QString &text)
 
 bool Selector::matches(const AmqpMessage &message) const
 {
-    return !m_root || evaluate(*m_root, message) == Operand(true);
+    qint64 likeSteps = maxLikeSteps;
+    return !m_root || evaluate(*m_root, message, likeSteps) == Operand(true);
 }
 
 } // namespace millrace::broker

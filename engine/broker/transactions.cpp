@@ -54,15 +54,21 @@ Result<void> Transactions::send(TransactionId id, ProducerId producer, const QBy
     if (!transaction)
         return noSuchTransaction();
     Result<Submission> submission = m_intake.prepare(producer, encoded);
+    // The decoded fields are kept too.
+    const qint64 bytes = 1000 + 2 * encoded.size()
+        + (submission ? 200
+                   * (submission->message.properties.size()
+                      + submission->message.annotations.size())
+                      : 0);
     if (std::ssize(transaction->sends) >= m_ledger.limits().maxSendsPerTransaction)
         submission = transactionLimit("maxSendsPerTransaction");
-    else if (m_bytes + encoded.size() > m_ledger.limits().maxMemoryBytes)
+    else if (m_bytes + bytes > m_ledger.limits().maxMemoryBytes)
         submission = transactionLimit("maxMemoryBytes");
     if (!submission)
         return transaction->state = submission.error();
     transaction->sends.push_back(std::move(*submission));
-    transaction->bytes += encoded.size();
-    m_bytes += encoded.size();
+    transaction->bytes += bytes;
+    m_bytes += bytes;
     return {};
 }
 

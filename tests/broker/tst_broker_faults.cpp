@@ -84,6 +84,24 @@ private Q_SLOTS:
         QCOMPARE(b.deadTexts(), "");
     }
 
+    void keepsTheFlagAfterAFailedTransaction()
+    {
+        const QTemporaryDir folder;
+        PowerLossVfs disk;
+        BrokerFixture b(databaseIn(folder, folder));
+        b.sendAll(b.producer(q), "a");
+        auto &consumer = b.consumer(q, {}, 1);
+        const TransactionId id = *b->begin(consumer.connection);
+        QVERIFY_OK(b.answer(consumer, 0, {}, id));
+        disk.setFault(PowerLossVfs::Fault::DiskFull);
+        QVERIFY(!b.await([&](auto done) { b->commit(consumer.connection, id, done); }));
+        disk.setFault(PowerLossVfs::Fault::None);
+        b.advance(1000);
+        b.leave(consumer);
+        b.restart();
+        QCOMPARE(b.consumer(q).texts(), "a*");
+    }
+
     // Whatever was confirmed is either acknowledged or dead in the end, and nothing else is.
     void accountsForEveryMessage()
     {

@@ -249,6 +249,9 @@ private Q_SLOTS:
         QCOMPARE(b.sendAll(b.producer(q, options), "a " + QByteArray(100, 'x') + " c"), "a");
         AmqpMessage message = textMessage("once");
         message.messageId = u"ID:1"_s;
+        b->send(b.producer(q, options).id, *amqp::encodeMessage(message), {},
+                [](const Result<void> &) {});
+        QCOMPARE(b.send(b.producer(q, options), message).error().code, ErrorCode::Stopped);
         for (int i = 0; i < 2; ++i) {
             QVERIFY_OK(b.send(b.producer(q, options), message));
             b.restart();
@@ -317,6 +320,11 @@ private Q_SLOTS:
         BrokerFixture &b = *m_broker;
         b.leave(b.consumer(t, durable(u"s"_s)));
         b.sendAll(b.producer(t), "a");
+        const DestinationName dead{DestinationKind::Queue, deadMessageQueue};
+        QVERIFY_OK(
+            b.configure(dead, {.maxNumMsgs = 0, .limitBehavior = LimitBehavior::RemoveOldest}));
+        QCOMPARE(b.tryConsumer(t, durable(u"s"_s, u"FALSE"_s)).error().code, ErrorCode::Exhausted);
+        QVERIFY_OK(b.configure(dead, {}));
         auto &redefined = b.consumer(t, durable(u"s"_s, u"JMSPriority = 4"_s), 0);
         b.sendAll(b.producer(t), "b");
         QVERIFY_OK(b.await([&](auto done) {
@@ -340,6 +348,21 @@ private Q_SLOTS:
         QCOMPARE(failing.texts() + '|' + other.texts(), "a a|a");
         QCOMPARE(failing.messages.at(1).properties, message.properties);
         QCOMPARE(b.deadTexts(), "");
+    }
+
+    void keepsDeadMessagesFromAnOversizedOrForgedOne()
+    {
+        BrokerFixture &b = *m_broker;
+        QVERIFY_OK(
+            b.configure({DestinationKind::Queue, deadMessageQueue},
+                        {.maxTotalMsgBytes = 5000, .limitBehavior = LimitBehavior::RemoveOldest}));
+        auto &consumer = b.consumer(t);
+        b.sendAll(b.producer(t), "a " + QByteArray(6000, 'x'));
+        QVERIFY_OK(b.send(b.producer(t), textMessage("b", 4, {{DeadProperty::subscription, 1}})));
+        for (size_t i = 0; i < 3; ++i)
+            QVERIFY_OK(b.answer(consumer, i, rejection));
+        QCOMPARE(b.deadTexts(), "a:UNDELIVERABLE b:UNDELIVERABLE");
+        QVERIFY(!b.deadMessages().at(1).message.properties.contains(DeadProperty::subscription));
     }
 
     void passesOverADamagedMessage()

@@ -126,7 +126,9 @@ private Q_SLOTS:
         for (const QString &part : {u"("_s, u"NOT "_s, u"-"_s, u"1+"_s})
             QVERIFY(!Selector::parse(part.repeated(15'000) + u"1 = 1"_s));
         QVERIFY(Selector::parse(u"a = 1 OR "_s.repeated(2000) + u"TRUE"_s)->matches({}));
-        const AmqpMessage letters{.properties = {{u"a"_s, u"a"_s.repeated(1000)}}};
+        const AmqpMessage letters{.properties = {{u"a"_s, u"a"_s.repeated(500'000)}}};
+        QVERIFY(
+            !Selector::parse(u"a NOT LIKE '%%1b'"_s.arg(u"a"_s.repeated(1000)))->matches(letters));
         QVERIFY(!Selector::parse(u"a LIKE '%1b'"_s.arg(u"%a"_s.repeated(100)))->matches(letters));
     }
 };
