@@ -264,6 +264,7 @@ def hostile_clients(box):
                 (AMQP + BEGIN + attach_sender("calm"), b""),
                 (start + b"\x7f\xff\xff\xff\x02\x00\x00\x00", b"amqp:connection:framing-error"),
                 (start + BEGIN * 300, b"amqp:resource-limit-exceeded"),
+                (start + (frame(0x17, []) + BEGIN) * 300, b"amqp:resource-limit-exceeded"),
                 (start + b"".join(attach_sender(None, handle) for handle in range(1100)), b"amqp:resource-limit-exceeded")):
             assert answer in talk(broker.port, request + CLOSE), answer
 

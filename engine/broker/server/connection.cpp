@@ -24,8 +24,8 @@ constexpr size_t maxLinks = 1024;
 constexpr std::chrono::milliseconds idleTimeout = std::chrono::seconds(60);
 constexpr std::chrono::seconds openTimeout{30};
 constexpr std::chrono::seconds closeTimeout{5};
-// Answers pile up in memory while a peer sends without reading.
-constexpr int maxUnansweredReads = 64;
+// Proton holds kilobytes for each session, link and delivery until the answer has been written.
+constexpr int maxUnansweredFrames = 4096;
 // Proton can keep the unsent deliveries of a detached link until the session ends.
 constexpr int maxAbandonedDeliveries = 4096;
 // Lets other connections take turns with one that receives a large backlog.
@@ -61,20 +61,17 @@ short Connection::wantedEvents()
 
 bool Connection::mayRead() const
 {
-    return !m_sasl.isChecking() && m_unansweredReads < maxUnansweredReads;
+    return !m_sasl.isChecking() && m_unansweredFrames < maxUnansweredFrames;
 }
 
 void Connection::handleReadiness(short events)
 {
     m_state.needsService = true;
     const bool isBroken = events & (POLLERR | POLLHUP);
-    if (mayRead() && (m_transport.wantedEvents() != 0 || !isBroken)) {
+    if (mayRead() && (m_transport.wantedEvents() != 0 || !isBroken))
         m_transport.read();
-        if (m_isOutputBlocked || m_isClosing)
-            ++m_unansweredReads;
-    } else if (isBroken) {
+    else if (isBroken)
         m_transport.abort("amqp:connection:forced", u"the client has gone"_s);
-    }
 }
 
 void Connection::service()
@@ -154,6 +151,7 @@ void Connection::handle(pn_event_t *event)
     case PN_LINK_REMOTE_DETACH:
     case PN_LINK_REMOTE_CLOSE:
     case PN_DELIVERY:
+        ++m_unansweredFrames;
         if (m_state.id != 0)
             handleClientEvent(event);
         else
@@ -224,7 +222,7 @@ void Connection::endSession(pn_session_t *session)
         entry.second->handleDetach(Endpoint::Ending::Detached);
         return true;
     });
-    --m_sessions;
+    ++m_endingSessions;
     pn_session_close(session);
     pn_session_free(session);
 }
@@ -280,8 +278,9 @@ void Connection::writeOutput()
         m_isOutputBlocked = pn_transport_pending(m_transport.transport()) > 0;
         if (m_isOutputBlocked)
             return;
+        m_sessions -= std::exchange(m_endingSessions, 0);
         if (!m_isClosing)
-            m_unansweredReads = 0;
+            m_unansweredFrames = 0;
         if (!hasProduced && !wasBlocked)
             return;
     }

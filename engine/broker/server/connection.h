@@ -65,11 +65,13 @@ private:
     ConnectionState m_state;
     std::map<pn_link_t *, std::shared_ptr<Endpoint>> m_endpoints;
     int m_sessions = 0;
+    /// These count until the answer is written. Proton falls silent if it runs out of channels.
+    int m_endingSessions = 0;
     int m_abandonedDeliveries = 0;
     bool m_isClosing = false;
     bool m_isOutputBlocked = false;
-    /// Reads since the peer last took all output, or since the connection began to close.
-    int m_unansweredReads = 0;
+    /// Since the peer last took all output, or since the connection began to close.
+    int m_unansweredFrames = 0;
     std::optional<Clock::time_point> m_deadline; ///< For opening or closing.
 };
 
