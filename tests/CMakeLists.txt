@@ -40,6 +40,7 @@ add_subdirectory(channel)
 add_subdirectory(amqp)
 add_subdirectory(connectors)
 add_subdirectory(services)
+add_subdirectory(publisher)
 add_subdirectory(testing)
 add_subdirectory(rules)
 

@@ -3975,6 +3975,22 @@
         <source>The text of the message.</source>
         <translation>Der Text der Nachricht.</translation>
     </message>
+    <message>
+        <source>The name of a document type of this workspace. It determines the schema, the broker, and whether documents are guaranteed.</source>
+        <translation>Der Name eines Dokumenttyps dieses Arbeitsbereichs. Er bestimmt das Schema, den Broker und ob Dokumente garantiert zugestellt werden.</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>The client to deliver the document to. If empty, the document is published to all subscribers.</source>
+        <translation>Der Client, dem das Dokument zugestellt wird. Ohne Angabe wird es für alle Abonnenten veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>The content of the document.</source>
+        <translation>Der Inhalt des Dokuments.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>

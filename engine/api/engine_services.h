@@ -17,6 +17,7 @@
 namespace millrace {
 
 class BrokerService;
+class PublisherService;
 
 /// All services of one engine, for the code that wires up a client. Other classes take only the
 /// interfaces that they use. The services must outlive their users.
@@ -45,6 +46,7 @@ struct EngineServices
     TestService &tests;
     TestPeerService &testPeer;
     BrokerService &broker;
+    PublisherService &publisher;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

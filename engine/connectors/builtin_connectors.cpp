@@ -25,7 +25,8 @@
 namespace millrace {
 
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
-                                    const amqp::ConnectLocally &connectLocally)
+                                    const amqp::ConnectLocally &connectLocally,
+                                    const PublishDocument &publish)
 {
     std::vector<ConnectorType> types = {
         TcpListener::descriptor(),
@@ -40,6 +41,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         ChannelWriter::descriptor(),
         DatabaseWriter::descriptor(),
         DicomSender::descriptor(),
+        DocumentPublisher::descriptor(publish),
         DocumentWriter::descriptor(),
         FileWriter::descriptor(),
         HttpSender::descriptor(),

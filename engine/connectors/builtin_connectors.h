@@ -3,6 +3,7 @@
 
 #include "engine/amqp/client.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "engine/connectors/publisher/document_publisher.h"
 
 namespace millrace {
 
@@ -10,6 +11,7 @@ namespace millrace {
 /// offers them. `connectLocally` leads to the embedded broker. Cannot fail and can be called from
 /// any thread.
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits = {},
-                                    const amqp::ConnectLocally &connectLocally = {});
+                                    const amqp::ConnectLocally &connectLocally = {},
+                                    const PublishDocument &publish = {});
 
 } // namespace millrace

@@ -70,6 +70,10 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
     const auto warn = [&problems](const QByteArray &path, const QString &text) {
         problems.push_back({ProblemSeverity::Warning, path, text});
     };
+    if (type.transportName == u"Document Publisher") {
+        warn("documentType",
+             u"OIE has no Document Publisher, and cannot open this channel. Use a JMS Sender."_s);
+    }
     for (const TlsPlugin &plugin : tlsPlugins()) {
         if (properties.flag(plugin.path + '/' + plugin.switchKey, false)) {
             warn(plugin.path + '/' + plugin.switchKey,

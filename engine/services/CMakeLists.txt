@@ -14,6 +14,7 @@ millrace_add_module(millrace_services
         millrace_broker_server
         millrace_channel
         millrace_preview
+        millrace_publisher
         millrace_connectors
         millrace_testing
         millrace_api
@@ -53,6 +54,7 @@ millrace_add_module(millrace_services
         local_message_service.cpp
         local_monitor_service.cpp
         local_preview_service.cpp
+        local_publisher_service.cpp
         local_storage_service.cpp
         local_test_peer_service.cpp
         local_test_service.cpp
@@ -82,5 +84,6 @@ millrace_add_module(millrace_services
         workspace_files.cpp
         workspace_keys.cpp
         workspace_mailer.cpp
+        workspace_publisher.cpp
         workspace_repository.cpp
 )

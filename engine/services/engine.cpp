@@ -32,6 +32,7 @@
 #include "engine/services/local_message_service.h"
 #include "engine/services/local_monitor_service.h"
 #include "engine/services/local_preview_service.h"
+#include "engine/services/local_publisher_service.h"
 #include "engine/services/local_storage_service.h"
 #include "engine/services/local_test_peer_service.h"
 #include "engine/services/local_test_service.h"
@@ -50,6 +51,7 @@
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
 #include "engine/services/workspace_mailer.h"
+#include "engine/services/workspace_publisher.h"
 #include "engine/services/workspace_repository.h"
 #include "engine/store/backup.h"
 #include "engine/store/key_location.h"
@@ -123,7 +125,8 @@ struct Engine::Components
     {
         const auto id = store->configuration().setting(u"core"_s, u"server.id"_s);
         return {&scriptDataTypes, &scriptChannels, &scriptDatabases,
-                &scriptKeys,      &mailer,         id && *id ? QString(**id) : QString()};
+                &scriptKeys,      &mailer,         id && *id ? QString(**id) : QString(),
+                &scriptPublisher};
     }
 
     Result<void> load()
@@ -132,6 +135,8 @@ struct Engine::Components
         if (auto loaded = workspace.load(); !loaded)
             return loaded;
         if (auto loaded = certificates.load(); !loaded)
+            return loaded;
+        if (auto loaded = documents.load(); !loaded)
             return loaded;
         if (auto loaded = globalScripts.load(); !loaded)
             return loaded;
@@ -184,12 +189,18 @@ struct Engine::Components
     std::unique_ptr<EventListener> readOnlyEventLog;
     CertificateStore certificates{store->configuration(), events};
     EmbeddedBroker embeddedBroker{*store, certificates};
+    publisher::Publisher documents{*store, workspacePublisherOptions(certificates, [this] {
+                                       return embeddedBroker.connectLocally();
+                                   })};
     const ConnectorRegistry connectors = builtinConnectors(
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
                          .knownHostsFile = QFile::encodeName(
                              QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s))}),
-        [this] { return embeddedBroker.connectLocally(); });
+        [this] { return embeddedBroker.connectLocally(); },
+        [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
+            return documents.publish(request, {stop});
+        });
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
@@ -213,6 +224,7 @@ struct Engine::Components
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
     WorkspaceMailer mailer{workspace, globalMap};
+    WorkspaceScriptPublisher scriptPublisher{documents, workspace};
 
     ChannelCompiler compiler{commonChannelServices(), repository, deployments, workspace,
                              globalScripts};
@@ -259,13 +271,13 @@ struct Engine::Components
                                  testRepository, previews, *store};
     LocalTestPeerService testPeerService{runner};
     LocalBrokerService brokerService{runner, embeddedBroker};
-    const EngineServices services{channelService,  deploymentService,
-                                  messageService,  configurationService,
-                                  historyService,  folderService,
-                                  monitorService,  storageService,
-                                  previewService,  testService,
-                                  testPeerService, brokerService,
-                                  options.dataDir, store->key().derive("recovery")};
+    LocalPublisherService publisherService{runner, documents};
+    const EngineServices services{
+        channelService,       deploymentService, messageService,
+        configurationService, historyService,    folderService,
+        monitorService,       storageService,    previewService,
+        testService,          testPeerService,   brokerService,
+        publisherService,     options.dataDir,   store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()
@@ -310,6 +322,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
+        using enum publisher::Publisher::PreviousRun;
+        if (auto started = components->documents.start(components->lock->wasAbandoned() ? Crashed
+                                                                                        : Orderly);
+            !started)
+            return started.error();
         components->alerts.start();
         components->pruner.start();
         components->certificates.startWatching();
@@ -356,6 +373,7 @@ Engine::~Engine()
     d->runner.shutDown();
     d->folderService.stop();
     deployment().undeployAll().waitForFinished();
+    d->documents.stop();
 }
 
 const EngineServices &Engine::services() const

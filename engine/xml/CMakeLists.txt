@@ -15,6 +15,7 @@ millrace_add_module(millrace_xml
         xml_json_util.cpp
         xml_pretty_print.cpp
         xml_reader.cpp
+        xml_schema.cpp
         xml_tokenizer.cpp
         xpath_query.cpp
 )

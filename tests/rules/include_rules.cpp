@@ -139,6 +139,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
+    {QRegularExpression("^(valijson|nlohmann)/"), "engine/publisher/json_schema.cpp"},
     {QRegularExpression("^libxml/"), "engine/xml/"},
     {QRegularExpression("^(libxslt|libexslt)/"), "engine/script/"},
 };

@@ -206,7 +206,10 @@ const lazyNames = [
     [dicom, ['DICOMUtil']],
     [kit.channelUtil, ['ChannelUtil', 'DeployedState', 'Future']],
     [kit.rowSet, ['MirthCachedRowSet']],
-    [services, ['SerializerFactory', 'ACKGenerator', 'DatabaseConnection', 'replacer']],
+    [
+        services,
+        ['SerializerFactory', 'ACKGenerator', 'DatabaseConnection', 'replacer', 'publisher']
+    ],
 ];
 for (const [part, names] of lazyNames) {
     for (const name of names) {

@@ -8,6 +8,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/map_values.h"
+#include "engine/script/sharing/run_control.h"
 #include "engine/script/trace/tracing.h"
 
 #include <algorithm>
@@ -50,6 +51,44 @@ ScriptChannels *channels(JSContext *context)
     if (c && !c->services.channels)
         notHere(context);
     return c ? c->services.channels : nullptr;
+}
+
+JSValue throwPublishError(JSContext *context, const Error &error)
+{
+    if (Host::of(context).shouldStop())
+        return JS_ThrowInternalError(context, "interrupted");
+    const bool isBadArgument = error.code == ErrorCode::Invalid
+        || error.code == ErrorCode::NotFound;
+    return throwJava(context,
+                     isBadArgument                         ? "java.lang.IllegalArgumentException"
+                         : error.code == ErrorCode::Script ? "java.lang.SecurityException"
+                                                           : "java.io.IOException",
+                     error.message);
+}
+
+// publish(type, recipient, content): returns the ID of the document.
+JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    const ScriptContext *c = runContext(context);
+    publisher::PublishRequest request;
+    if (!c || !js::toQString(context, argv[0], request.documentType)
+        || !js::toQString(context, argv[1], request.recipient)
+        || !js::toUtf8(context, argv[2], request.content))
+        return JS_EXCEPTION;
+    ScriptPublisher *service = c->services.publisher;
+    if (!service)
+        return notHere(context);
+    if (skipsChannelCall(Host::of(context), u"doc."_s + request.documentType, request.content)) {
+        const Result<void> valid = service->validate(request);
+        return valid ? js::newString(context, u"00000000-0000-0000-0000-000000000000"_s)
+                     : throwPublishError(context, valid.error());
+    }
+    request.publisher = c->channelName.isEmpty() ? u"Global script"_s
+                                                 : c->channelName + u" / Script"_s;
+    const Result<publisher::Receipt> receipt = withRealmLent(
+        [&] { return service->publish(request, {.poll = RunControl::shouldStop}); });
+    return receipt ? js::newString(context, receipt->id)
+                   : throwPublishError(context, receipt.error());
 }
 
 // dataTypeExists(name)
@@ -435,6 +474,7 @@ void addServiceFunctions(JSContext *context, JSValueConst native)
                 {"replaceValues", replaceScriptValues, 4},
                 {"runIds", runIds, 0},
                 {"isInitialDeploy", isInitialDeploy, 0},
+                {"publish", publishDocument, 3},
                 {"destinations", enabledDestinations, 0},
                 {"encryptionKey", encryptionKey, 0}});
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SerializerFactory, ACKGenerator, DatabaseConnectionFactory and replacer; see
+// SerializerFactory, ACKGenerator, DatabaseConnectionFactory, replacer and publisher; see
 // script_services.h. Loaded on first use by runtime.js.
 (function(kit) {
 'use strict';
 
 const {native, api, isXml, text, listOf} = kit;
-const {Array, Number, Object, String} = kit.builtIns;
+const {Array, JSON, Number, Object, String, TypeError} = kit.builtIns;
 const {javaString} = native;
 
 const markup = (value) => (isXml(value) ? value.toXMLString() : String(value));
@@ -204,6 +204,24 @@ const replacer = Object.freeze(api.checkedMethods(
         getCount: () => Number(native.replaceValues('${COUNT}', null, false, [])),
     }));
 
+const publishDocument = (type, recipient, content) => {
+    if (content === undefined || content === null)
+        throw new TypeError('The document has no content');
+    const isData = !isXml(content)
+        && (Array.isArray(content) || Object.getPrototypeOf(content) === Object.prototype);
+    const document = isData ? JSON.stringify(content) : markup(content);
+    return javaString(native.publish(String(type), recipient, document));
+};
+const publisher = Object.freeze({
+    publish: (type, content) => publishDocument(type, '', content),
+    deliver(type, recipient, content) {
+        // Without one, the document would go to all subscribers.
+        if (String(recipient ?? '') === '')
+            throw new TypeError('The document has no recipient');
+        return publishDocument(type, String(recipient), content);
+    },
+});
+
 return {
     SerializerFactory,
     ACKGenerator,
@@ -214,5 +232,6 @@ return {
         isInstance: (value) => value instanceof DatabaseConnection,
     },
     replacer,
+    publisher,
 };
 })

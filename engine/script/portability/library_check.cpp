@@ -24,6 +24,7 @@ constexpr MissingGlobal missingGlobals[] = {
     {nullptr, "AggregateError", "Use Error"},
     {nullptr, "Atomics SharedArrayBuffer", "Use java.util.concurrent.atomic"},
     {nullptr, "FinalizationRegistry WeakRef", "Use an ordinary reference"},
+    {nullptr, "publisher", "Send the message with a JMS Sender"},
     {"Object", "entries values", "Use Object.keys() with map()"},
     {"Object", "fromEntries getOwnPropertyDescriptors groupBy", "Fill an object in a loop"},
     {"Object", "hasOwn", "Use hasOwnProperty()"},

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module_tests(publisher_tests
+    DEPENDS
+        millrace_authoring
+        millrace_broker_server
+        millrace_services
+)
+set_tests_properties(tst_outbound_store PROPERTIES TIMEOUT 300)
