@@ -36,6 +36,7 @@ millrace_add_module(millrace_app AUTOMOC
         commands/preview.cpp
         commands/preview_options.cpp
         commands/pruner.cpp
+        commands/publish.cpp
         commands/serve.cpp
         commands/storage.cpp
         commands/test_peer.cpp
@@ -50,6 +51,7 @@ millrace_add_module(millrace_app AUTOMOC
         history_requests.cpp
         message_selection.cpp
         monitor_json.cpp
+        publisher_requests.cpp
         workspace_actions.cpp
 )
 

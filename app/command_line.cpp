@@ -49,6 +49,26 @@ struct OptionBuilder
         return *this;
     }
 
+    // Makes all the other options that the command has so far, except for those of dataDir(),
+    // depend on a new one or exclude it.
+    enum class Earlier { NeedIt, ExcludeIt };
+    OptionBuilder mode(const char *name, const char *valueName, const char *help,
+                       Earlier earlier) const
+    {
+        const std::vector<CLI::Option *> others = app->get_options();
+        option(name, valueName, help);
+        for (CLI::Option *other : others) {
+            if (other == app->get_help_ptr() || other->check_lname("data-dir")
+                || other->check_lname("key-file"))
+                continue;
+            if (earlier == Earlier::NeedIt)
+                other->needs(app->get_option(name));
+            else
+                other->excludes(app->get_option(name));
+        }
+        return *this;
+    }
+
     OptionBuilder dataDir() const
     {
         return option("--data-dir", "DIR", "The workspace folder")
@@ -184,6 +204,7 @@ private:
     void addMessageCommands();
     void addWorkspaceCommands();
     void addCertificateCommands();
+    void addPublisherCommands();
     void addJavaCommands();
     void addTestPeerCommands();
     void addHistoryCommands();
@@ -213,6 +234,7 @@ CommandParser::CommandParser()
     addMessageCommands();
     addWorkspaceCommands();
     addCertificateCommands();
+    addPublisherCommands();
     addJavaCommands();
     addTestPeerCommands();
     add("broker", "Inspect or administer the embedded broker",
@@ -399,6 +421,44 @@ void CommandParser::addCertificateCommands()
         .option("--host", "NAME", "A host name or address instead of localhost (repeatable)");
     add("export-certificate", "Print a certificate as PEM, without its key").alias();
     add("remove-certificate", "Remove a certificate and its key").alias();
+}
+
+void CommandParser::addPublisherCommands()
+{
+    using enum OptionBuilder::Earlier;
+    add("publish", "Publish files or standard input as documents, in this order", fileList)
+        .option("--type", "NAME", "The document type (required)")
+        .option("--to", "CLIENT", "Deliver to this client instead of all subscribers");
+    add("document-types", "Print or change the publisher's document types")
+        .option("--format", "FORMAT", "xml (the default), json or text")
+        .option("--schema", "FILE", "An XSD or a JSON Schema; empty for none")
+        .option("--storage", "TYPE", "guaranteed (the default) or volatile")
+        .option("--time-to-live", "SECONDS", "How long the broker keeps a document; 0 is forever")
+        .option("--connection", "NAME", "The connection instead of local")
+        .mode("--save", "NAME", "Add or change this type", NeedIt)
+        .mode("--remove", "NAME", "Remove this type", ExcludeIt);
+    add("publish-connections", "Print or change the brokers that the publisher uses")
+        .option("--url", "URL", "amqp://host[:port] or amqps://host[:port]")
+        .option("--user", "NAME", "The user")
+        .option("--password-file", "FILE", "The password")
+        .option("--certificate", "ALIAS", "Trust only this entry of the certificate store")
+        .option("--capacity", "N", "The number of documents that the outbound store holds")
+        .option("--batch-size", "N", "The number of documents to send at a time")
+        .mode("--save", "NAME", "Add or change this connection", NeedIt)
+        .mode("--remove", "NAME", "Remove this connection", ExcludeIt);
+    add("outbound-store", "Print the state of the publisher's connections, or their documents")
+        .option("--after", "N", "Only documents with a higher number")
+        .option("--limit", "N", "The number of documents (default: 100)")
+        .mode("--show", "N", "Print the content of this document", ExcludeIt)
+        .mode("--connection", "NAME", "List the documents of this connection", NeedIt);
+    add("publish-audit", "Print the publisher's audit log, or act on an entry")
+        .option("--status", "STATUS", "Only this status, such as STATUS_TOO_MANY_TRIES")
+        .option("--type", "NAME", "Only this document type")
+        .option("--before", "ENTRY", "Only older entries")
+        .option("--limit", "N", "The number of entries (default: 100)")
+        .mode("--show", "ENTRY", "Print the document of this entry", ExcludeIt)
+        .mode("--resubmit", "ENTRY", "Publish the document of this entry again", ExcludeIt)
+        .mode("--delete", "ENTRY", "Delete the document of this entry", ExcludeIt);
 }
 
 void CommandParser::addJavaCommands()

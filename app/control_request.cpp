@@ -2,6 +2,7 @@
 #include "app/control_request.h"
 
 #include "app/history_requests.h"
+#include "app/publisher_requests.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_status.h"
@@ -163,6 +164,40 @@ std::map<QString, RequestMembers> membersByCommand()
     for (const char *command : {"link-folder", "take-folder", "keep-folder"})
         add(command, {{"argument", name, required}});
     add("broker", {{"arguments", nonEmptyListOf(text), required}, {"content", isBase64Text}});
+    const auto among = [](const QStringList &names) -> JsonTest {
+        return [names](const QJsonValue &value) { return names.contains(value.toString()); };
+    };
+    const RequestMember named{"name", name, required};
+    add("publisher-publish",
+        {{"type", name, required}, {"content", isBase64Text, required}, {"recipient", text}});
+    for (const char *command : {"publisher-types", "publisher-connections", "publisher-status"})
+        add(command, {});
+    add("publisher-save-type",
+        {named,
+         {"format", among(documentFormatNames())},
+         {"schema", text},
+         {"storage", among(storageTypeNames())},
+         {"timeToLive", int64},
+         {"connection", name}});
+    add("publisher-save-connection",
+        {named,
+         {"url", text},
+         {"user", text},
+         {"password", text},
+         {"trustedCertificate", text},
+         {"storeCapacity", int64},
+         {"batchSize", int32}});
+    for (const char *command : {"publisher-remove-type", "publisher-remove-connection"})
+        add(command, {named});
+    add("publisher-documents", {named, {"after", int64}, {"limit", int32}});
+    add("publisher-document", {named, {"number", int64, required}});
+    add("publisher-audit",
+        {{"status", among(auditStatusNames())},
+         {"type", name},
+         {"before", int64},
+         {"limit", int32}});
+    for (const char *command : {"publisher-show", "publisher-resubmit", "publisher-delete"})
+        add(command, {{"entry", int64, required}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

@@ -8,6 +8,7 @@
 #include "app/history_requests.h"
 #include "app/message_selection.h"
 #include "app/monitor_json.h"
+#include "app/publisher_requests.h"
 #include "app/workspace_actions.h"
 #include "engine/base/actor.h"
 #include "engine/base/folder_lock.h"
@@ -250,6 +251,11 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
                       reply);
     } else if (command.endsWith(QLatin1String("-certificate"))) {
         replyWhenDone(changeCertificates(m_services.configuration, request), reply);
+    } else if (command.startsWith(QLatin1String("publisher-"))) {
+        runPublisherRequest(
+            m_services.publisher, request, this, [reply](const Result<QJsonValue> &result) {
+                reply(result ? successResponse(*result) : errorResponse(result.error()));
+            });
     } else if (command.endsWith(QLatin1String("-resource"))) {
         replyWhenDone(changeResources(m_services.configuration, request), reply);
     } else if (command == QLatin1String("revert") || command == QLatin1String("clear-history")) {

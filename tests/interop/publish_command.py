@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3-qpid-proton
+"""Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
+import json, subprocess, sys
+
+from proton.utils import BlockingConnection
+
+from harness import check, expect, main
+
+
+def run(box, *arguments, stdin=b""):
+    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *arguments], capture_output=True, input=stdin, timeout=120)
+    return done.returncode, (done.stdout + done.stderr).decode()
+
+
+def lines(box, *arguments, stdin=b""):
+    code, output = run(box, *arguments, stdin=stdin)
+    assert code == 0, output
+    return [json.loads(line) for line in output.splitlines()]
+
+
+def deliver(box, content):
+    return lines(box, "publish", "--type", "order", "--to", "lab", "-", stdin=content)[0]
+
+
+@check
+def documents_survive_an_outage_a_kill_and_a_backup(box):
+    lines(box, "broker", "settings", "port=0")
+    lines(box, "document-types", "--save", "order", "--format", "json", "--schema", "-", stdin=b'{"items": {"type": "string"}}')
+    expect(deliver(box, b'["1"]')["route"], "broker")
+    box.serve(options=["--broker-port", "0"])
+    lines(box, "document-types", "--save", "order", "--time-to-live", "3600")
+    saved = lines(box, "document-types")[0]
+    expect([saved["format"], saved["timeToLive"], saved["version"]], ["json", 3600, 1])
+    code, output = run(box, "publish", "--type", "order", "-", stdin=b'["a", 2]')
+    assert code == 1 and "/1:" in output, output
+    lines(box, "broker", "offline")
+    receipt = deliver(box, '["Müller"]'.encode())
+    expect(receipt["route"], "outbound-store")
+    box.kill()
+
+    expect(run(box, "backup", box.folder / "backup")[0], 0)
+    box.data = box.folder / "restored"
+    expect(run(box, "restore", box.folder / "backup")[0], 0)
+    expect(lines(box, "outbound-store")[0]["storedDocuments"], 1)
+    expect(run(box, "outbound-store", "--connection", "local", "--show", str(receipt["number"])), (0, '["Müller"]'))
+    entry = lines(box, "publish-audit", "--status", "VALIDATION_ERROR")[0]
+    expect(run(box, "publish-audit", "--show", str(entry["entry"])), (0, '["a", 2]'))
+
+    box.serve(options=["--broker-port", "0"])
+    client = BlockingConnection(lines(box, "broker", "status")[0]["url"], timeout=60)
+    receiver = client.create_receiver("client.lab", credit=2)
+    first, second = receiver.receive(), receiver.receive()
+    expect([first.body, second.body, second.id], ['["1"]', '["Müller"]', receipt["id"]])
+    client.close()
+
+
+@check
+def names_what_is_wrong(box):
+    lines(box, "publish-connections", "--save", "hub", "--url", "amqp://127.0.0.1:1", "--password-file", "-", stdin=b"secret\n")
+    assert "secret" not in run(box, "publish-connections")[1]
+    for arguments, code, text in [(["publish", "-"], 2, "--type"), (["publish", "--type", "none", "-"], 1, "no document type"),
+                                  (["document-types", "--format", "xml"], 2, "--save"), (["document-types", "--save", "a", "--format", "csv"], 2, "json"),
+                                  (["publish-audit", "--delete", "1", "--type", "a"], 2, "--type"), (["publish-audit", "--resubmit", "1"], 1, "no audit entry"),
+                                  (["publish-connections", "--save", "hub", "--batch-size", "0"], 1, "batch size")]:
+        result = run(box, *arguments)
+        assert result[0] == code and text in result[1], (arguments, result)
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
