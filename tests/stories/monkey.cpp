@@ -248,12 +248,12 @@ void Monkey::typeText()
 
 void Monkey::goSomewhere()
 {
-    static const QStringList ofAll{u"dashboard"_s,      u"start"_s,         u"keys"_s,
-                                   u"globalScripts"_s,  u"codeTemplates"_s, u"configurationMap"_s,
-                                   u"certificates"_s,   u"resources"_s,     u"alerts"_s,
-                                   u"events"_s,         u"testPeer"_s,      u"history"_s,
-                                   u"files"_s,          u"search"_s,        u"settings"_s,
-                                   u"scriptReference"_s};
+    static const QStringList ofAll{u"dashboard"_s,       u"start"_s,         u"keys"_s,
+                                   u"globalScripts"_s,   u"codeTemplates"_s, u"configurationMap"_s,
+                                   u"certificates"_s,    u"resources"_s,     u"alerts"_s,
+                                   u"events"_s,          u"testPeer"_s,      u"history"_s,
+                                   u"files"_s,           u"search"_s,        u"settings"_s,
+                                   u"scriptReference"_s, u"broker"_s};
     static const QList<NavigationTarget> ofChannels{
         {u"messages"_s, {}, {}},
         {u"messages"_s, {}, {}},

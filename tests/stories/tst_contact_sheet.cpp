@@ -371,6 +371,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"resources", {u"resources"_s, {}, {}}},
         {"alerts", {u"alerts"_s, {}, {}}},
         {"events", {u"events"_s, {}, {}}},
+        {"broker", {u"broker"_s, {}, {u"destinations"_s}}},
         {"test-peer", {u"testPeer"_s, {}, {}}},
         {"trace", {u"trace"_s, channel, {u"1"_s}}},
         {"history", {u"history"_s, {}, {u"0"_s, channel}}},

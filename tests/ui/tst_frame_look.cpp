@@ -556,9 +556,10 @@ void tst_FrameLook::pseudoLocale_data()
 {
     QTest::addColumn<QString>("screen");
     for (const char *screen :
-         {"start", "dashboard", "messages", "keys", "globalScripts", "codeTemplates",
-          "configurationMap", "certificates", "resources", "alerts", "events", "testPeer",
-          "history", "files", "search", "settings", "queues", "maps", "log"})
+         {"start",         "dashboard",        "messages",     "keys",      "globalScripts",
+          "codeTemplates", "configurationMap", "certificates", "resources", "alerts",
+          "events",        "testPeer",         "broker",       "history",   "files",
+          "search",        "settings",         "queues",       "maps",      "log"})
         QTest::newRow(screen) << QString::fromLatin1(screen);
 }
 

@@ -247,6 +247,8 @@ void tst_German::screens_data()
                                "alerts",
                                "events",
                                "testPeer",
+                               "broker/destinations",
+                               "broker/outbound",
                                "trace/1",
                                "history",
                                "files",

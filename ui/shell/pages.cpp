@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/alerts/alerts_page.h"
+#include "ui/broker/broker_page.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_text_page.h"
 #include "ui/commands/channel_commands.h"
@@ -212,6 +213,11 @@ Page *makeTestPeer(const NavigationTarget &, const PageContext &context, QWidget
     return new TestPeerPage(context.services.testPeer, context.channels, parent);
 }
 
+Page *makeBroker(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new BrokerPage(context.services.broker, context.services.publisher, parent);
+}
+
 Page *makeHistory(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     const EngineServices &services = context.services;
@@ -277,6 +283,7 @@ const std::vector<PageType> &pageTypes()
         {u"resources"_s, makeResources, [] { return ResourcesPage::tr("Resources"); }},
         {u"alerts"_s, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
         {u"events"_s, makeEvents, [] { return EventsPage::tr("Events"); }},
+        {u"broker"_s, makeBroker, [] { return BrokerPage::tr("Broker"); }},
         {u"testPeer"_s, makeTestPeer, [] { return TestPeerPage::tr("Test sender and listener"); }},
         {u"trace"_s, makeTrace},
         {u"history"_s, makeHistory, [] { return HistoryPage::tr("History"); }},
