@@ -6495,6 +6495,10 @@
         <source>message %1</source>
         <translation>Nachricht %1</translation>
     </message>
+    <message>
+        <source>Take the broker offline to watch the outbound store fill.</source>
+        <translation>Den Broker offline schalten, um zu sehen, wie sich der Ausgangsspeicher füllt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -14591,12 +14595,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aufnahmen</translation>
     </message>
     <message>
-        <source>HL7 to FHIR JSON over HTTP</source>
-        <translation>HL7 zu FHIR-JSON über HTTP</translation>
+        <source>HL7 to FHIR</source>
+        <translation>HL7 zu FHIR</translation>
     </message>
     <message>
         <source>HL7 into a database</source>
         <translation>HL7 in eine Datenbank</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
     </message>
 </context>
 <context>

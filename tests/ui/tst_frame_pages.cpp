@@ -143,7 +143,8 @@ void tst_FramePages::init()
                                            m_workspace->engine().recoveryKey(), window);
     auto *maker = new ChannelMaker(
         m_workspace->engine().channels(), m_workspace->engine().deployment(),
-        m_workspace->engine().messages(), m_workspace->engine().configuration(), *channels, window);
+        m_workspace->engine().messages(), m_workspace->engine().configuration(),
+        m_workspace->engine().services().publisher, *channels, window);
     auto *registry = new CommandRegistry(window);
     auto *problems = new ProblemList(m_workspace->engine().channels(),
                                      m_workspace->engine().configuration(), *documents, window);

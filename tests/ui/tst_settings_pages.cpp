@@ -337,7 +337,7 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
 
     ChannelList channels(engine.channels(), engine.configuration());
     ChannelMaker maker(engine.channels(), engine.deployment(), engine.messages(),
-                       engine.configuration(), channels);
+                       engine.configuration(), engine.services().publisher, channels);
     QSignalSpy made(&maker, &ChannelMaker::editable);
     const auto templates = channelTemplates();
     const auto blank = std::find_if(templates.begin(), templates.end(),

@@ -20,17 +20,29 @@ constexpr size_t exampleMessageCount = 5;
 
 ChannelMaker::ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
                            MessageService &messageService,
-                           ConfigurationService &configurationService, const ChannelList &channels,
+                           ConfigurationService &configurationService,
+                           PublisherService &publisherService, const ChannelList &channels,
                            QObject *parent)
     : QObject(parent), m_channelService(channelService), m_deploymentService(deploymentService),
       m_messageService(messageService), m_configurationService(configurationService),
-      m_channels(channels)
+      m_publisherService(publisherService), m_channels(channels)
 {}
 
 void ChannelMaker::makeExample(Example example, const QString &folder)
 {
     if (!createFolder(folder))
         return;
+    if (example != Example::Broker)
+        return installExample(example, folder);
+    // A topic drops what is published before its first subscription exists.
+    prepareDocumentType([this, folder] {
+        prepareReceiver(exampleSubscriberId(), exampleSubscriberChannel(),
+                        [this, folder] { installExample(Example::Broker, folder); });
+    });
+}
+
+void ChannelMaker::installExample(Example example, const QString &folder)
+{
     if (const ChannelSnapshot *existing = m_channels.find(exampleChannelId(example))) {
         const ChannelId id = existing->id;
         const bool isDeployed = existing->state != ChannelState::Undeployed;
@@ -39,11 +51,13 @@ void ChannelMaker::makeExample(Example example, const QString &folder)
             whenReviewed(m_deploymentService, {id}, this, [this, id] { deploy(id, {}); });
         };
         if (!isDeployed && example == Example::Admissions && m_channels.find(exampleLabId()))
-            prepareExampleLab(deployExample);
+            prepareReceiver(exampleLabId(), exampleLabChannel(), deployExample);
         else if (!isDeployed)
             deployExample();
         return;
     }
+    if (example == Example::Broker)
+        return make(exampleChannel(0, example, folder));
     std::deque<QByteArray> messages;
     for (const SampleMessage &sample : sampleMessages()) {
         if (messages.size() < exampleMessageCount)
@@ -53,14 +67,37 @@ void ChannelMaker::makeExample(Example example, const QString &folder)
               [this, example, folder, messages](int port) {
                   const QByteArray xml = exampleChannel(port, example, folder);
                   if (example == Example::Admissions)
-                      prepareExampleLab(
-                          [this, xml, messages] { make(connectedToExampleLab(xml), messages); });
+                      prepareReceiver(exampleLabId(), exampleLabChannel(), [this, xml, messages] {
+                          make(connectedToExampleLab(xml), messages);
+                      });
                   else
                       make(xml, messages);
               });
 }
 
-void ChannelMaker::prepareExampleLab(const std::function<void()> &next)
+void ChannelMaker::prepareDocumentType(const std::function<void()> &next)
+{
+    const auto onSaved = [this, next](const Result<void> &saved) {
+        if (saved)
+            next();
+        else
+            Q_EMIT failed(tr("The channel could not be created."), saved.error().message);
+    };
+    whenReady(this, m_publisherService.documentTypes(),
+              [this, onSaved](const Result<std::vector<publisher::DocumentType>> &types) {
+                  const publisher::DocumentType type = exampleDocumentType();
+                  if (!types)
+                      onSaved(types.error());
+                  else if (std::ranges::count(*types, type.name, &publisher::DocumentType::name)
+                           > 0)
+                      onSaved({});
+                  else
+                      whenReady(this, m_publisherService.saveDocumentType(type), onSaved);
+              });
+}
+
+void ChannelMaker::prepareReceiver(const ChannelId &id, const QByteArray &xml,
+                                   const std::function<void()> &next)
 {
     const auto then = [this](std::function<void()> step) {
         return [this, step](const auto &result) {
@@ -70,15 +107,14 @@ void ChannelMaker::prepareExampleLab(const std::function<void()> &next)
                 Q_EMIT failed(tr("The channel could not be created."), result.error().message);
         };
     };
-    const auto deployLab = [this, then, next] {
-        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, exampleLabId()),
-                  then(next));
+    const auto deployReceiver = [this, id, then, next] {
+        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id), then(next));
     };
-    const ChannelSnapshot *lab = m_channels.find(exampleLabId());
-    if (!lab)
-        whenReady(this, m_channelService.importXml(exampleLabChannel()), then(deployLab));
-    else if (lab->state == ChannelState::Undeployed)
-        whenReviewed(m_deploymentService, {lab->id}, this, deployLab);
+    const ChannelSnapshot *receiver = m_channels.find(id);
+    if (!receiver)
+        whenReady(this, m_channelService.importXml(xml), then(deployReceiver));
+    else if (receiver->state == ChannelState::Undeployed)
+        whenReviewed(m_deploymentService, {id}, this, deployReceiver);
     else
         next();
 }

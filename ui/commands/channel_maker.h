@@ -5,6 +5,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
+#include "engine/api/publisher_service.h"
 #include "ui/core/channel_list.h"
 
 #include <deque>
@@ -27,7 +28,8 @@ public:
     /// The services and `channels` must outlive this object.
     ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
                  MessageService &messageService, ConfigurationService &configurationService,
-                 const ChannelList &channels, QObject *parent = nullptr);
+                 PublisherService &publisherService, const ChannelList &channels,
+                 QObject *parent = nullptr);
 
     /// Creates and deploys an example channel and sends it sample messages. An existing example is
     /// only deployed, since the user may have changed it. `folder` is created for its output
@@ -56,8 +58,12 @@ Q_SIGNALS:
 
 private:
     bool createFolder(const QString &folder); ///< Emits failed() if it returns false.
-    /// Creates and deploys the channel that Example::Admissions sends to, unless that is done.
-    void prepareExampleLab(const std::function<void()> &next);
+    /// Creates and deploys the channel that an example sends to, unless that is done.
+    void prepareReceiver(const ChannelId &id, const QByteArray &xml,
+                         const std::function<void()> &next);
+    /// Saves the document type of Example::Broker, unless it exists.
+    void prepareDocumentType(const std::function<void()> &next);
+    void installExample(Example example, const QString &folder);
     void storeCopy(const Result<QByteArray> &file);
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages);
@@ -67,6 +73,7 @@ private:
     DeploymentService &m_deploymentService;
     MessageService &m_messageService;
     ConfigurationService &m_configurationService;
+    PublisherService &m_publisherService;
     const ChannelList &m_channels;
 };
 

@@ -48,6 +48,9 @@ ExampleFile fileOf(Example example)
     case Example::Database:
         return {u":/examples/hl7_to_database.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d03"_s,
                 6663};
+    case Example::Broker:
+        return {u":/examples/publish_admissions.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d05"_s,
+                0};
     case Example::Admissions: break;
     }
     return {u":/examples/adt_example.xml"_s, u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01"_s,
@@ -136,6 +139,21 @@ QByteArray connectedToExampleLab(const QByteArray &admissions)
         *lab.child(element) = *channelWriter.child(element);
     lab.set("properties/channelId", exampleLabId().toUtf8());
     return writeProperties(channel);
+}
+
+publisher::DocumentType exampleDocumentType()
+{
+    return {u"Admission"_s, publisher::Format::Xml, readResource(u":/examples/admission.xsd"_s)};
+}
+
+QString exampleSubscriberId()
+{
+    return u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d06"_s;
+}
+
+QByteArray exampleSubscriberChannel()
+{
+    return readResource(u":/examples/receive_admissions.xml"_s);
 }
 
 std::vector<SampleMessage> sampleMessages()

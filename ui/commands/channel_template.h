@@ -5,6 +5,8 @@
 /// The built-in channel templates and the example channels. They are compiled-in resources, so a
 /// missing one is a programming error and asserts. UI thread only.
 
+#include "engine/model/publisher.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -38,15 +40,15 @@ struct TemplateValues
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values);
 
 /// The channels that run without any setup.
-enum class Example { Admissions, Fhir, Database };
+enum class Example { Admissions, Fhir, Database, Broker };
 
 /// The default port of the admissions example and of the templates.
 constexpr int examplePort = 6661;
-/// Returns the port in the example's file.
+/// Returns the port in the example's file, or 0 if it does not listen.
 int defaultPortOf(Example example);
 QString exampleChannelId(Example example = Example::Admissions);
-/// Returns the example's channel file, set to listen on `port`. Example::Database keeps its file in
-/// `folder`, or in the home folder if that is empty.
+/// Returns the example's channel file, set to listen on `port`. An example with a database keeps it
+/// in `folder`, or in the home folder if that is empty.
 QByteArray exampleChannel(int port, Example example = Example::Admissions,
                           const QString &folder = {});
 
@@ -57,6 +59,13 @@ QByteArray exampleLabChannel();
 /// Changes the file of Example::Admissions, in which a script simulates the laboratory so that the
 /// channel runs on its own, to send to exampleLabChannel() instead.
 QByteArray connectedToExampleLab(const QByteArray &admissions);
+
+/// Returns the type of the documents that Example::Broker publishes.
+publisher::DocumentType exampleDocumentType();
+/// Returns the ID of exampleSubscriberChannel().
+QString exampleSubscriberId();
+/// Returns the file of the channel that receives the documents of Example::Broker.
+QByteArray exampleSubscriberChannel();
 
 /// An HL7 v2 message for the examples.
 struct SampleMessage

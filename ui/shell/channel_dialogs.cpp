@@ -4,6 +4,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/export_notice.h"
 #include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
@@ -100,6 +101,12 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const ChannelSnapshot *channel = m_channels.find(id);
     if (!channel)
         return;
+    if (id == exampleChannelId(Example::Broker)) {
+        Q_EMIT navigationRequested({u"broker"_s, {}, {u"outbound"_s}});
+        m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
+                       tr("Take the broker offline to watch the outbound store fill."));
+        return;
+    }
     const QString where = channel->connectors.empty() ? QString()
                                                       : channel->connectors.front().endpoint;
     m_notice->show(

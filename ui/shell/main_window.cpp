@@ -78,7 +78,7 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
       m_channels(services.channels, services.configuration), m_activity(m_channels),
       m_commands(services.channels, services.deployment, services.messages, m_channels),
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
-              m_channels),
+              services.publisher, m_channels),
       m_documents(services.channels, services.dataDir, services.recoveryKey),
       m_problems(services.channels, services.configuration, m_documents),
       m_previews({services.channels, services.messages, services.configuration, services.preview,

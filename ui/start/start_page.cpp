@@ -178,8 +178,9 @@ QBoxLayout *StartPage::makeExampleButtons()
         buttons->addWidget(button);
     };
     add(Example::Admissions, tr("Admissions"), {});
-    add(Example::Fhir, tr("HL7 to FHIR JSON over HTTP"), {});
+    add(Example::Fhir, tr("HL7 to FHIR"), {});
     add(Example::Database, tr("HL7 into a database"), outputFolder());
+    add(Example::Broker, tr("Broker"), outputFolder());
     buttons->addStretch();
     return buttons;
 }
