@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel_xml/workspace_parts.h"
+#include "engine/model/alert_event.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_router.h"
 #include "engine/services/workspace_mailer.h"
@@ -237,10 +238,10 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
                              {{"alert", alert.name}, {"recipient", action.recipient}});
             m_events.publish(auditEvent(u"Alert Dispatched"_s, sent,
                                         {{u"alertId"_s, alert.id},
-                                         {u"alertName"_s, alert.name},
+                                         {AlertAttribute::name, alert.name},
                                          {u"protocol"_s, action.protocol},
                                          {u"recipient"_s, action.recipient},
-                                         {u"subject"_s, eventSubject},
+                                         {AlertAttribute::subject, eventSubject},
                                          {u"channelId"_s, error.channelId},
                                          {u"errorType"_s, errorEventTypeName(error.type)}}));
         }

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/alert_event.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/tokens.h"
@@ -96,8 +97,8 @@ QString EventModel::text(const ServerEvent &event, Column column) const
     QStringList parts{attribute("channel").isEmpty() ? m_channels.name(attribute("channelId"))
                                                      : attribute("channel"),
                       channels.join(u", "_s),
-                      attribute("alertName"),
-                      attribute("subject"),
+                      event.attributes.value(AlertAttribute::name),
+                      event.attributes.value(AlertAttribute::subject),
                       attribute("address"),
                       attribute("changes"),
                       attribute("error")};
