@@ -143,7 +143,7 @@ Result<QByteArray> ContentCodec::decode(const QByteArray &stored, const RowIdent
 {
     const qsizetype end = stored.size() - checksumBytes;
     if (end < headerBytes
-        || qFromLittleEndian<quint32>(stored.constData() + end)
+        || qFromLittleEndian<quint32>(stored.last(checksumBytes).data())
             != checksumOf(row, QByteArrayView(stored).first(end)))
         return Error{ErrorCode::Corrupt, u"the checksum does not match"_s};
     const char flags = stored.front();

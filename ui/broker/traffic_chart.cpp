@@ -59,12 +59,13 @@ void TrafficChart::addLine(const TrafficHistory &history, qint64 TrafficSample::
     constexpr qint64 longestStep = 5000;
     constexpr qint64 shortestStep = 500; // The extra read after a command would make a spike.
     const TrafficSample *previous = nullptr;
-    std::optional<double> value;
+    constexpr double unknown = -1;
+    double value = unknown;
     for (const TrafficSample &sample : history) {
         const qint64 step = previous ? sample.time - previous->time : longestStep + 1;
         if (step > longestStep) {
             line.runs.emplace_back();
-            value.reset();
+            value = unknown;
         }
         if (m_kind == Kind::Depth)
             value = double(sample.*counter);
@@ -74,12 +75,12 @@ void TrafficChart::addLine(const TrafficHistory &history, qint64 TrafficSample::
             value = std::max(0.0,
                              double(sample.*counter - previous->*counter) * 1e3 / double(step));
         previous = &sample;
-        if (value) {
-            line.runs.back() << QPointF(double(sample.time - history.back().time), *value);
-            m_peak = std::max(m_peak, *value);
+        if (value != unknown) {
+            line.runs.back() << QPointF(double(sample.time - history.back().time), value);
+            m_peak = std::max(m_peak, value);
         }
     }
-    line.legend = line.legend.arg(value ? grouped(std::llround(*value)) : u"–"_s);
+    line.legend = line.legend.arg(value != unknown ? grouped(std::llround(value)) : u"–"_s);
     m_lines.push_back(std::move(line));
 }
 
