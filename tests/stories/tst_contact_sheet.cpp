@@ -26,6 +26,7 @@
 #include <QDialog>
 #include <QDir>
 #include <QPainter>
+#include <QSpinBox>
 
 namespace tst_contact_sheet {
 
@@ -382,6 +383,9 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
     };
     for (const auto &[screen, place] : places) {
         m_window->navigateTo(place);
+        // Checking hundreds of large messages looks the same, and takes minutes on a busy machine.
+        if (auto *count = m_window->pages()->current()->findChild<QSpinBox *>(u"historyCount"_s))
+            count->setValue(20);
         look(QLatin1String(screen));
     }
 }
