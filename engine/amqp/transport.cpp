@@ -68,24 +68,41 @@ short Transport::wantedEvents()
 bool Transport::hasWork()
 {
     return pn_connection_driver_has_event(&m_driver)
-        || (!m_unread.isEmpty() && pn_connection_driver_read_buffer(&m_driver).size > 0);
+        || (hasInput() && pn_connection_driver_read_buffer(&m_driver).size > 0);
 }
 
 void Transport::read()
 {
     if (pn_connection_driver_read_closed(&m_driver) || !finishHandshake())
         return;
-    if (m_unread.isEmpty())
+    if (!hasInput())
         receive();
-    while (!m_unread.isEmpty()) {
+    while (!m_checked.isEmpty() || takeFrame()) {
         const pn_rwbytes_t room = pn_connection_driver_read_buffer(&m_driver);
-        const size_t count = std::min(room.size, size_t(m_unread.size()));
+        const size_t count = std::min(room.size, size_t(m_checked.size()));
         if (count == 0)
             return;
-        std::memcpy(room.start, m_unread.data(), count);
-        m_unread = m_unread.sliced(qsizetype(count));
+        std::memcpy(room.start, m_checked.data(), count);
+        m_checked = m_checked.sliced(qsizetype(count));
         pn_connection_driver_read_done(&m_driver, count);
     }
+}
+
+bool Transport::takeFrame()
+{
+    if (m_unread.isEmpty() || pn_connection_driver_read_closed(&m_driver))
+        return false;
+    const Result<QByteArrayView> frame = m_filter.next(
+        m_unread, pn_transport_get_max_frame(m_driver.transport));
+    if (!frame) {
+        // Closing only the input lets Proton tell the peer why.
+        pn_connection_driver_errorf(&m_driver, "amqp:connection:framing-error", "%s",
+                                    qUtf8Printable(frame.error().message));
+        pn_connection_driver_read_close(&m_driver);
+        return false;
+    }
+    m_checked = *frame;
+    return !m_checked.isEmpty();
 }
 
 void Transport::write()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/amqp/frame_filter.h"
 #include "engine/net/socket.h"
 
 #include <proton/condition.h>
@@ -52,6 +53,8 @@ public:
 
 private:
     bool finishHandshake();
+    bool hasInput() const { return !m_unread.isEmpty() || !m_checked.isEmpty(); }
+    bool takeFrame();
     void receive();
     /// Returns the number of bytes that the socket took.
     qsizetype send(QByteArrayView bytes);
@@ -62,7 +65,9 @@ private:
     std::unique_ptr<TlsSession> m_tls; ///< Null for plain TCP.
     pn_connection_driver_t m_driver = {};
     QByteArray m_buffer;
-    QByteArrayView m_unread; ///< The part of m_buffer that Proton has not taken yet.
+    QByteArrayView m_unread; ///< The part of m_buffer that m_filter has not taken yet.
+    FrameFilter m_filter;
+    QByteArrayView m_checked; ///< The part of m_filter's frame that Proton has not taken yet.
     short m_handshakeEvents = 0; ///< What the handshake waits for; 0 once it is complete.
     short m_readEvents; ///< TLS may have to write in order to read, and the reverse.
     short m_writeEvents;

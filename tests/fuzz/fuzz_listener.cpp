@@ -84,4 +84,7 @@ void millrace::fuzz::run(const QByteArray &input)
     if (inputs++ % 2000 == 0)
         workspace.emplace();
     workspace->serve(input);
+    // Qt SQL's own static objects are younger than `workspace`, and would be destroyed first.
+    if (inputs == 1)
+        std::atexit([] { workspace.reset(); });
 }

@@ -263,7 +263,13 @@ def hostile_clients(box):
                 (b"GET / HTTP/1.1\r\n\r\n", b"AMQP"),
                 (AMQP + BEGIN + attach_sender("calm"), b""),
                 (start + b"\x7f\xff\xff\xff\x02\x00\x00\x00", b"amqp:connection:framing-error"),
-                (start + BEGIN * 300, b"amqp:resource-limit-exceeded"),
+                (start + BEGIN, b"Channel 0 is already in use"),
+                (start + OPEN, b"exactly one open frame"),
+                (start + attach_sender("calm") * 2, b"Handle 0 is"),
+                (start + attach_sender("calm", 2**32 - 2), b"Handle 4294967294 is"),
+                (start + attach_sender("calm") + frame(0x14, [uint(0), None, b"t", uint(0), False, True]), b"no delivery-id"),
+                (start + attach_sender("calm") + frame(0x14, [uint(0), "0", b"t", uint(0), False, True]), b"Field 2 of"),
+                (start + frame(0x12, ["in", uint(0), True]) + transfer(0, "x"), b"no sending link"),
                 (start + (frame(0x17, []) + BEGIN) * 300, b"amqp:resource-limit-exceeded"),
                 (start + b"".join(attach_sender(None, handle) for handle in range(1100)), b"amqp:resource-limit-exceeded")):
             assert answer in talk(broker.port, request + CLOSE), answer
