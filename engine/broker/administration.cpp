@@ -170,6 +170,14 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
     Subscription *target = parts.catalog.subscription(
         (*destination)->isQueue() ? (*destination)->id
                                   : properties.value(DeadProperty::subscription).toLongLong());
+    if (!target && properties.contains(deadSubscriptionNameProperty)) {
+        target = parts.catalog.subscription(
+            properties.value(deadClientIdProperty).toString(),
+            properties.value(deadSubscriptionNameProperty).toString(), true);
+        if (target && !target->filter.matches(*message))
+            return Error{ErrorCode::Invalid,
+                         u"The subscription no longer selects message %1"_s.arg(sequence)};
+    }
     if (!target || !target->covers(*name))
         return Error{ErrorCode::NotFound,
                      u"The subscription of message %1 no longer exists"_s.arg(sequence)};
@@ -423,10 +431,17 @@ void Administration::resend(const std::vector<Sequence> &sequences, Completion d
 {
     Change change;
     Result<void> state;
+    int count = 0;
     for (const Sequence sequence : std::set(sequences.begin(), sequences.end())) {
-        if (state)
-            state = resendOne(m_parts, change, sequence);
+        state = resendOne(m_parts, change, sequence);
+        if (!state)
+            break;
+        ++count;
     }
+    if (!state && count > 0)
+        state = Error{state.error().code,
+                      u"%1. Only the %2 with lower numbers were resent."_s.arg(
+                          state.error().message, QString::number(count))};
     finish(m_parts, std::move(change), state, done);
 }
 

@@ -7,6 +7,7 @@
 #include "engine/db/writer_pool.h"
 #include "engine/model/broker_settings.h"
 #include "engine/store/content_codec.h"
+#include "engine/store/schema.h"
 
 #include <algorithm>
 #include <map>
@@ -17,7 +18,7 @@ namespace {
 
 // Large rows are slow in SQLite, and are copied whole several times.
 constexpr qsizetype segmentBytes = 1 << 20;
-constexpr qint64 segmentsPerMessage = 256;
+constexpr qint64 segmentsPerMessage = Schema::brokerSegmentsPerMessage;
 // The rows of broker_sequence.
 constexpr qint64 sequenceCounter = 1;
 constexpr qint64 idCounter = 2;

@@ -3,6 +3,7 @@
 
 #include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 
 namespace millrace::broker {
 
@@ -13,11 +14,6 @@ namespace {
 constexpr Sequence deliveryHorizon = 1000;
 
 using Mode = ConsumerOptions::Mode;
-
-Death expiredDeath()
-{
-    return {u"EXPIRED"_s, u"Its time to live has passed"_s};
-}
 
 } // namespace
 
@@ -217,6 +213,12 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
     }
     if (const Result<void> room = m_ledger.checkRoomForDead(backlog, disposal); !room)
         return room;
+    if (subscription.isDurable && !backlog.empty() && disposal == Disposal::DeadMessageQueue) {
+        Log::warning("broker",
+                     u"The messages of a removed or redefined subscription are now dead"_s,
+                     {{"destination", subscription.destination.address()},
+                      {"count", QString::number(backlog.size())}});
+    }
     for (const auto &[owner, place] : backlog) {
         if (!subscription.isDurable)
             m_ledger.remove(change, subscription, place);
@@ -346,7 +348,7 @@ std::optional<Dispatcher::Attempt> Dispatcher::offer(Consumer &consumer, Entries
     const Timestamp now = m_ledger.now();
     const bool browses = consumer.mode == Mode::Browse;
     if (state.hasExpired(now)) {
-        buryNow(subscription, place, expiredDeath());
+        buryNow(subscription, place, Death::expired());
         return std::nullopt;
     }
     const Destination &destination = *m_catalog.destination(state.destination);
@@ -483,7 +485,7 @@ void Dispatcher::apply(Change &change, const Settled &settled)
                     || m_consumers.at(id).refused.contains(settled.place);
             }))
             death = entry.hasExpired(m_ledger.now())
-                ? expiredDeath()
+                ? Death::expired()
                 : Death{u"UNDELIVERABLE"_s, u"No consumer can take it"_s};
     }
     if (death) {

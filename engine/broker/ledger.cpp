@@ -49,12 +49,18 @@ std::optional<Sequence> nextOfPriority(const std::vector<Subscription *> &subscr
 
 } // namespace
 
+Death Death::expired()
+{
+    return {u"EXPIRED"_s, u"Its time to live has passed"_s};
+}
+
 Result<QByteArray> withoutDeadProperties(const QByteArray &encoded)
 {
     using namespace DeadProperty;
     return amqp::withProperties(encoded, {},
                                 {reason, DeadProperty::time, comment, exception, deliveryCount,
-                                 destination, subscription, sequence, expiry});
+                                 destination, subscription, sequence, expiry, deadClientIdProperty,
+                                 deadSubscriptionNameProperty});
 }
 
 Ledger::Ledger(const BrokerOptions &options, Catalog &catalog, DeliveryTrace &trace)
@@ -402,6 +408,10 @@ Result<void> Ledger::bury(Change &change, Subscription &subscription, Place plac
                            {DeadProperty::sequence, sequenceOf(place)}};
     if (subscription.isDurable)
         properties.insert(DeadProperty::subscription, subscription.id);
+    if (subscription.isDurable && !subscription.name.isEmpty()) {
+        properties.insert(deadClientIdProperty, subscription.clientId);
+        properties.insert(deadSubscriptionNameProperty, subscription.name);
+    }
     if (!death.exception.isEmpty())
         properties.insert(DeadProperty::exception, death.exception);
     if (entry.deliveryCount > 0)
@@ -506,8 +516,7 @@ void Ledger::expire()
         subscription.earliestExpiry = earliest;
         Change change{Change::OnFailure::Retry};
         for (const Place place : expired) {
-            if (!bury(change, subscription, place,
-                      {u"EXPIRED"_s, u"Its time to live has passed"_s}))
+            if (!bury(change, subscription, place, Death::expired()))
                 subscription.earliestExpiry = time;
         }
         submit(std::move(change));

@@ -28,6 +28,8 @@ struct Change
 /// Why a message is dead.
 struct Death
 {
+    static Death expired();
+
     QString reason; ///< See DeadProperty::reason.
     QString comment = {};
     QString exception = {};
@@ -46,6 +48,10 @@ struct Arrival
 
 /// Messages in subscriptions.
 using Selection = std::vector<std::pair<Subscription *, Place>>;
+
+/// A dead message's properties that name its durable subscription, which a redefinition outlives.
+inline const QString deadClientIdProperty = QStringLiteral("x-orig-client-id");
+inline const QString deadSubscriptionNameProperty = QStringLiteral("x-orig-subscription-name");
 
 /// Removes the properties that say why and where a message died. Fails with Invalid.
 Result<QByteArray> withoutDeadProperties(const QByteArray &encoded);

@@ -27,6 +27,10 @@ public:
             state = record(u"Settings"_s, checkSettings());
         if (state)
             state = record(u"Messages"_s, checkChannels());
+        if (state)
+            state = record(u"Broker"_s, checkBrokerMessages());
+        if (state)
+            state = record(u"Publisher"_s, checkDocuments());
         return state ? Result<CheckReport>(m_report) : state.error();
     }
 
@@ -104,6 +108,62 @@ private:
                 return checked;
         }
         return {};
+    }
+
+    Result<void> scan(const QString &sql, const SqlConnection::RowVisitor &visit)
+    {
+        SqlTransaction snapshot(m_connection);
+        const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read);
+        return begun ? m_connection.scan(sql, 16, visit) : begun;
+    }
+
+    // A message whose segments are all missing yields one row without content.
+    Result<void> checkBrokerMessages()
+    {
+        qint64 sequence = 0;
+        qint64 missingBytes = 0;
+        const auto place = [&] { return u"Broker, message %1"_s.arg(sequence); };
+        const auto finishMessage = [&] {
+            if (missingBytes > 0)
+                m_report.addProblem(place() + u": a part of the content is missing"_s);
+        };
+        const Result<void> scanned = scan(
+            u"SELECT i.sequence, i.size, c.id, c.content"
+            " FROM (SELECT DISTINCT sequence, size FROM broker_interest) i"
+            " LEFT JOIN broker_content c ON c.id >= i.sequence * %1 AND c.id < (i.sequence + 1) * "
+            "%1"
+            " ORDER BY i.sequence"_s.arg(Schema::brokerSegmentsPerMessage),
+            [&](const QSqlQuery &row) {
+                const qint64 size = row.value(1).toLongLong();
+                if (row.value(0).toLongLong() != sequence) {
+                    finishMessage();
+                    sequence = row.value(0).toLongLong();
+                    missingBytes = size;
+                }
+                if (row.isNull(2))
+                    return m_proceed();
+                const qint64 segment = row.value(2).toLongLong() % Schema::brokerSegmentsPerMessage;
+                const Result<QByteArray> part = m_codec.decode(
+                    row.value(3).toByteArray(),
+                    RowIdentity::brokerMessage(sequence, segment, size));
+                missingBytes = part ? missingBytes - part->size() : 0;
+                return record(place(), part);
+            });
+        if (scanned)
+            finishMessage();
+        return scanned;
+    }
+
+    Result<void> checkDocuments()
+    {
+        return scan(u"SELECT document_id, content FROM outbound_document UNION ALL"
+                    " SELECT document_id, content FROM publish_audit WHERE content IS NOT NULL"_s,
+                    [this](const QSqlQuery &row) {
+                        const QString id = row.value(0).toString();
+                        return record(
+                            u"Publisher, document "_s + id,
+                            m_codec.decode(row.value(1).toByteArray(), RowIdentity::document(id)));
+                    });
     }
 
     static Result<void> checkMessage(const ChannelRows &channel, MessageId id)

@@ -7,8 +7,9 @@
 
 namespace millrace {
 
-/// Verifies the structure of a SQLite file, and every channel definition, setting, message and
-/// attachment. Damage is listed in the report; other errors (Io, Busy) end the check.
+/// Verifies the structure of a SQLite file, and every channel definition, setting, message,
+/// attachment, broker message and published document. Damage is listed in the report; other errors
+/// (Io, Busy) end the check.
 ///
 /// Blocks, changes nothing and can run on any thread while an engine uses the database.
 Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key,

@@ -32,6 +32,8 @@ namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
 inline constexpr int currentVersion = 4;
+/// A broker message's segments have the keys from its sequence number times this.
+inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
 /// Returns the schema version, or 0 for an empty database. Fails with Corrupt if this is not a
 /// Millrace database, and with Newer if its schema is too new. Writes nothing.

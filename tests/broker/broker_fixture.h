@@ -87,6 +87,7 @@ public:
     }
 
     Broker *operator->() { return m_broker.get(); }
+    const SecretKey &key() const { return m_store->key(); }
     Administration &admin() { return m_broker->administration(); }
 
     /// Runs the broker until it has nothing left to do.

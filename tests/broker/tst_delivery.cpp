@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the broker's core, without a wire protocol.
+#include "engine/store/database_check.h"
 #include "tests/broker/broker_fixture.h"
 #include "tests/support/test_main.h"
+
+#include <QRegularExpression>
 
 namespace tst_delivery {
 
@@ -335,6 +338,22 @@ private Q_SLOTS:
         QCOMPARE(b.admin().status().subscriptions.size(), 1u);
     }
 
+    void resendsToARedefinedSubscriptionWhatItStillSelects()
+    {
+        BrokerFixture &b = *m_broker;
+        b.leave(b.consumer(t, durable(u"s"_s)));
+        QVERIFY_OK(b.send(b.producer(t), textMessage("a", 4)));
+        QVERIFY_OK(b.send(b.producer(t), textMessage("b", 4, {{u"ward"_s, u"ER"_s}})));
+        auto &redefined = b.consumer(t, durable(u"s"_s, u"ward IS NULL"_s));
+        const std::vector<QueuedMessage> dead = b.deadMessages();
+        const Result<void> resent = b.await(
+            [&](auto done) { b.admin().resend({dead.at(0).sequence, dead.at(1).sequence}, done); });
+        QVERIFY(resent.error().message.endsWith(u"Only the 1 with lower numbers were resent."));
+        QCOMPARE(redefined.texts(), "a");
+        QVERIFY(redefined.messages.front().properties.isEmpty());
+        QCOMPARE(b.deadTexts(), "b:SUBSCRIPTION_REMOVED");
+    }
+
     void resendsOnlyToTheSubscriberThatMissedIt()
     {
         BrokerFixture &b = *m_broker;
@@ -375,6 +394,25 @@ private Q_SLOTS:
         b.restart();
         QCOMPARE(b.consumer(q).texts(), "b");
         QCOMPARE(b.deadTexts(), ":ERROR");
+    }
+
+    void checkFindsDamagedAndMissingContent()
+    {
+        BrokerFixture &b = *m_broker;
+        b.sendAll(b.producer(q),
+                  "a b c " + QByteArray(3 << 20, 'd') + ' ' + QByteArray(3 << 20, 'e'));
+        const auto problems = [&] {
+            return checkDatabase(m_databases.current(), b.key(), [] { return Result<void>(); })
+                ->problems;
+        };
+        QCOMPARE(problems(), QStringList());
+        const auto sql = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite);
+        QVERIFY_OK((*sql)->execute("UPDATE broker_content SET content = (SELECT content FROM "
+                                   "broker_content WHERE id = 512) WHERE id = 256"));
+        QVERIFY_OK((*sql)->execute("DELETE FROM broker_content WHERE id IN (768, 1281)"));
+        QStringList places = problems();
+        places.replaceInStrings(QRegularExpression(u":.*"_s), {});
+        QCOMPARE(places.join(u';'), u"Broker, message 1;Broker, message 3;Broker, message 5");
     }
 
     void pausesAndRemovesUnusedDestinations()

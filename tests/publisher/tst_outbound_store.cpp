@@ -2,6 +2,7 @@
 #include "engine/base/stop_source.h"
 #include "engine/db/writer_pool.h"
 #include "engine/publisher/publisher.h"
+#include "engine/store/database_check.h"
 #include "tests/publisher/fake_broker.h"
 #include "tests/store/test_database.h"
 #include "tests/support/power_loss_vfs.h"
@@ -270,6 +271,10 @@ private Q_SLOTS:
             return connection.execute(
                 "UPDATE outbound_document SET document_id = 'x' WHERE number = 2");
         }));
+        const Result<CheckReport> report = checkDatabase(m_database->database(), m_database->key(),
+                                                         [] { return Result<void>(); });
+        QVERIFY(report && report->problems.size() == 1);
+        QVERIFY(report->problems.front().startsWith(u"Publisher, document x: "));
         QVERIFY(drain());
         QCOMPARE(m_broker->record().bodies, (QByteArrayList{"1", "4"}));
         const std::vector<AuditEntry> parked = audited(AuditStatus::TooManyTries);
