@@ -219,7 +219,9 @@ public:
         setSenderProperties(link, options);
         if (const auto attached = attach(lock, link, stop); !attached)
             return attached.error();
-        return addLink(link, destination.kind);
+        const LinkId id = addLink(link, destination.kind);
+        m_links.at(id).creditTimeout = options.creditTimeout;
+        return id;
     }
 
     std::vector<SendOutcome> send(const std::vector<Outgoing> &messages,
@@ -227,7 +229,15 @@ public:
     {
         Lock lock(m_mutex);
         Batch batch{messages, std::vector<SendOutcome>(messages.size())};
-        const auto finished = await(lock, stop, std::nullopt, [&] { return advance(batch, stop); });
+        Result<void> finished;
+        for (bool isDone = false; finished && !isDone;) {
+            finished = await(lock, stop, std::nullopt, [&] {
+                isDone = advance(batch, stop);
+                return isDone || (batch.inFlight.empty() && !m_failure && !stop.stop_requested());
+            });
+            if (finished && !isDone)
+                awaitCredit(lock, batch, stop);
+        }
         QString reason = u"An earlier message was not accepted."_s;
         if (!finished)
             reason = finished.error().message;
@@ -353,6 +363,7 @@ private:
     {
         pn_link_t *link = nullptr;
         broker::DestinationKind kind = broker::DestinationKind::Queue;
+        std::optional<std::chrono::milliseconds> creditTimeout = {};
     };
 
     struct Inbox
@@ -492,6 +503,21 @@ private:
     }
 
     // Collects outcomes and uses the available credit. Returns whether the batch is finished.
+    void awaitCredit(Lock &lock, Batch &batch, const std::stop_token &stop)
+    {
+        const auto &sender = m_links.at(batch.messages[batch.next].sender);
+        const auto canContinue = [&] { return m_failure || pn_link_credit(sender.link) > 0; };
+        if (!sender.creditTimeout) {
+            m_changed.wait(lock, stop, canContinue);
+        } else if (!m_changed.wait_for(lock, stop, *sender.creditTimeout, canContinue)
+                   && !stop.stop_requested()) {
+            batch.outcomes[batch.next++] = {
+                SendOutcome::Kind::Released,
+                u"The broker takes no messages for this destination, which may be paused or full."_s};
+            batch.isRefused = true;
+        }
+    }
+
     bool advance(Batch &batch, const std::stop_token &stop)
     {
         std::erase_if(batch.inFlight, [&](const std::pair<size_t, pn_delivery_t *> &sent) {

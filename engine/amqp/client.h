@@ -47,6 +47,8 @@ struct SenderOptions
     /// Asks the embedded broker to release all later messages of this client once it has refused
     /// one.
     bool isOrdered = false;
+    /// How long a message waits for credit before its outcome is Released. Unset means forever.
+    std::optional<std::chrono::milliseconds> creditTimeout = {};
 };
 
 struct ReceiverOptions
@@ -111,8 +113,8 @@ public:
         QByteArray encoded;
     };
     /// Sends the messages in order without waiting in between, and returns the outcome of each. It
-    /// sends nothing more after an outcome other than Accepted, and waits without a time limit
-    /// while a live broker withholds credit.
+    /// sends nothing more after an outcome other than Accepted, and waits while a live broker
+    /// withholds credit; see SenderOptions::creditTimeout.
     virtual std::vector<SendOutcome> send(const std::vector<Outgoing> &messages,
                                           const std::stop_token &stop) = 0;
 

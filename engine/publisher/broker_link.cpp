@@ -9,6 +9,8 @@ namespace {
 
 // Recipients can come from message data, and senders cannot be closed one by one.
 constexpr size_t maxSenders = 200;
+// Publishers then continue with the outbound store, instead of waiting for a paused destination.
+constexpr std::chrono::seconds creditTimeout(2);
 
 broker::DestinationName destinationOf(const Document &document)
 {
@@ -57,7 +59,8 @@ Result<amqp::Client::LinkId> BrokerLink::senderFor(const Document &document,
     const auto opened = m_client->openSender(
         {.destination = destination,
          .deduplicationName = u"publisher."_s + document.connection,
-         .isOrdered = true},
+         .isOrdered = true,
+         .creditTimeout = creditTimeout},
         stop);
     if (opened)
         m_senders[destination] = *opened;

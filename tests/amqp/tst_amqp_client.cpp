@@ -117,6 +117,18 @@ private Q_SLOTS:
         QCOMPARE(m_broker->take(queue("large")).body.size(), 2000);
     }
 
+    void givesUpWaitingForCredit()
+    {
+        m_broker->configure(queue("closed"), {.pause = broker::Pause::Producers});
+        const auto client = m_broker->connect();
+        const auto sender = valueOf(client->openSender(
+            {.destination = queue("closed"), .creditTimeout = std::chrono::milliseconds(1)}, {}));
+        const std::vector<amqp::SendOutcome> outcomes = client->send(numbered(sender, 2), {});
+        QCOMPARE(outcomes.at(0).kind, Kind::Released);
+        QCOMPARE(outcomes.at(1).kind, Kind::NotSent);
+        QVERIFY(client->isConnected());
+    }
+
     void stopsWaiting()
     {
         m_broker->configure(queue("paused"), {.pause = broker::Pause::All});
@@ -164,6 +176,23 @@ private Q_SLOTS:
         QCOMPARE(client->receive(receiver, {}).error().code, ErrorCode::Io);
         QVERIFY(!client->isConnected());
         QCOMPARE(client->send(numbered(sender, 1), {}).front().kind, Kind::NotSent);
+    }
+
+    void administratorClosesOneConnection()
+    {
+        RunningBroker running;
+        const auto closed = running.connect();
+        const auto receiver = valueOf(closed->openReceiver({queue("q")}, {}));
+        std::promise<broker::Status> status;
+        running.server->post(
+            [&](broker::Broker &core) { status.set_value(core.administration().status()); });
+        const broker::ConnectionId id = status.get_future().get().connections.at(0).id;
+        const auto other = running.connect();
+
+        QVERIFY(running.server->closeConnection(id));
+        QVERIFY(!closed->receive(receiver, {}));
+        QVERIFY(other->openSender({queue("q")}, {}));
+        QVERIFY(running.server->closeConnection(id + 100).error().code == ErrorCode::NotFound);
     }
 
     void transportReportsAFailureBeforeItsFirstEvent()

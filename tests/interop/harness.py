@@ -116,6 +116,13 @@ class Sandbox(contextlib.ExitStack):
         file.write_bytes(ET.tostring(channel))
         return file
 
+    def files(self, texts):
+        """Writes each text to a new file, and returns the paths."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
+        for number, text in enumerate(texts):
+            (folder / str(number)).write_text(text)
+        return [folder / str(number) for number in range(len(texts))]
+
     def serve(self, *channels, options=()):
         """Starts or restarts the engine, deploying these files and what was deployed before."""
         if self.engine:

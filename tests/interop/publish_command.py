@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
-import json, subprocess, sys
+import contextlib, json, sqlite3, subprocess, sys
 
 from proton.utils import BlockingConnection
 
-from harness import check, expect, main
+from harness import check, expect, main, until
+from amqp_peer import Client
 
 
 def run(box, *arguments, stdin=b""):
@@ -54,6 +55,48 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
     first, second = receiver.receive(), receiver.receive()
     expect([first.body, second.body, second.id], ['["1"]', '["Müller"]', receipt["id"]])
     client.close()
+
+
+@check
+def kills_during_a_drain_lose_and_repeat_nothing(box):
+    texts = [str(n) for n in range(600)]
+    lines(box, "broker", "settings", "port=0")
+    lines(box, "document-types", "--save", "order", "--format", "text")
+    lines(box, "publish-connections", "--save", "local", "--batch-size", "2")
+    box.serve(options=["--broker-port", "0"])
+    lines(box, "broker", "offline")
+    lines(box, "publish", "--type", "order", "--to", "lab", *box.files(texts))
+    box.kill()
+
+    def stored():
+        with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
+            return database.execute("SELECT count(*) FROM outbound_document").fetchone()[0]
+
+    left = [len(texts)]
+    for _ in range(5):
+        engine = subprocess.Popen([box.options.millrace, "serve", "--data-dir", box.data], stdout=subprocess.DEVNULL)
+        box.callback(engine.kill)
+        until(lambda: stored() < left[-1] or left[-1] == 0, "progress", pause=0.002)
+        engine.kill()
+        engine.wait()
+        left.append(stored())
+    assert left[1] > 0, "the engine was killed too late"
+
+    box.serve(options=["--broker-port", "0"])
+    until(lambda: stored() == 0, "the end of the drain")
+    client = Client(int(lines(box, "broker", "status")[0]["url"].rpartition(":")[2]))
+    expect(client.bodies("client.lab"), texts)
+    client.close()
+
+
+@check
+def paused_destination_does_not_block_publishers(box):
+    lines(box, "document-types", "--save", "order", "--format", "text")
+    box.serve(options=["--broker-port", "0"])
+    lines(box, "broker", "save", "queue://client.lab", "pause=PRODUCERS")
+    expect(deliver(box, b"1")["route"], "outbound-store")
+    lines(box, "broker", "resume", "queue://client.lab")
+    until(lambda: lines(box, "outbound-store")[0]["sent"] == 1, "the drain")
 
 
 @check
