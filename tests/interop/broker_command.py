@@ -34,6 +34,19 @@ def is_refused(url, **login):
 
 
 @check
+def two_channels_cannot_have_one_durable_subscription(box):
+    def listener(topic):
+        return box.channel(topic, ("JMS Listener", "JmsReceiver",
+                                   {"destinationName": topic, "topic": True, "durableTopic": True, "clientId": "lab"}))
+    broker(box, "settings", "port=0")
+    box.serve(listener("first"))
+    run(box, "import", listener("second"))
+    code, output = run(box, "deploy", "--channel", "second")
+    assert code != 0 and 'has the durable subscription "lab"' in output, output
+    assert "topic://second" not in json.dumps(broker(box, "status"))
+
+
+@check
 def administers_a_workspace_with_and_without_an_engine(box):
     broker(box, "save", "queue://orders", "maxTotalMsgBytes=1m")
     broker(box, "send", "queue://orders", "-", stdin="Müller, Anna".encode())

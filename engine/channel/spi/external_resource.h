@@ -19,6 +19,7 @@ struct ExternalResource
         DeletesFiles, ///< In the folder `target`.
         MovesFiles, ///< To the folder `target`.
         SendsTo, ///< `target` is a channel ID.
+        Subscribes, ///< `target` names a durable subscription of the broker at `host` and `port`.
     };
     Kind kind = Kind::Listens;
     QByteArray key; ///< The property at which problems are reported.

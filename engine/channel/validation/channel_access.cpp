@@ -20,6 +20,8 @@ class AccessFinder
 public:
     void addResource(const ConnectorResource &resource)
     {
+        if (resource.use.kind == ExternalResource::Kind::Subscribes) // The connection is listed.
+            return;
         m_found.push_back({kindOf(resource.use.kind), targetOf(resource),
                            describeConnector(*resource.connector)});
     }
@@ -93,6 +95,7 @@ private:
     {
         switch (kind) {
         case ExternalResource::Kind::Listens: return Kind::Listens;
+        case ExternalResource::Kind::Subscribes:
         case ExternalResource::Kind::Connects: return Kind::Connects;
         case ExternalResource::Kind::ReadsFolder: return Kind::ReadsFiles;
         case ExternalResource::Kind::WritesFolder: return Kind::WritesFiles;

@@ -86,6 +86,27 @@ public:
         }
     }
 
+    // Each channel would redefine the other's subscription, even if they run at different times.
+    void subscriptions()
+    {
+        for (const ConnectorResource &own : connectorResources(m_config, m_connectors)) {
+            if (own.use.kind != ExternalResource::Kind::Subscribes)
+                continue;
+            const auto isSame = [&use = own.use](const ConnectorResource &theirs) {
+                return theirs.use.kind == use.kind && theirs.use.target == use.target
+                    && theirs.use.host == use.host && theirs.use.port == use.port;
+            };
+            for (const OtherChannel &other : m_around.otherChannels) {
+                if ((other.isRunning || other.config->enabled)
+                    && std::ranges::any_of(connectorResources(*other.config, m_connectors), isSame))
+                    m_report.error(ProblemKind::Property, own.location(), own.where(),
+                                   u"the channel \"%1\" has the durable subscription \"%2\" too. "
+                                   "Choose another client ID, or disable one channel."_s.arg(
+                                       other.config->name, own.use.target));
+            }
+        }
+    }
+
 private:
     // Only a certain conflict is an error, since two channels may use a port at different times.
     void clash(const ConnectorResource &use, const OtherChannel &otherChannel)
@@ -225,6 +246,7 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
     finder.names();
     finder.dependencies();
     finder.ports();
+    finder.subscriptions();
     return report.take();
 }
 

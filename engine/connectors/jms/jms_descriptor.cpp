@@ -99,10 +99,17 @@ std::optional<SocketAddress> externalBrokerOf(const PropertyTree &properties)
 
 std::vector<ExternalResource> jmsResources(const PropertyTree &properties)
 {
-    if (JmsProvider::isEmbedded(properties))
-        return {};
+    using Kind = ExternalResource::Kind;
+    std::vector<ExternalResource> resources;
     const SocketAddress address = externalBrokerOf(properties).value_or(SocketAddress());
-    return {{ExternalResource::Kind::Connects, "destinationName", address.host, address.port}};
+    if (!JmsProvider::isEmbedded(properties))
+        resources.push_back({Kind::Connects, "destinationName", address.host, address.port});
+    if (const Result<JmsProvider> provider = JmsProvider::from(properties); provider
+        && !provider->options().clientId.isEmpty() && properties.flag("topic", false)
+        && properties.flag("durableTopic", false))
+        resources.push_back({Kind::Subscribes, "clientId", address.host, address.port,
+                             provider->options().clientId});
+    return resources;
 }
 
 // Attaches no link, because that could create a queue or take a message.
