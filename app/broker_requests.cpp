@@ -187,7 +187,7 @@ const std::vector<BrokerAction> &brokerActions()
              return c.call(&S::setUser, c.text(),
                            QString::fromUtf8(c.input).section(u'\n', 0, 0).remove(u'\r'));
          }},
-        {"remove-user NAME", "Remove a user", Nothing,
+        {"remove-user NAME", "Remove a user. Without any, loopback needs no login.", Nothing,
          [](BrokerCall &c) { return c.call(&S::setUser, c.text(), std::nullopt); }},
         {"save ADDRESS [NAME=VALUE...]", "Create or change a destination", Nothing,
          saveBrokerDestination},

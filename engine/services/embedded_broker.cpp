@@ -232,6 +232,8 @@ Result<void> EmbeddedBroker::setUser(const QString &name, const std::optional<QS
             {{brokerUserCategory, name, hash}});
         !stored)
         return stored;
+    if (!password && saved->users.size() == 1)
+        Log::warning("broker", u"The last user was removed: on loopback, no login is needed now"_s);
     const bool onlyAdds = password && !saved->users.isEmpty() && !saved->users.contains(name);
     if (m_state != broker::State::Online || onlyAdds)
         return {};
