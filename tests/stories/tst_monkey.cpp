@@ -2,6 +2,7 @@
 // Sends random commands, clicks and keys to the UI, then reopens the workspace.
 // MILLRACE_MONKEY_STEPS sets the step count (default 300), MILLRACE_MONKEY_SEED the seed and
 // MILLRACE_MONKEY_LOG the log file.
+#include "engine/api/broker_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
@@ -51,6 +52,8 @@ QByteArray channelOfCase(const char *name)
 // Typical channels, some that can't be deployed, and some messages.
 void tst_Monkey::fill(Workspace &workspace)
 {
+    // The monkey can put the broker online.
+    QVERIFY(waitForFinished(workspace.engine().services().broker.setSettings({.port = 0})));
     const int port = freePort();
     const QString folder = QDir::currentPath();
     std::vector<QByteArray> files{

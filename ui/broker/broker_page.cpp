@@ -57,8 +57,8 @@ BrokerPage::BrokerPage(BrokerService &broker, PublisherService &publisher, QWidg
     problemRow->addWidget(m_problem);
     layout->addLayout(problemRow);
     m_bodies = new QStackedWidget(this);
+    layout->addWidget(m_bar); // Above the tabs' content, which can be taller than the window.
     layout->addWidget(m_bodies, 1);
-    layout->addWidget(m_bar);
 
     addTab(u"destinations"_s, tr("Destinations"), new DestinationsTab(context(), this));
     addTab(u"dead"_s, tr("Dead messages"), new DeadMessagesTab(context(), this));
