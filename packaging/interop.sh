@@ -25,6 +25,10 @@ for name in "$@"; do
 done
 
 read -ra packages <<<"$(sed -n 's/^# packages://p' "${scripts[@]}" | xargs)"
+# Other builds of Node.js include npm, and conflict with Debian's package of it.
+if command -v npm >/dev/null; then
+    mapfile -t packages < <(printf '%s\n' "${packages[@]}" | grep -vx npm | grep .)
+fi
 install_packages python3 "${packages[@]}"
 if [ -z "${MILLRACE:-}" ]; then
     install_packages "${build_packages[@]}" "${speed_packages[@]}"

@@ -1,14 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: maven openjdk-17-jre-headless openssl python3-qpid-proton rabbitmq-server
-"""Tests the JMS Listener and JMS Sender against RabbitMQ and Artemis."""
-import json, sys
+"""Tests the JMS Listener, the JMS Sender and the publisher against RabbitMQ and Artemis."""
+import concurrent.futures, json, sys
 import xml.etree.ElementTree as ET
 
 from proton import Message
 
 from harness import QUEUED, Sandbox, check, expect, main, until
-from amqp_brokers import PASSWORD, Artemis, RabbitMq
+from amqp_brokers import PASSWORD, USER, Artemis, RabbitMq
 from certificates import Authority, tls_plugin
 
 SLOW = "java.lang.Thread.sleep(20);"
@@ -62,11 +62,56 @@ def stops_without_duplicates(box, broker):
     expect(contents(box, "calm"), texts)
 
 
+def publishes_across_crashes(box, broker):
+    """The broker is killed during direct sends, and again during the drain."""
+    def command(*arguments, stdin=None):
+        return [json.loads(line) for line in box.engine.cli(*arguments, "--data-dir", str(box.data), stdin=stdin).splitlines()]
+
+    def status():
+        return next(found for found in command("outbound-store") if found["name"] == "hub")
+
+    def publish(texts):
+        return command("publish", "--type", "order", "--to", "lab", *map(str, box.files(texts)))
+
+    texts = [f"{n} Zoë" for n in range(3000)]
+    box.serve()
+    command("publish-connections", "--save", "hub", "--url", broker.url, "--user", USER, "--batch-size", "2",
+            "--password-file", "-", stdin=PASSWORD.encode())
+    command("document-types", "--save", "order", "--format", "text", "--connection", "hub")
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        receipts = threads.submit(publish, texts[:2900])
+        until(lambda: status()["sent"] >= 20, "direct sends", pause=0.02)
+        broker.kill()
+        expect({receipt["route"] for receipt in receipts.result()}, {"broker", "outbound-store"})
+    backlog = status()["storedDocuments"]
+    broker.start()
+    until(lambda: status()["storedDocuments"] < backlog, "the drain", pause=0.02)
+    broker.kill()
+    assert status()["storedDocuments"] > 0, "the broker was killed too late"
+    broker.start()
+    publish(texts[2900:])
+    messages = broker.take("client.lab", lambda taken: taken and taken[-1].body == texts[-1])
+    expect(list(dict.fromkeys(message.body for message in messages)), texts)
+    expect(len({message.id for message in messages}), len(texts))
+    expect(command("publish-audit", "--status", "STATUS_TOO_MANY_TRIES"), [])
+    print(f"     {len(messages) - len(texts)} duplicate documents")
+
+
 @check
 def rabbitmq_restarts(box):
     broker = RabbitMq(box, ["in", "out", "calm"])
     relays_across_a_crash(box, broker)
     stops_without_duplicates(box, broker)
+
+
+@check
+def rabbitmq_publisher(box):
+    publishes_across_crashes(box, RabbitMq(box, ["client.lab"]))
+
+
+@check
+def artemis_publisher(box):
+    publishes_across_crashes(box, Artemis(box, ["client.lab"]))
 
 
 @check
