@@ -37,6 +37,8 @@ bool runGcm(CipherDirection direction, const QByteArray &key, const char *nonce,
 {
     const std::unique_ptr<EVP_CIPHER_CTX, void (*)(EVP_CIPHER_CTX *)> owner(EVP_CIPHER_CTX_new(),
                                                                             EVP_CIPHER_CTX_free);
+    // Looking up the algorithm takes longer than encrypting a small value.
+    static const EVP_CIPHER *const algorithm = EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr);
     EVP_CIPHER_CTX *cipher = owner.get();
     auto *out = reinterpret_cast<unsigned char *>(output);
     int length = 0;
@@ -49,8 +51,8 @@ bool runGcm(CipherDirection direction, const QByteArray &key, const char *nonce,
             == 1;
     };
     if (!cipher
-        || EVP_CipherInit_ex2(cipher, EVP_aes_256_gcm(), asUnsigned(key.constData()),
-                              asUnsigned(nonce), int(direction), nullptr)
+        || EVP_CipherInit_ex2(cipher, algorithm, asUnsigned(key.constData()), asUnsigned(nonce),
+                              int(direction), nullptr)
             != 1
         || !update(nullptr, context) || !update(out, input))
         return false;

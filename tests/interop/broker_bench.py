@@ -6,13 +6,13 @@ It runs tests/broker_host and tests/broker_load from the build folder of --millr
 release build on an idle machine. Every broker confirms a message only after it has synced it. See
 amqp_brokers.py for the packages that the others need.
 """
-import subprocess, sys, time
+import statistics, subprocess, sys, time
 
 from harness import check, main
 from amqp_brokers import PASSWORD, USER, Artemis, RabbitMq
 from amqp_peer import BrokerHost, built_tool
 
-QUEUE = "bench"
+QUEUE, ROUNDS = "bench", 5
 NO_LIMITS = ("--reject-newest", f"{QUEUE}=-1")
 
 
@@ -24,13 +24,15 @@ def rate(box, port, count, in_flight):
 
 @check
 def speed(box):
-    rates = {}
-    for name, start in (("Millrace", lambda: BrokerHost(box, *NO_LIMITS)), ("RabbitMQ", lambda: RabbitMq(box, [QUEUE])),
-                        ("Artemis", lambda: Artemis(box, [QUEUE]))):
-        broker, count = start(), box.options.messages
-        rate(box, broker.port, count, 100)    # Warms up.
-        rates[name] = rate(box, broker.port, count // 20, 1), rate(box, broker.port, count, 100)
-        broker.kill()
+    brokers = {"Millrace": BrokerHost(box, *NO_LIMITS), "RabbitMQ": RabbitMq(box, [QUEUE]), "Artemis": Artemis(box, [QUEUE])}
+    for broker in brokers.values():
+        rate(box, broker.port, box.options.messages, 100)    # Warms up.
+    # The brokers take turns, because the speed of a shared disk varies from second to second.
+    count = box.options.messages // ROUNDS
+    rounds = [{name: (rate(box, broker.port, count // 20, 1), rate(box, broker.port, count, 100))
+               for name, broker in brokers.items()} for _ in range(ROUNDS)]
+    rates = {name: [statistics.median(each[name][column] for each in rounds) for column in (0, 1)] for name in brokers}
+    for name in brokers:
         print("{}: {} per second with 1 in flight, {} with 100".format(name, *rates[name]), flush=True)
     assert all(ours >= theirs for other in rates.values() for ours, theirs in zip(rates["Millrace"], other))
 
