@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 
 namespace millrace {
 
@@ -37,7 +37,7 @@ public:
     QByteArray take() { return m_out.take(); }
 
 private:
-    ByteSink m_out;
+    ByteBuilder m_out;
 };
 
 } // namespace millrace

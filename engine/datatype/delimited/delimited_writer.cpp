@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/xml/xml_reader.h"
@@ -37,7 +37,7 @@ private:
 
     XmlReader m_xml;
     const DelimitedFormat &m_format;
-    ByteSink m_out;
+    ByteBuilder m_out;
     const QByteArray m_escapedQuote;
     bool m_inRow = false;
     bool m_inColumn = false;

@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 
 #include <qendian.h>
@@ -42,7 +42,7 @@ void append(QByteArray &out, Number number)
 
 // As Java writes it: "1.0", "1.0E10".
 template<typename Number>
-void appendFloat(ByteSink &out, Number number)
+void appendFloat(ByteBuilder &out, Number number)
 {
     if (std::isnan(number))
         return out.append("NaN");
@@ -69,7 +69,7 @@ void appendFloat(ByteSink &out, Number number)
 template<typename Number>
 QByteArray numbersText(QByteArrayView value)
 {
-    ByteSink out(value.size() * 3);
+    ByteBuilder out(value.size() * 3);
     for (qsizetype i = 0; i + qsizetype(sizeof(Number)) <= value.size();
          i += qsizetype(sizeof(Number))) {
         if (i > 0)
@@ -138,7 +138,7 @@ QByteArray tagsText(QByteArrayView value)
 
 QByteArray bytesText(QByteArrayView value)
 {
-    ByteSink out(value.size() * 3);
+    ByteBuilder out(value.size() * 3);
     for (qsizetype i = 0; i < value.size(); ++i) {
         if (i > 0)
             out.append('\\');
@@ -150,7 +150,7 @@ QByteArray bytesText(QByteArrayView value)
 
 QByteArray unknownText(QByteArrayView value)
 {
-    ByteSink out(value.size());
+    ByteBuilder out(value.size());
     for (const char c : value) {
         if (c == '\\') {
             out.append("\\\\");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"
 #include "engine/xml/xml_reader.h"
@@ -30,7 +30,7 @@ private:
     bool startElement(QByteArrayView name);
 
     XmlReader m_xml;
-    ByteSink m_out;
+    ByteBuilder m_out;
     EdiDelimiters m_delimiters;
     int m_element = 0; // The last position written, or 0.
     int m_subelement = 0;

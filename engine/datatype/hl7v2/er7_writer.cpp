@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/datatype/numbered_names.h"
@@ -59,7 +59,7 @@ private:
     QByteArray m_repetitionDelimiter = "~";
     QByteArray m_subcomponentDelimiter = "&";
 
-    ByteSink m_out;
+    ByteBuilder m_out;
     bool m_wholeMessage = false; // the root is HL7Message: segments end with their delimiter
     int m_openSegments = 0;
     bool m_fieldWritten = false; // in this segment

@@ -2,7 +2,7 @@
 #include "engine/datatype/hl7v2_strict/strict_value.h"
 
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 
 #include <QRegularExpression>
@@ -54,7 +54,7 @@ QByteArrayView escapeCodeAt(QByteArrayView text, const Er7Delimiters &delimiters
     return code;
 }
 
-void appendEscaped(ByteSink &out, QByteArrayView text, const Er7Delimiters &delimiters)
+void appendEscaped(ByteBuilder &out, QByteArrayView text, const Er7Delimiters &delimiters)
 {
     const auto characters = escapedCharacters(delimiters);
     std::array<bool, 256> mayBeSpecial{};
@@ -173,7 +173,7 @@ Hl7Text decodeHl7Text(QByteArrayView er7, const Er7Delimiters &delimiters)
 QByteArray encodeHl7Text(const Hl7Text &text, const Er7Delimiters &delimiters, Hl7Spacing spacing)
 {
     const Budget::Scope temporary;
-    ByteSink out(0);
+    ByteBuilder out(0);
     for (const Hl7TextRun &run : text) {
         if (run.isCommand) {
             // A command that contains a delimiter is thereby written as text.

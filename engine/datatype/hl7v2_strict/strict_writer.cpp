@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/hl7v2_strict/strict_value.h"
@@ -141,7 +141,7 @@ private:
     const V2Element &m_root;
     QByteArray m_headerStart; // m_delimiters points into it.
     Er7Delimiters m_delimiters;
-    ByteSink m_out;
+    ByteBuilder m_out;
     std::optional<Error> m_failure;
 };
 
@@ -241,7 +241,7 @@ QByteArray StrictWriter::encodeValue(const V2Element &element, int depth, Hl7Spa
     if (element.children.empty())
         return encodePrimitive(element, depth, spacing);
     const Budget::Scope temporary;
-    ByteSink out(0);
+    ByteBuilder out(0);
     int written = 1;
     if (element.hasText())
         out.append(encodePrimitive(element, depth + 1, spacing));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/datatype/byte_sink.h"
+#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
@@ -50,7 +50,7 @@ private:
     XmlReader m_xml;
     const NcpdpVersion m_version;
     const NcpdpDelimiters &m_delimiters;
-    ByteSink m_out;
+    ByteBuilder m_out;
     std::vector<Part> m_open;
     qsizetype m_headerFieldStart = 0; // An offset into m_out.
 };

@@ -13,10 +13,10 @@ namespace millrace {
 /// A growing output buffer for many tiny appends, such as delimiters and element names, where the
 /// overhead of QByteArray::append() would dominate. The output is charged to the Budget. Not
 /// thread-safe.
-class ByteSink
+class ByteBuilder
 {
 public:
-    explicit ByteSink(qsizetype expectedSize)
+    explicit ByteBuilder(qsizetype expectedSize)
         : m_bytes(std::max<qsizetype>(expectedSize, 64), Qt::Uninitialized), m_start(m_bytes.data())
     {}
 
