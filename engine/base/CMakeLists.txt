@@ -8,6 +8,7 @@ millrace_add_module(millrace_base
         PkgConfig::libcrypto
     SOURCES
         actor.cpp
+        blob.cpp
         budget.cpp
         cron_schedule.cpp
         durable_file.cpp

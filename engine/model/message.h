@@ -5,6 +5,7 @@
 /// Messages as they pass through a channel; see docs/message_processing.md. All types are plain
 /// values that are cheap to copy, because content and maps are implicitly shared.
 
+#include "engine/base/blob.h"
 #include "engine/base/durability.h"
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
@@ -60,6 +61,19 @@ enum class DuringOutage {
     Wait, ///< Nobody would offer it again.
 };
 
+/// Content that is stored separately and represented in the message by a token.
+struct Attachment
+{
+    QString id;
+    QString type; ///< The MIME type.
+    QByteArray content;
+    /// Replaces `content` for binary data that is streamed through the workspace's spool.
+    std::optional<Blob> streamed = {};
+
+    /// Returns a new UUID. IDs sort by creation time.
+    static QString newId();
+};
+
 /// The input that a source connector passes to its channel.
 struct RawMessage
 {
@@ -76,6 +90,10 @@ struct RawMessage
     Durability outputDurability = Durability::Relaxed;
     DuringOutage duringOutage = DuringOutage::Refuse;
     std::optional<MessageOrigin> origin = {}; ///< Stored with the message, for tracing.
+    std::vector<Attachment> attachments = {}; ///< Those that the source has already taken out.
+    /// If set, and the channel has stored a message with this ID before, the dispatch returns only
+    /// that message's ID, until ConnectorContext::forgetInput(). At most 64 characters.
+    QString inputId = {};
 };
 
 /// The content of a message at one processing stage.
@@ -163,17 +181,7 @@ struct AttachmentInfo
     QString id;
     QString type; ///< The MIME type.
     qint64 size = 0; ///< In bytes.
-};
-
-/// Content that is stored separately and represented in the message by a token.
-struct Attachment
-{
-    QString id;
-    QString type; ///< The MIME type.
-    QByteArray content;
-
-    /// Returns a new UUID. IDs sort by creation time.
-    static QString newId();
+    bool isStreamed = false; ///< See Attachment::streamed.
 };
 
 /// How attachment tokens are replaced when a message is sent. A local token refers to an attachment

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/blob.h"
 #include "engine/base/result.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
@@ -67,6 +68,7 @@ struct HttpRequest
     /// If set, receives the body of a 2xx response in pieces, without decompression or a size
     /// limit. Its error fails the request.
     std::function<Result<void>(QByteArrayView)> bodySink = {};
+    std::optional<Blob> streamedBody = {}; ///< Sent instead of `body`. Its error fails the request.
 };
 
 /// A complete response of any status.

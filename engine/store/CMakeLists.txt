@@ -26,6 +26,7 @@ millrace_add_module(millrace_store
         queue_queries.cpp
         schema.cpp
         search_queries.cpp
+        spool.cpp
         sql_configuration_store.cpp
         sql_event_store.cpp
         sql_message_reader.cpp

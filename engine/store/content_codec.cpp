@@ -114,6 +114,11 @@ RowIdentity RowIdentity::document(const QString &documentId)
     return RowIdentity('P', {documentId}, {});
 }
 
+RowIdentity RowIdentity::as4Row(const QString &table, qint64 id)
+{
+    return RowIdentity('4', {table}, {id});
+}
+
 RowIdentity RowIdentity::setting(const QString &category, const QString &name)
 {
     return RowIdentity('S', {category, name}, {});

@@ -29,6 +29,8 @@ public:
     static RowIdentity brokerMessage(qint64 sequence, qint64 segment, qint64 messageSize);
     /// A document of the publisher, in the outbound store or the audit log.
     static RowIdentity document(const QString &documentId);
+    /// A value in the row `id` of the AS4 table `table`.
+    static RowIdentity as4Row(const QString &table, qint64 id);
 
     const QByteArray &bytes() const { return m_bytes; }
 

@@ -117,6 +117,23 @@ CREATE TABLE IF NOT EXISTS publish_audit (id KEY PRIMARY KEY, time BIGINT NOT NU
     publisher TEXT NOT NULL, attempt INT NOT NULL, error BYTES NOT NULL, content BYTES);
 )sql";
 
+// Added in version 5. Keys are hashes, since the IDs are chosen by partners. A transfer is
+// unfinished while `expires` is 0.
+constexpr const char *as4Tables = R"sql(
+CREATE TABLE IF NOT EXISTS as4_transfer (id KEY PRIMARY KEY, direction INT NOT NULL, state INT NOT NULL, profile TEXT NOT NULL,
+    message_key TEXT NOT NULL, group_key TEXT NOT NULL, expires BIGINT NOT NULL, content BYTES NOT NULL);
+CREATE INDEX IF NOT EXISTS as4_transfer_message ON as4_transfer (message_key);
+CREATE INDEX IF NOT EXISTS as4_transfer_group ON as4_transfer (group_key);
+CREATE INDEX IF NOT EXISTS as4_transfer_expires ON as4_transfer (expires);
+CREATE TABLE IF NOT EXISTS as4_fragment (transfer BIGINT NOT NULL, number BIGINT NOT NULL, state INT NOT NULL, size BIGINT NOT NULL,
+    message_key TEXT NOT NULL, PRIMARY KEY (transfer, number)) CLUSTERED;
+CREATE TABLE IF NOT EXISTS as4_event (id KEY PRIMARY KEY, transfer BIGINT NOT NULL, time BIGINT NOT NULL, name TEXT NOT NULL,
+    fragment BIGINT NOT NULL, is_error INT NOT NULL, content BYTES NOT NULL, envelope BYTES);
+CREATE INDEX IF NOT EXISTS as4_event_transfer ON as4_event (transfer, id);
+CREATE TABLE IF NOT EXISTS as4_outbox (id KEY PRIMARY KEY, transfer BIGINT NOT NULL, kind INT NOT NULL, target TEXT NOT NULL,
+    created BIGINT NOT NULL, content BYTES NOT NULL);
+)sql";
+
 // The changes from version 1 to version 2, for the workspace and for each channel.
 constexpr const char *workspaceChanges2 = R"sql(
 CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
@@ -221,9 +238,9 @@ Result<int> storedVersion(SqlConnection &connection)
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
     const SqlDialect &dialect = connection.dialect();
-    if (const Result<void> created = connection.execute(withTypes(workspaceTables, dialect)
-                                                        + withTypes(eventTable, dialect)
-                                                        + withTypes(messagingTables, dialect));
+    if (const Result<void> created = connection.execute(
+            withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
+            + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect));
         !created)
         return created;
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
@@ -268,6 +285,12 @@ Result<void> alterToVersion4(SqlConnection &connection)
                               + "UPDATE schema_version SET version = 4;");
 }
 
+Result<void> alterToVersion5(SqlConnection &connection)
+{
+    return connection.execute(withTypes(as4Tables, connection.dialect())
+                              + "UPDATE schema_version SET version = 5;");
+}
+
 Result<QString> storedKeyId(SqlConnection &connection)
 {
     Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
@@ -279,7 +302,8 @@ Result<QString> storedKeyId(SqlConnection &connection)
 QStringList workspaceTableNames(int version)
 {
     return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
-        + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList());
+        + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
+        + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)

@@ -31,7 +31,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 4;
+inline constexpr int currentVersion = 5;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -46,6 +46,8 @@ Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId);
 Result<void> alterToVersion3(SqlConnection &connection);
 /// Adds the tables of the broker and the publisher to those of version 3.
 Result<void> alterToVersion4(SqlConnection &connection);
+/// Adds the tables of AS4 to those of version 4.
+Result<void> alterToVersion5(SqlConnection &connection);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 

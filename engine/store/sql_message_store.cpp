@@ -15,6 +15,7 @@
 #include "engine/store/upgrade.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QFileInfo>
 #include <QUuid>
 #include <QVariant>
@@ -241,6 +242,13 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
     }
 }
 
+QString spoolFolderOf(const SqlStoreOptions &options)
+{
+    const QString &folder = options.key.folder;
+    return QDir(folder.isEmpty() ? QFileInfo(options.database).path() : folder)
+        .filePath(QLatin1String(Spool::folderName));
+}
+
 } // namespace
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
@@ -294,8 +302,8 @@ bool SqlMessageStore::needsUpgrade(const QString &database)
 SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                                  QByteArray serverId, ContentCodec codec)
     : m_options(std::move(options)), m_serverId(std::move(serverId)), m_codec(std::move(codec)),
-      m_writers(std::move(writers)), m_configuration(*m_writers, m_codec),
-      m_events(*m_writers, m_serverId)
+      m_spool(spoolFolderOf(m_options), m_codec.key()), m_writers(std::move(writers)),
+      m_configuration(*m_writers, m_codec), m_events(*m_writers, m_serverId)
 {}
 
 QString SqlMessageStore::databaseVersion()

@@ -3,6 +3,7 @@
 
 #include "engine/store/key_location.h"
 #include "engine/store/message_store.h"
+#include "engine/store/spool.h"
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/sql_event_store.h"
 
@@ -50,6 +51,8 @@ public:
     const ContentCodec &codec() const { return m_codec; }
     /// Returns the write connections, for modules that submit a StatementWrite.
     WriterPool &writers() { return *m_writers; }
+    /// Returns the spool in the workspace's folder.
+    Spool &spool() { return m_spool; }
     /// Returns the channel definitions and settings in the same database.
     ConfigurationStore &configuration() { return m_configuration; }
     /// Returns the event log in the same database.
@@ -82,6 +85,7 @@ private:
     const SqlStoreOptions m_options;
     const QByteArray m_serverId;
     const ContentCodec m_codec;
+    Spool m_spool;
     mutable std::shared_mutex m_mutex; // Guards the two maps.
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;

@@ -16,6 +16,8 @@
 
 namespace millrace {
 
+class Spool;
+
 /// Engine-wide limits that protect connectors from misbehaving peers.
 struct ConnectorLimits
 {
@@ -28,6 +30,8 @@ struct ConnectorLimits
     std::function<Result<CertificateBundle>(const QString &alias)> findCertificate = {};
     /// The SSH host keys of connectors that name no file. Empty if there is no workspace.
     QByteArray knownHostsFile = {};
+    /// For the content of streamed attachments. Null if there is no workspace.
+    Spool *spool = nullptr;
 
     /// The default of checkPath.
     static Result<void> allowAnyPath(const QByteArray &) { return {}; }

@@ -64,6 +64,9 @@ struct ConnectorType : ConnectorTypeInfo
     bool runsInPreview = false;
     /// Set for a destination whose peer acknowledges messages even without Validate Response.
     bool awaitsReply = false;
+    /// Returns the property of a destination in which the tokens of streamed attachments are left
+    /// for OutgoingMessage::splitAtAttachments, or an empty key. May be null.
+    std::function<QByteArray(const PropertyTree &)> streamedKey = {};
     /// Makes the response of a simulated peer that answered look like the connector's own, and sets
     /// the connector's variables. May be null.
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};

@@ -27,9 +27,19 @@ struct OutgoingMessage
     /// Expands the attachment tokens in content that is not part of `properties`. If this fails,
     /// send nothing; the channel then supplies the response.
     std::function<Result<QByteArray>(const QByteArray &)> reattach = &unchanged;
+    /// Splits the value of ConnectorType::streamedKey at the tokens of streamed attachments. The
+    /// text around them is returned as attachments without an ID. If this fails, send nothing; the
+    /// channel then supplies the response.
+    std::function<Result<std::vector<Attachment>>(const QByteArray &)> splitAtAttachments =
+        &unsplit;
 
     /// The default of reattach.
     static Result<QByteArray> unchanged(const QByteArray &content) { return content; }
+    /// The default of splitAtAttachments.
+    static Result<std::vector<Attachment>> unsplit(const QByteArray &content)
+    {
+        return std::vector<Attachment>{{{}, {}, content}};
+    }
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
     QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/as4.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Administers AS4 policies, profiles and transfers. Changes and views of content are recorded in
+/// the event log.
+///
+/// Methods fail with NotFound for an unknown name or ID. They are thread-safe and do not block; see
+/// EngineServices. There are no signals, so clients poll.
+class As4Service
+{
+public:
+    virtual ~As4Service() = default;
+
+    /// Returns the policies and profiles, sorted by name, and the settings.
+    virtual QFuture<Result<as4::Configuration>> configuration() = 0;
+    /// Adds or replaces policies and profiles, all or none. Fails with Invalid, naming the setting.
+    virtual QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
+                                       const std::vector<as4::Profile> &profiles) = 0;
+    virtual QFuture<Result<void>> saveSettings(const as4::Settings &settings) = 0;
+    /// Fails with Busy while a profile uses the policy.
+    virtual QFuture<Result<void>> removePolicy(const QString &name) = 0;
+    /// Fails with Busy while the profile has unfinished transfers.
+    virtual QFuture<Result<void>> removeProfile(const QString &name) = 0;
+
+    /// Returns the newest first.
+    virtual QFuture<Result<std::vector<as4::Transfer>>> transfers(
+        const as4::TransferQuery &query) = 0;
+    virtual QFuture<Result<as4::TransferDetail>> transfer(as4::TransferId id) = 0;
+    /// Returns the SOAP envelope of an event, exactly as it was sent or received.
+    virtual QFuture<Result<QByteArray>> envelope(as4::TransferId id, qint64 eventId) = 0;
+    /// Writes the stored source message, with a Content-Type header, to a new local file.
+    virtual QFuture<Result<void>> exportSourceMessage(as4::TransferId id, const QString &path) = 0;
+
+    /// Starts a failed outbound transfer again. Fails with Invalid for any other.
+    virtual QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) = 0;
+    /// Makes an unfinished outbound transfer fail. Fails with Invalid for any other.
+    virtual QFuture<Result<void>> cancel(as4::TransferId id) = 0;
+    /// Deletes a failed outbound transfer with its payload. Fails with Invalid for any other.
+    virtual QFuture<Result<void>> remove(as4::TransferId id) = 0;
+    /// Makes all retries and pull requests due now.
+    virtual QFuture<Result<void>> retryNow() = 0;
+};
+
+} // namespace millrace
