@@ -7,6 +7,7 @@ millrace_add_module(millrace_model
     SOURCES
         broker_settings.cpp
         alert.cpp
+        as4_configuration.cpp
         channel_config.cpp
         channel_dependencies.cpp
         channel_state.cpp
