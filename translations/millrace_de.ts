@@ -4894,6 +4894,17 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::AdminPage</name>
+    <message>
+        <source>Mask</source>
+        <translation>Maskieren</translation>
+    </message>
+    <message>
+        <source>Hide patient data in messages and documents</source>
+        <translation>Patientendaten in Nachrichten und Dokumenten verbergen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::AlertActionList</name>
     <message>
         <source>Protocol of action %1</source>
@@ -5759,14 +5770,6 @@
     <message>
         <source>Parts of the Broker page</source>
         <translation>Bereiche der Seite „Broker“</translation>
-    </message>
-    <message>
-        <source>Mask</source>
-        <translation>Maskieren</translation>
-    </message>
-    <message>
-        <source>Hide patient data in messages and documents</source>
-        <translation>Patientendaten in Nachrichten und Dokumenten verbergen</translation>
     </message>
     <message>
         <source>Broker users…</source>
@@ -9391,6 +9394,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Enter -1 for no limit.</source>
         <translation>Für unbegrenzt -1 eingeben.</translation>
+    </message>
+    <message>
+        <source>Sections</source>
+        <translation>Abschnitte</translation>
     </message>
 </context>
 <context>

@@ -7,8 +7,8 @@ millrace_add_module(millrace_ui_broker AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_settings
         millrace_ui_messages_viewer
+        millrace_ui_admin
     SOURCES
         audit_tab.cpp
         broker_dialogs.cpp
@@ -17,15 +17,12 @@ millrace_add_module(millrace_ui_broker AUTOMOC
         broker_tab.cpp
         clients_tab.cpp
         content_list.cpp
-        content_preview.cpp
         dead_messages_tab.cpp
         deliveries_tab.cpp
         destinations_tab.cpp
         document_types_tab.cpp
-        form_dialog.cpp
         outbound_tab.cpp
         queue_browser.cpp
-        row_table.cpp
         sequence_diagram.cpp
         traffic_chart.cpp
 )

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
-#include "ui/broker/form_dialog.h"
+#include "ui/admin/form_dialog.h"
 #include "ui/widgets/color_label.h"
 
 #include <QDateTime>

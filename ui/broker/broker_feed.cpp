@@ -36,15 +36,12 @@ TrafficHistory historyIn(const std::map<Key, TrafficHistory> &histories, const K
 } // namespace
 
 BrokerFeed::BrokerFeed(BrokerService &broker, PublisherService &publisher, QObject *parent)
-    : QObject(parent), m_broker(broker), m_publisher(publisher)
+    : Feed(parent), m_broker(broker), m_publisher(publisher)
 {}
 
-void BrokerFeed::poll()
+void BrokerFeed::read()
 {
-    m_readsAgain = std::exchange(m_isReading, true);
-    if (m_readsAgain)
-        return;
-    const auto onCanceled = [this] { m_isReading = false; };
+    const auto onCanceled = [this] { abandonRead(); };
     const auto onStatus = [this, onCanceled](const Result<broker::Status> &status) {
         whenReady(
             this, m_publisher.status(),
@@ -53,29 +50,15 @@ void BrokerFeed::poll()
     whenReady(this, m_broker.status(), onStatus, onCanceled);
 }
 
-void BrokerFeed::pollAfterChange()
-{
-    ++m_changes;
-    poll();
-}
-
 void BrokerFeed::finish(const Result<broker::Status> &status,
                         const Result<std::vector<publisher::ConnectionStatus>> &stores)
 {
-    m_isReading = false;
-    if (status && stores) {
-        m_error.clear();
-        m_status = *status;
-        m_stores = *stores;
-        record();
-    } else {
-        m_error = (status ? stores.error() : status.error()).message;
-    }
-    if (m_readsAgain)
-        poll();
-    else
-        m_shownChanges = m_changes;
-    Q_EMIT updated();
+    if (!status || !stores)
+        return finishRead((status ? stores.error() : status.error()).message);
+    m_status = *status;
+    m_stores = *stores;
+    record();
+    finishRead();
 }
 
 void BrokerFeed::record()

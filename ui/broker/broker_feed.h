@@ -3,8 +3,7 @@
 
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
-
-#include <QObject>
+#include "ui/admin/feed.h"
 
 #include <deque>
 #include <map>
@@ -23,9 +22,8 @@ struct TrafficSample
 using TrafficHistory = std::deque<TrafficSample>;
 
 /// Holds the latest state of the broker and the publisher, and their recent history. Reading them
-/// never starts the broker. After an error, the previous state remains; see error(). UI thread
-/// only.
-class BrokerFeed : public QObject
+/// never starts the broker. UI thread only.
+class BrokerFeed : public Feed
 {
     Q_OBJECT
 
@@ -35,25 +33,14 @@ public:
     /// The services must outlive this object.
     BrokerFeed(BrokerService &broker, PublisherService &publisher, QObject *parent);
 
-    /// Reads the state and then emits updated(). If a read is running, another one follows it.
-    void poll();
-    /// Polls because the user has changed something.
-    void pollAfterChange();
-    /// Returns the number of the user's changes that status() reflects.
-    int changeCount() const { return m_shownChanges; }
-
     const broker::Status &status() const { return m_status; }
     const std::vector<publisher::ConnectionStatus> &stores() const { return m_stores; }
-    /// Returns why the last read failed, or an empty string.
-    QString error() const { return m_error; }
     TrafficHistory history(const broker::DestinationName &name) const;
     TrafficHistory history(broker::SubscriptionId id) const;
     TrafficHistory storeHistory(const QString &connection) const;
 
-Q_SIGNALS:
-    void updated();
-
 private:
+    void read() override;
     void finish(const Result<broker::Status> &status,
                 const Result<std::vector<publisher::ConnectionStatus>> &stores);
     void record();
@@ -62,14 +49,9 @@ private:
     PublisherService &m_publisher;
     broker::Status m_status;
     std::vector<publisher::ConnectionStatus> m_stores;
-    QString m_error;
     std::map<broker::DestinationName, TrafficHistory> m_destinationHistories;
     std::map<broker::SubscriptionId, TrafficHistory> m_subscriptionHistories;
     std::map<QString, TrafficHistory> m_storeHistories;
-    int m_changes = 0;
-    int m_shownChanges = 0;
-    bool m_isReading = false;
-    bool m_readsAgain = false;
 };
 
 } // namespace millrace::ui

@@ -2,7 +2,7 @@
 #include "ui/broker/clients_tab.h"
 
 #include "engine/base/literals.h"
-#include "ui/broker/row_table.h"
+#include "ui/admin/row_table.h"
 #include "ui/core/message_text.h"
 #include "ui/widgets/text.h"
 

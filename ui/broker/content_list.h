@@ -3,8 +3,8 @@
 
 #include "engine/base/result.h"
 #include "engine/base/when_ready.h"
-#include "ui/broker/content_preview.h"
-#include "ui/broker/row_table.h"
+#include "ui/admin/content_preview.h"
+#include "ui/admin/row_table.h"
 
 class QHBoxLayout;
 class QLabel;

@@ -2,9 +2,9 @@
 #include "ui/broker/document_types_tab.h"
 
 #include "engine/base/literals.h"
+#include "ui/admin/content_preview.h"
+#include "ui/admin/row_table.h"
 #include "ui/broker/broker_dialogs.h"
-#include "ui/broker/content_preview.h"
-#include "ui/broker/row_table.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/model/broker.h"
-#include "ui/broker/row_table.h"
+#include "ui/admin/row_table.h"
 
 namespace millrace::ui {
 

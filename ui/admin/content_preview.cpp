@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/broker/content_preview.h"
+#include "ui/admin/content_preview.h"
 
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/name_value_tree.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/broker/row_table.h"
+#include "ui/admin/row_table.h"
 
 #include "ui/core/dock_table.h"
 #include "ui/theme/fonts.h"

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/admin/form_dialog.h"
+
+#include "engine/base/literals.h"
+#include "ui/messages/viewer/content_editor.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/error_line.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QDoubleSpinBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMetaProperty>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTabWidget>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+FormDialog::FormDialog(const QString &title, QWidget *parent)
+    : QDialog(parent), m_form(new QFormLayout), m_error(new ErrorLine(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(title);
+    auto *layout = new QVBoxLayout(this);
+    layout->addStrut(scaled(480, this));
+    layout->addLayout(m_form, 1);
+    layout->addWidget(m_error);
+    m_error->hide();
+}
+
+void FormDialog::addRow(const QString &label, QWidget *field)
+{
+    if (!label.isEmpty())
+        field->setAccessibleName(label);
+    m_form->addRow(label, field);
+    m_forms[field] = m_form;
+}
+
+void FormDialog::addSection(const QString &title)
+{
+    if (!m_sections) {
+        m_sections = new QTabWidget(this);
+        m_sections->setAccessibleName(tr("Sections"));
+        m_sections->setUsesScrollButtons(false);
+        m_form->addRow(m_sections);
+    }
+    auto *section = new QWidget(m_sections);
+    m_form = new QFormLayout(section);
+    m_sections->addTab(section, title);
+}
+
+QLineEdit *FormDialog::addText(const QString &label, QString &value, const QString &hint)
+{
+    auto *field = new QLineEdit(value, this);
+    field->setPlaceholderText(hint);
+    connect(field, &QLineEdit::textChanged, this, [this, field, &value](const QString &text) {
+        value = text;
+        reviewExcept(field);
+    });
+    connect(field, &QLineEdit::editingFinished, this, [this] {
+        if (isVisible()) // Also emitted while the dialog closes.
+            review();
+    });
+    addRow(label, field);
+    return field;
+}
+
+QWidget *FormDialog::addNumber(const QString &label, qint64 &value, qint64 minimum)
+{
+    constexpr qint64 maximum = 999'999'999'999'999; // A double holds it exactly.
+    return addSpinBox(label, value, minimum, maximum, [&value](qint64 number) { value = number; });
+}
+
+QWidget *FormDialog::addNumber(const QString &label, int &value, int minimum, int maximum)
+{
+    return addSpinBox(label, value, minimum, maximum,
+                      [&value](qint64 number) { value = int(number); });
+}
+
+QWidget *FormDialog::addSpinBox(const QString &label, qint64 value, qint64 minimum, qint64 maximum,
+                                const std::function<void(qint64)> &set)
+{
+    auto *field = new QDoubleSpinBox(this); // QSpinBox ends at 2 GB.
+    field->setDecimals(0);
+    field->setRange(double(minimum), double(maximum));
+    field->setValue(double(value));
+    if (minimum < 0) {
+        field->setSpecialValueText(tr("Unlimited"));
+        field->setToolTip(tr("Enter -1 for no limit."));
+    }
+    connect(field, &QDoubleSpinBox::valueChanged, this, [this, set](double number) {
+        set(qint64(number));
+        review();
+    });
+    addRow(label, field);
+    return field;
+}
+
+QWidget *FormDialog::addCheck(const QString &label, bool &value)
+{
+    auto *field = new QCheckBox(label, this);
+    field->setChecked(value);
+    connect(field, &QCheckBox::toggled, this, [this, &value](bool isOn) {
+        value = isOn;
+        review();
+    });
+    addRow({}, field);
+    return field;
+}
+
+QWidget *FormDialog::addChoice(const QString &label, QString &value, const QStringList &names)
+{
+    std::vector<Choice> choices;
+    for (const QString &name : names)
+        choices.push_back({name, name});
+    return addChoice(label, value, std::move(choices));
+}
+
+QWidget *FormDialog::addChoice(const QString &label, QString &value, std::vector<Choice> choices)
+{
+    const auto current = size_t(std::ranges::find(choices, value, &Choice::value)
+                                - choices.begin());
+    if (current == choices.size())
+        choices.push_back({value, value});
+    QStringList labels;
+    for (const Choice &choice : choices)
+        labels << choice.label;
+    return addCombo(label, labels, int(current),
+                    [&value, choices](int index) { value = choices[size_t(index)].value; });
+}
+
+QWidget *FormDialog::addCombo(const QString &label, const QStringList &items, int current,
+                              const std::function<void(int)> &set)
+{
+    auto *field = new QComboBox(this);
+    field->addItems(items);
+    field->setCurrentIndex(current);
+    connect(field, &QComboBox::currentIndexChanged, this, [this, set](int index) {
+        set(index);
+        review();
+    });
+    addRow(label, field);
+    return field;
+}
+
+QPlainTextEdit *FormDialog::addEditor(const QString &label, QByteArray &value)
+{
+    QPlainTextEdit *editor = makeContentEditor({}, label, this);
+    editor->setPlainText(QString::fromUtf8(value));
+    editor->setMinimumWidth(scaled(520, this));
+    connect(editor, &QPlainTextEdit::textChanged, this,
+            [&value, editor] { value = editedContent(*editor); });
+    addRow(label, editor);
+    return editor;
+}
+
+// The buttons are created last, so that they follow the fields in the tab order.
+void FormDialog::openWithButtons(const QString &action, const std::function<void()> &submit)
+{
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_submit = buttons->addButton(action, QDialogButtonBox::AcceptRole);
+    m_submit->setObjectName(u"formSubmit"_s);
+    m_submit->setDefault(true);
+    connect(buttons, &QDialogButtonBox::accepted, this, [this, submit] {
+        if (!checkBeforeSubmit())
+            return;
+        m_submit->setEnabled(false);
+        submit();
+    });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    layout()->addWidget(buttons);
+    if (!m_conditions.empty())
+        adjustSize(); // With all rows, so that the buttons stay in place when some appear.
+    review();
+    open();
+}
+
+void FormDialog::showIf(QWidget *field, const std::function<bool()> &applies)
+{
+    m_conditions[field] = applies;
+}
+
+void FormDialog::setValidator(const std::function<std::vector<Problem>()> &validate)
+{
+    m_validate = validate;
+}
+
+QWidget *FormDialog::shownField(const QString &name) const
+{
+    QWidget *field = name.isEmpty() ? nullptr : findChild<QWidget *>(name);
+    const auto condition = m_conditions.find(field);
+    const bool applies = condition == m_conditions.end() || condition->second();
+    return m_forms.contains(field) && applies ? field : nullptr;
+}
+
+void FormDialog::reviewExcept(const QWidget *beingTyped)
+{
+    for (const auto &[field, applies] : m_conditions)
+        m_forms.at(field)->setRowVisible(field, applies());
+    if (!m_validate)
+        return;
+    m_error->hide();
+    std::map<QWidget *, QString> texts;
+    for (const Problem &problem : m_validate()) {
+        QWidget *field = shownField(problem.field);
+        if (!field || field == beingTyped)
+            continue;
+        const QMetaProperty value = field->metaObject()->userProperty();
+        if (m_wasSubmitted || !value.read(field).toString().isEmpty())
+            texts.emplace(field, problem.text);
+    }
+    for (const auto &[field, line] : m_problemLines)
+        texts.emplace(field, QString());
+    for (const auto &[field, text] : texts)
+        showProblem(field, text);
+}
+
+void FormDialog::showProblem(QWidget *field, const QString &text)
+{
+    QFormLayout *form = m_forms.at(field);
+    ErrorLine *&line = m_problemLines[field];
+    if (!line) {
+        line = new ErrorLine(field->parentWidget());
+        line->setObjectName(field->objectName() + u".problem"_s);
+        int row = 0;
+        form->getWidgetPosition(field, &row, nullptr);
+        form->insertRow(row + 1, QString(), line);
+    }
+    line->setText(text);
+    form->setRowVisible(line, !text.isEmpty());
+    field->setProperty("invalid", !text.isEmpty());
+    field->setAccessibleDescription(text);
+    field->update();
+}
+
+bool FormDialog::checkBeforeSubmit()
+{
+    m_wasSubmitted = true;
+    review();
+    const std::vector<Problem> problems = m_validate ? m_validate() : std::vector<Problem>();
+    if (problems.empty())
+        return true;
+    if (QWidget *field = shownField(problems.front().field)) {
+        if (m_sections)
+            m_sections->setCurrentWidget(field->parentWidget());
+        field->setFocus(Qt::OtherFocusReason);
+    } else {
+        showError(problems.front().text);
+    }
+    return false;
+}
+
+void FormDialog::showError(const QString &text)
+{
+    m_submit->setEnabled(true);
+    m_error->setText(text);
+    m_error->show();
+}
+
+} // namespace millrace::ui
+
+#include "moc_form_dialog.cpp"

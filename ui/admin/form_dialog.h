@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/base/when_ready.h"
+
+#include <QDialog>
+
+#include <functional>
+#include <map>
+#include <memory>
+
+class QFormLayout;
+class QLineEdit;
+class QPlainTextEdit;
+class QTabWidget;
+
+namespace millrace::ui {
+
+class ErrorLine;
+
+/// A dialog whose fields edit a value in place, and which closes once a service has accepted it. It
+/// shows the service's error otherwise, and deletes itself when closed. UI thread only.
+class FormDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// What is wrong with the field that has the object name `field`. If there is no such field or
+    /// it is hidden, the text appears above the buttons when the user submits.
+    struct Problem
+    {
+        QString field;
+        QString text;
+    };
+    /// An item of a list, and the value that it stands for.
+    struct Choice
+    {
+        QString value;
+        QString label;
+    };
+
+    FormDialog(const QString &title, QWidget *parent);
+
+    /// Returns a copy of `value` that lives as long as the dialog, for fields to refer to.
+    template<typename T>
+    T &keep(T value)
+    {
+        const auto kept = std::make_shared<T>(std::move(value));
+        m_values.push_back(kept);
+        return *kept;
+    }
+
+    /// Puts the following fields on a new tab. If there are tabs, call this before adding fields.
+    void addSection(const QString &title);
+    QLineEdit *addText(const QString &label, QString &value, const QString &hint = {});
+    /// Adds a field for a whole number. A `minimum` of -1 is shown as "Unlimited".
+    QWidget *addNumber(const QString &label, qint64 &value, qint64 minimum);
+    QWidget *addNumber(const QString &label, int &value, int minimum, int maximum);
+    QWidget *addCheck(const QString &label, bool &value);
+    /// Adds a choice among `names`, to which `value` is added if it is missing.
+    QWidget *addChoice(const QString &label, QString &value, const QStringList &names);
+    QWidget *addChoice(const QString &label, QString &value, std::vector<Choice> choices);
+    /// Adds a choice whose `labels` are in the order of the enumerators.
+    template<typename Enum>
+    QWidget *addEnum(const QString &label, Enum &value, const QStringList &labels)
+    {
+        return addCombo(label, labels, int(value), [&value](int index) { value = Enum(index); });
+    }
+    /// Adds an editor. `value` changes only if the user edits it.
+    QPlainTextEdit *addEditor(const QString &label, QByteArray &value);
+    void addRow(const QString &label, QWidget *field);
+
+    /// Shows the row of `field` only while `applies` returns true.
+    void showIf(QWidget *field, const std::function<bool()> &applies);
+    /// Sets a function that is called after each edit. Its problems appear under their fields and
+    /// prevent submitting. Those of empty fields appear only once the user has tried to submit.
+    void setValidator(const std::function<std::vector<Problem>()> &validate);
+    /// Applies showIf() and the validator. Call it when a field added with addRow() has changed.
+    void review() { reviewExcept(nullptr); }
+
+    /// Opens the dialog. Its button `action` calls `request`, which returns a future Result. If
+    /// that succeeds, the dialog closes and passes it to `onDone`.
+    template<typename Request, typename OnDone>
+    void openFor(const QString &action, Request request, OnDone onDone)
+    {
+        openWithButtons(action, [this, request, onDone] {
+            whenReady(this, request(), [this, onDone](const auto &result) {
+                if (!result)
+                    return showError(result.error().message);
+                accept();
+                onDone(result);
+            });
+        });
+    }
+
+private:
+    QWidget *addSpinBox(const QString &label, qint64 value, qint64 minimum, qint64 maximum,
+                        const std::function<void(qint64)> &set);
+    QWidget *addCombo(const QString &label, const QStringList &items, int current,
+                      const std::function<void(int)> &set);
+    void openWithButtons(const QString &action, const std::function<void()> &submit);
+    void showError(const QString &text);
+    void reviewExcept(const QWidget *beingTyped);
+    void showProblem(QWidget *field, const QString &text);
+    QWidget *shownField(const QString &name) const;
+    bool checkBeforeSubmit();
+
+    std::vector<std::shared_ptr<void>> m_values;
+    QFormLayout *m_form; ///< Receives new fields.
+    QTabWidget *m_sections = nullptr;
+    std::map<QWidget *, QFormLayout *> m_forms; ///< By field.
+    std::map<QWidget *, std::function<bool()>> m_conditions;
+    std::map<QWidget *, ErrorLine *> m_problemLines;
+    std::function<std::vector<Problem>()> m_validate;
+    bool m_wasSubmitted = false;
+    ErrorLine *m_error;
+    QPushButton *m_submit = nullptr;
+};
+
+} // namespace millrace::ui
