@@ -9399,6 +9399,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <source>Sections</source>
         <translation>Abschnitte</translation>
     </message>
+    <message>
+        <source>bytes</source>
+        <translation>Bytes</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Einheit</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::GlobalScriptsPage</name>

@@ -18,8 +18,15 @@
 #include <QTabWidget>
 
 #include <algorithm>
+#include <cmath>
 
 namespace millrace::ui {
+
+namespace {
+
+constexpr qint64 maxNumber = 999'999'999'999'999; // A double holds it exactly.
+
+} // namespace
 
 FormDialog::FormDialog(const QString &title, QWidget *parent)
     : QDialog(parent), m_form(new QFormLayout), m_error(new ErrorLine(this))
@@ -72,8 +79,8 @@ QLineEdit *FormDialog::addText(const QString &label, QString &value, const QStri
 
 QWidget *FormDialog::addNumber(const QString &label, qint64 &value, qint64 minimum)
 {
-    constexpr qint64 maximum = 999'999'999'999'999; // A double holds it exactly.
-    return addSpinBox(label, value, minimum, maximum, [&value](qint64 number) { value = number; });
+    return addSpinBox(label, value, minimum, maxNumber,
+                      [&value](qint64 number) { value = number; });
 }
 
 QWidget *FormDialog::addNumber(const QString &label, int &value, int minimum, int maximum)
@@ -97,6 +104,37 @@ QWidget *FormDialog::addSpinBox(const QString &label, qint64 value, qint64 minim
         set(qint64(number));
         review();
     });
+    addRow(label, field);
+    return field;
+}
+
+QWidget *FormDialog::addSize(const QString &label, qint64 &value)
+{
+    auto *field = new QWidget(this);
+    auto *number = new QDoubleSpinBox(field);
+    auto *unit = new QComboBox(field);
+    unit->addItems({tr("bytes"), u"KB"_s, u"MB"_s, u"GB"_s});
+    int power = unit->count() - 1;
+    while (value % (qint64(1) << 10 * power) != 0)
+        --power;
+    unit->setCurrentIndex(power);
+    unit->setAccessibleName(tr("Unit"));
+    number->setDecimals(0);
+    number->setRange(0, maxNumber);
+    number->setValue(double(value >> 10 * power));
+    number->setAccessibleName(label);
+    const auto set = [this, number, unit, &value] {
+        value = qint64(
+            std::min(std::ldexp(number->value(), 10 * unit->currentIndex()), double(maxNumber)));
+        review();
+    };
+    connect(number, &QDoubleSpinBox::valueChanged, this, set);
+    connect(unit, &QComboBox::currentIndexChanged, this, set);
+    auto *row = new QHBoxLayout(field);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(number, 1);
+    row->addWidget(unit);
+    field->setFocusProxy(number);
     addRow(label, field);
     return field;
 }
@@ -211,7 +249,7 @@ void FormDialog::reviewExcept(const QWidget *beingTyped)
         if (!field || field == beingTyped)
             continue;
         const QMetaProperty value = field->metaObject()->userProperty();
-        if (m_wasSubmitted || !value.read(field).toString().isEmpty())
+        if (m_wasSubmitted || !value.isValid() || !value.read(field).toString().isEmpty())
             texts.emplace(field, problem.text);
     }
     for (const auto &[field, line] : m_problemLines)

@@ -57,6 +57,8 @@ public:
     /// Adds a field for a whole number. A `minimum` of -1 is shown as "Unlimited".
     QWidget *addNumber(const QString &label, qint64 &value, qint64 minimum);
     QWidget *addNumber(const QString &label, int &value, int minimum, int maximum);
+    /// Adds a field for a number of bytes, with a choice of units.
+    QWidget *addSize(const QString &label, qint64 &value);
     QWidget *addCheck(const QString &label, bool &value);
     /// Adds a choice among `names`, to which `value` is added if it is missing.
     QWidget *addChoice(const QString &label, QString &value, const QStringList &names);
@@ -76,8 +78,6 @@ public:
     /// Sets a function that is called after each edit. Its problems appear under their fields and
     /// prevent submitting. Those of empty fields appear only once the user has tried to submit.
     void setValidator(const std::function<std::vector<Problem>()> &validate);
-    /// Applies showIf() and the validator. Call it when a field added with addRow() has changed.
-    void review() { reviewExcept(nullptr); }
 
     /// Opens the dialog. Its button `action` calls `request`, which returns a future Result. If
     /// that succeeds, the dialog closes and passes it to `onDone`.
@@ -101,6 +101,7 @@ private:
                       const std::function<void(int)> &set);
     void openWithButtons(const QString &action, const std::function<void()> &submit);
     void showError(const QString &text);
+    void review() { reviewExcept(nullptr); }
     void reviewExcept(const QWidget *beingTyped);
     void showProblem(QWidget *field, const QString &text);
     QWidget *shownField(const QString &name) const;
