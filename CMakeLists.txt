@@ -37,6 +37,8 @@ pkg_check_modules(libxml2 REQUIRED IMPORTED_TARGET libxml-2.0)
 pkg_check_modules(libxslt REQUIRED IMPORTED_TARGET libexslt libxslt libxml-2.0)
 pkg_check_modules(xmlsec REQUIRED IMPORTED_TARGET xmlsec1-openssl)
 pkg_check_modules(gmime REQUIRED IMPORTED_TARGET gmime-3.0)
+# Its macros change nothing with _GNU_SOURCE, but would rule out the precompiled header.
+set_target_properties(PkgConfig::gmime PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(libcrypto REQUIRED IMPORTED_TARGET libcrypto)
 pkg_check_modules(libssl REQUIRED IMPORTED_TARGET libssl libcrypto)
 pkg_check_modules(poppler REQUIRED IMPORTED_TARGET poppler-qt6)

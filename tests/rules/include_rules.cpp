@@ -62,6 +62,8 @@ const std::vector<Module> modules = {
     {"engine/amqp/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
     {"engine/broker/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/publisher/", belowMessaging, {"QtCore", "QtSql"}},
+    {"engine/as4/ebms/", foundation + QStringList{"engine/net/", "engine/store/"}, {"QtCore"}},
+    {"engine/as4/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/script/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
     {"engine/script_database/",
      foundation + QStringList{"engine/db/", "engine/script/"},

@@ -134,6 +134,7 @@ struct Reference
     QByteArray digest; ///< Binary.
     QString algorithm = QStringLiteral("http://www.w3.org/2001/04/xmlenc#sha256");
     QStringList transforms = {}; ///< Their algorithms.
+    QString inclusivePrefixes = {}; ///< The PrefixList of exclusive canonicalization.
 };
 
 /// Empty members select nothing (ebMS 3.0 Part 2, section 5.1).

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ebms
+    DEPENDS
+        millrace_base
+        millrace_model
+    PRIVATE_DEPENDS
+        millrace_net
+        millrace_store
+        millrace_text
+        millrace_xml
+        PkgConfig::gmime
+        PkgConfig::libssl
+        PkgConfig::libxml2
+        PkgConfig::xmlsec
+        PkgConfig::zlib
+    SOURCES
+        content.cpp
+        dom.cpp
+        encryption.cpp
+        envelope_reader.cpp
+        envelope_writer.cpp
+        gcm.cpp
+        incoming.cpp
+        message.cpp
+        multipart.cpp
+        pack.cpp
+        signature.cpp
+        tokens.cpp
+)
