@@ -59,6 +59,9 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     const QByteArray &method = request.method;
     if (method == "HEAD") {
         transfer.set(CURLOPT_NOBODY, 1L);
+    } else if (request.streamedBody) {
+        transfer.set(CURLOPT_POST, 1L);
+        transfer.set(CURLOPT_POSTFIELDSIZE_LARGE, curl_off_t(request.streamedBody->size()));
     } else if (request.body || method == "POST" || method == "PUT" || method == "PATCH") {
         // Servers may require a Content-Length for these methods even if there is no body.
         transfer.set(CURLOPT_POSTFIELDSIZE_LARGE,
@@ -67,6 +70,44 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     }
     transfer.set(CURLOPT_CUSTOMREQUEST, method.constData());
 }
+
+// Feeds HttpRequest::streamedBody to libcurl's callbacks.
+struct BodyFeeder
+{
+    CurlTransfer &transfer;
+    Blob body;
+    std::unique_ptr<ByteSource> source = {};
+    Result<qsizetype> lastRead = 0;
+
+    void connect()
+    {
+        source = body.open();
+        transfer.set(CURLOPT_UPLOAD_BUFFERSIZE, 512L << 10);
+        transfer.set(CURLOPT_READFUNCTION, &onRead);
+        transfer.set(CURLOPT_READDATA, this);
+        transfer.set(CURLOPT_SEEKFUNCTION, &onSeek);
+        transfer.set(CURLOPT_SEEKDATA, this);
+    }
+
+    static size_t onRead(char *buffer, size_t, size_t size, void *target)
+    {
+        auto &self = *static_cast<BodyFeeder *>(target);
+        const auto read = [&] { self.lastRead = self.source->read(buffer, qsizetype(size)); };
+        return self.transfer.runGuarded(read) && self.lastRead ? size_t(*self.lastRead)
+                                                               : CURL_READFUNC_ABORT;
+    }
+
+    // libcurl starts over if the server has closed a connection that was kept open.
+    static int onSeek(void *target, curl_off_t offset, int origin)
+    {
+        auto &self = *static_cast<BodyFeeder *>(target);
+        const auto seek = [&] {
+            self.source = self.body.mid(offset, self.body.size() - offset).open();
+        };
+        return origin == SEEK_SET && self.transfer.runGuarded(seek) ? CURL_SEEKFUNC_OK
+                                                                    : CURL_SEEKFUNC_FAIL;
+    }
+};
 
 // Collects a response from libcurl's callbacks.
 struct ResponseCollector
@@ -185,6 +226,7 @@ void applyRedirect(HttpRequest &request, const HttpResponse &response)
         || (response.statusCode < 303 && request.method == "POST")) {
         request.method = "GET";
         request.body.reset();
+        request.streamedBody.reset();
         std::erase_if(request.headers, [](const auto &header) {
             return header.first.toLower().startsWith("content-");
         });
@@ -273,6 +315,9 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.setTls(request.tls);
     ResponseCollector collector{transfer, request.maxResponseBytes, request.bodySink};
     setRequestOptions(transfer, request);
+    BodyFeeder feeder{transfer, request.streamedBody.value_or(Blob())};
+    if (request.streamedBody)
+        feeder.connect();
     transfer.setList(CURLOPT_HTTPHEADER, *lines);
     transfer.set(CURLOPT_WRITEFUNCTION, &ResponseCollector::onBody);
     transfer.set(CURLOPT_WRITEDATA, &collector);
@@ -280,6 +325,8 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.set(CURLOPT_HEADERDATA, &collector);
 
     const Result<void> done = transfer.perform(cancellation);
+    if (!feeder.lastRead)
+        return fail(HttpFailure::Other, feeder.lastRead.error());
     if (!collector.sinkResult)
         return fail(HttpFailure::Other, collector.sinkResult.error());
     if (collector.isTooLarge) {
