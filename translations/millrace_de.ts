@@ -3991,6 +3991,58 @@
         <source>The content of the document.</source>
         <translation>Der Inhalt des Dokuments.</translation>
     </message>
+    <message>
+        <source>Path</source>
+        <translation>Pfad</translation>
+    </message>
+    <message>
+        <source>Requests for any other path get status 404.</source>
+        <translation>Anfragen für jeden anderen Pfad erhalten den Status 404.</translation>
+    </message>
+    <message>
+        <source>Always use attachments</source>
+        <translation>Immer Anhänge verwenden</translation>
+    </message>
+    <message>
+        <source>If off, a single text of up to 1 MiB becomes the content of the message. Other payloads are streamed attachments.</source>
+        <translation>Wenn aus, wird ein einzelner Text bis 1 MiB zum Inhalt der Nachricht. Andere Nutzdaten werden gestreamte Anhänge.</translation>
+    </message>
+    <message>
+        <source>Exchange profile</source>
+        <translation>Austauschprofil</translation>
+    </message>
+    <message>
+        <source>The name of an outbound AS4 profile of this workspace. It determines the partner, the security and the splitting.</source>
+        <translation>Der Name eines ausgehenden AS4-Profils dieses Arbeitsbereichs. Es bestimmt den Partner, die Sicherheit und die Aufteilung.</translation>
+    </message>
+    <message>
+        <source>Conversation ID</source>
+        <translation>Konversations-ID</translation>
+    </message>
+    <message>
+        <source>If empty, each message starts its own conversation.</source>
+        <translation>Wenn leer, beginnt jede Nachricht eine eigene Konversation.</translation>
+    </message>
+    <message>
+        <source>Message properties</source>
+        <translation>Nachrichteneigenschaften</translation>
+    </message>
+    <message>
+        <source>Sent in the AS4 header, which only TLS encrypts.</source>
+        <translation>Werden im AS4-Header gesendet, den nur TLS verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>If empty, an attachment keeps its type, and text is text/plain.</source>
+        <translation>Wenn leer, behält ein Anhang seinen Typ, und Text ist text/plain.</translation>
+    </message>
+    <message>
+        <source>Names the first payload. Sent in the AS4 header, which only TLS encrypts.</source>
+        <translation>Benennt den ersten Nutzdatenteil. Wird im AS4-Header gesendet, den nur TLS verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Each streamed attachment, and each text between them, becomes one payload.</source>
+        <translation>Jeder gestreamte Anhang und jeder Text dazwischen wird ein Nutzdatenteil.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>

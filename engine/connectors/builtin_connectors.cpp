@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/builtin_connectors.h"
 
+#include "engine/connectors/as4/as4_listener.h"
+#include "engine/connectors/as4/as4_sender.h"
 #include "engine/connectors/channel/channel_reader.h"
 #include "engine/connectors/channel/channel_writer.h"
 #include "engine/connectors/database/database_reader.h"
@@ -26,10 +28,11 @@ namespace millrace {
 
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
                                     const amqp::ConnectLocally &connectLocally,
-                                    const PublishDocument &publish)
+                                    const PublishDocument &publish, const As4Access &as4Access)
 {
     std::vector<ConnectorType> types = {
         TcpListener::descriptor(),
+        As4Listener::descriptor(as4Access),
         ChannelReader::descriptor(),
         DatabaseReader::descriptor(),
         DicomListener::descriptor(),
@@ -39,6 +42,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         JmsListener::descriptor(connectLocally),
         WebServiceListener::descriptor(),
         ChannelWriter::descriptor(),
+        As4Sender::descriptor(as4Access),
         DatabaseWriter::descriptor(),
         DicomSender::descriptor(),
         DocumentPublisher::descriptor(publish),

@@ -3,6 +3,7 @@
 
 #include "engine/amqp/client.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "engine/connectors/as4/as4_access.h"
 #include "engine/connectors/publisher/document_publisher.h"
 
 namespace millrace {
@@ -12,6 +13,7 @@ namespace millrace {
 /// any thread.
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits = {},
                                     const amqp::ConnectLocally &connectLocally = {},
-                                    const PublishDocument &publish = {});
+                                    const PublishDocument &publish = {},
+                                    const As4Access &as4Access = {});
 
 } // namespace millrace

@@ -74,6 +74,11 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
         warn("documentType",
              u"OIE has no Document Publisher, and cannot open this channel. Use a JMS Sender."_s);
     }
+    if (type.transportName.startsWith(u"AS4 ")) {
+        warn(type.mode == ConnectorMode::Source ? "contextPath" : "exchangeProfile",
+             u"OIE has no %1, and cannot open this channel."_s.arg(type.transportName));
+        return problems;
+    }
     for (const TlsPlugin &plugin : tlsPlugins()) {
         if (properties.flag(plugin.path + '/' + plugin.switchKey, false)) {
             warn(plugin.path + '/' + plugin.switchKey,

@@ -54,6 +54,14 @@ std::vector<ExternalResource> httpSourceResources(const PropertyTree &properties
 
 } // namespace
 
+QByteArray normalizedContextPath(QByteArray path)
+{
+    path = path.trimmed();
+    while (path.endsWith('/'))
+        path.chop(1);
+    return path.isEmpty() || path.startsWith('/') ? path : path.prepend('/');
+}
+
 ConnectorType HttpSource::describe(const QByteArray &defaultPort,
                                    const std::vector<PropertySpec> &specs)
 {

@@ -21,7 +21,7 @@ public:
     ~HttpSource() override;
 
     Result<void> start() override;
-    void stop() final;
+    void stop() override;
     void halt() final;
     void interrupt() final;
     QString endpoint() const final;
@@ -53,5 +53,8 @@ private:
     std::unique_ptr<HttpAuthenticator> m_authenticator; ///< Null if there is no authentication.
     const std::unique_ptr<HttpServer> m_server;
 };
+
+/// Returns `path` with a slash at its start and none at its end. The root is empty.
+QByteArray normalizedContextPath(QByteArray path);
 
 } // namespace millrace

@@ -2,6 +2,7 @@
 #include "engine/connectors/http/static_resources.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/http_source.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/net/http_content.h"
@@ -58,14 +59,6 @@ std::vector<PropertyTree> configuredResources(const PropertyTree &properties)
 }
 
 } // namespace
-
-QByteArray normalizedContextPath(QByteArray path)
-{
-    path = path.trimmed();
-    while (path.endsWith('/'))
-        path.chop(1);
-    return path.isEmpty() || path.startsWith('/') ? path : path.prepend('/');
-}
 
 Result<StaticResources> StaticResources::load(const ConnectorContext &context,
                                               const Charset &charset)

@@ -7,9 +7,6 @@
 
 namespace millrace {
 
-/// Returns a context path with one leading slash and no trailing one. The root is empty.
-QByteArray normalizedContextPath(QByteArray path);
-
 /// The texts and files that an HTTP Listener serves without creating a message. Immutable and
 /// thread-safe.
 class StaticResources
