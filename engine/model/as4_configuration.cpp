@@ -474,6 +474,9 @@ Result<void> validate(const Profile &profile, const Policy &policy)
     check.require(profile.binding != Binding::Pull || policy.security.signs
                       || !profile.pullUser.isEmpty(),
                   u"pull.user", u"Pulling needs a user, or a policy that signs"_s);
+    check.require(profile.binding != Binding::Pull || !policy.receipts.enabled
+                      || policy.receipts.level == ReceiptLevel::Source,
+                  u"policy", u"Pulled fragments cannot have receipts of their own"_s);
     if (profile.pullPassword)
         needs(u"pull.password", *profile.pullPassword, !profile.pullUser.isEmpty());
 

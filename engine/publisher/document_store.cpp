@@ -2,8 +2,7 @@
 #include "engine/publisher/document_store.h"
 
 #include "engine/base/literals.h"
-#include "engine/db/statement_write.h"
-#include "engine/db/writer_pool.h"
+#include "engine/db/statement_list.h"
 #include "engine/store/content_codec.h"
 
 namespace millrace::publisher {
@@ -22,32 +21,7 @@ RowIdentity errorIdentity(const QString &documentId)
     return RowIdentity::document(documentId + u"/error"_s);
 }
 
-// Collects statements with their values, and runs them until one fails.
-class DocumentWrite final : public StatementWrite
-{
-public:
-    template<typename... Values>
-    void add(const char *sql, const Values &...values)
-    {
-        m_steps.push_back(
-            [=](StatementCache &statements) { return statements.post(sql, values...); });
-    }
-
-    QString description() const override { return u"outbound document store"_s; }
-    Result<void> apply(StatementCache &statements) const override
-    {
-        for (const auto &step : m_steps) {
-            if (const Result<void> posted = step(statements); !posted)
-                return posted;
-        }
-        return {};
-    }
-
-private:
-    std::vector<std::function<Result<void>(StatementCache &)>> m_steps;
-};
-
-Result<void> addDocument(DocumentWrite &write, const ContentCodec &codec, const Document &document)
+Result<void> addDocument(StatementList &write, const ContentCodec &codec, const Document &document)
 {
     const Result<QByteArray> content = codec.encode(
         document.encoded, RowIdentity::document(document.id), Protection::Encryption);
@@ -64,7 +38,7 @@ Result<void> addDocument(DocumentWrite &write, const ContentCodec &codec, const 
     return {};
 }
 
-Result<void> addAuditRecord(DocumentWrite &write, const ContentCodec &codec,
+Result<void> addAuditRecord(StatementList &write, const ContentCodec &codec,
                             const AuditRecord &record, Timestamp time)
 {
     const Document &document = record.document;
@@ -96,19 +70,6 @@ Result<void> addAuditRecord(DocumentWrite &write, const ContentCodec &codec,
     return {};
 }
 
-Result<void> visitRows(WriterPool &writers, const QString &sql, const QVariantList &values,
-                       const std::function<void(const QSqlQuery &row)> &visit)
-{
-    return writers.read([&](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> rows = connection.query(sql, values);
-        if (!rows)
-            return rows.error();
-        while (rows->next())
-            visit(*rows);
-        return {};
-    });
-}
-
 AuditStatus statusFromColumn(const QVariant &value)
 {
     return AuditStatus(std::max<qsizetype>(0, storedStatuses.indexOf(value.toString())));
@@ -130,7 +91,7 @@ Result<void> DocumentStore::load()
 
 Result<void> DocumentStore::commit(StoreChanges &changes)
 {
-    auto write = std::make_unique<DocumentWrite>();
+    auto write = std::make_unique<StatementList>(u"outbound document store"_s);
     for (const Document &document : changes.added) {
         if (const Result<void> added = addDocument(*write, m_codec, document); !added)
             return added;
@@ -159,7 +120,7 @@ Result<void> DocumentStore::prune()
     m_prunedTime = m_now();
     if (m_prunedEntry == 0)
         return {};
-    auto write = std::make_unique<DocumentWrite>();
+    auto write = std::make_unique<StatementList>(u"outbound document store"_s);
     write->durability = Durability::Relaxed;
     write->add("DELETE FROM publish_audit WHERE (id <= ?1 OR time < ?2)"
                " AND (status <> ?3 OR content IS NULL)",

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_as4
+    DEPENDS
+        millrace_ebms
+        millrace_store
+    SOURCES
+        agreement.cpp
+        deliverer.cpp
+        fragment_rules.cpp
+        inbound.cpp
+        joiner.cpp
+        msh.cpp
+        outbound.cpp
+        outbox.cpp
+        pull_responder.cpp
+        puller.cpp
+        pusher.cpp
+        receipts.cpp
+        record.cpp
+        splitter.cpp
+        transfer_store.cpp
+        transfer_table.cpp
+)

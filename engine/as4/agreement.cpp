@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/as4/agreement.h"
+
+#include "engine/base/literals.h"
+
+namespace millrace::as4 {
+
+namespace {
+
+bool isParty(const Party &given, const Party &agreed)
+{
+    return given.id == agreed.id && given.type == agreed.type
+        && (agreed.role.isEmpty() || given.role == agreed.role);
+}
+
+std::optional<Agreement> withPolicy(const Configuration &configuration, const Profile &profile)
+{
+    const auto policy = std::ranges::find(configuration.policies, profile.policy, &Policy::name);
+    if (policy == configuration.policies.end())
+        return std::nullopt;
+    return Agreement{profile, *policy};
+}
+
+} // namespace
+
+Result<Agreement> Agreement::named(const MshOptions &options, const QString &name,
+                                   Direction direction)
+{
+    const std::shared_ptr<const Configuration> configuration = options.configuration();
+    const auto profile = std::ranges::find(configuration->profiles, name, &Profile::name);
+    if (profile != configuration->profiles.end() && profile->direction == direction) {
+        if (std::optional<Agreement> found = withPolicy(*configuration, *profile))
+            return std::move(*found);
+    }
+    return Error{ErrorCode::Invalid,
+                 u"There is no %1 exchange profile named \"%2\""_s.arg(
+                     direction == Direction::Outbound ? u"outbound"_s : u"inbound"_s, name)};
+}
+
+std::vector<Agreement> Agreement::all(const MshOptions &options, Direction direction)
+{
+    const std::shared_ptr<const Configuration> configuration = options.configuration();
+    std::vector<Agreement> agreements;
+    for (const Profile &profile : configuration->profiles) {
+        if (profile.direction != direction)
+            continue;
+        if (std::optional<Agreement> found = withPolicy(*configuration, profile))
+            agreements.push_back(std::move(*found));
+    }
+    return agreements;
+}
+
+bool Agreement::isServedBy(const Consumer &consumer) const
+{
+    return !profile.channel.isEmpty()
+        && (profile.channel == consumer.channelId || profile.channel == consumer.channelName);
+}
+
+bool Agreement::matches(const UserMessage &message) const
+{
+    return isParty(message.from, profile.partner) && isParty(message.to, profile.own)
+        && message.service == profile.service && message.serviceType == profile.serviceType
+        && message.action == profile.action && message.agreement == profile.agreement
+        && message.mpc == profile.mpc
+        && (message.pmodeId.isEmpty() || profile.pmodeId.isEmpty()
+            || message.pmodeId == profile.pmodeId);
+}
+
+Result<Protection> Agreement::protection(const MshOptions &options, Purpose purpose) const
+{
+    Protection result{policy.security};
+    const bool isSecured = purpose == Purpose::SourceMessage ? policy.fileSize.securesSource
+        : purpose == Purpose::Receipt                        ? policy.receipts.isSigned
+                                                             : true;
+    result.security.signs = result.security.signs && isSecured;
+    result.security.encrypts = result.security.encrypts && isSecured;
+    if (purpose == Purpose::PullRequest) {
+        result.user = profile.pullUser;
+        result.password = profile.pullPassword.value_or(QString());
+    }
+    for (const auto &[aliases, bundles] :
+         {std::pair(&profile.ownCertificates, &result.own),
+          std::pair(&profile.partnerCertificates, &result.partner)}) {
+        for (const QString &alias : *aliases) {
+            Result<CertificateBundle> bundle = options.findCertificate(alias);
+            if (!bundle)
+                return bundle.error();
+            bundles->push_back(std::move(*bundle));
+        }
+    }
+    return result;
+}
+
+PayloadCompression Agreement::compression() const
+{
+    return policy.compressesPayloads ? PayloadCompression::Gzip : PayloadCompression::None;
+}
+
+qint64 Agreement::maxBodyBytes() const
+{
+    const Policy::FileSize &sizes = policy.fileSize;
+    return maxSignalBytes + (sizes.splits ? 2 * sizes.fragmentSize : sizes.maxMessageSize);
+}
+
+qint64 Agreement::retryDelay(qint64 failures) const
+{
+    const qint64 longest = std::max<qint64>(3600, policy.retry.intervalSeconds);
+    qint64 seconds = policy.retry.intervalSeconds;
+    for (qint64 i = 1; i < failures && seconds < longest; ++i)
+        seconds *= policy.retry.factor;
+    return 1000 * std::min(seconds, longest);
+}
+
+qint64 Agreement::joinTimeout() const
+{
+    const Policy::FileSize sizes = policy.fileSize.splits ? policy.fileSize : Policy::FileSize();
+    return sizes.joinTimeoutMinutes * 60'000;
+}
+
+bool Agreement::wantsFragmentReceipts() const
+{
+    return policy.receipts.enabled && policy.receipts.level != ReceiptLevel::Source;
+}
+
+bool Agreement::wantsReceipt(const QString &groupId) const
+{
+    return policy.receipts.enabled
+        && (groupId.isEmpty() || policy.receipts.level != ReceiptLevel::Fragment);
+}
+
+} // namespace millrace::as4

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/as4/msh_options.h"
+
+namespace millrace::as4 {
+
+/// A profile with its policy. A plain value.
+struct Agreement
+{
+    /// The kinds of message that a policy protects differently.
+    enum class Purpose { UserMessage, SourceMessage, Receipt, Error, PullRequest };
+
+    /// Fails with Invalid if there is no such profile in that direction.
+    static Result<Agreement> named(const MshOptions &options, const QString &name,
+                                   Direction direction);
+    static std::vector<Agreement> all(const MshOptions &options, Direction direction);
+
+    bool isServedBy(const Consumer &consumer) const;
+    /// Returns whether an inbound message belongs to this profile.
+    bool matches(const UserMessage &message) const;
+    /// Fails with NotFound for a certificate that is not in the store.
+    Result<Protection> protection(const MshOptions &options, Purpose purpose) const;
+    PayloadCompression compression() const;
+    /// Returns the size limit of an HTTP body with a user message.
+    qint64 maxBodyBytes() const;
+    /// Returns the milliseconds to wait after this many consecutive failures, from 1.
+    qint64 retryDelay(qint64 failures) const;
+    qint64 joinTimeout() const; ///< In milliseconds.
+    bool wantsFragmentReceipts() const;
+    /// Returns whether there is a receipt for a whole message, which may have been split.
+    bool wantsReceipt(const QString &groupId) const;
+
+    Profile profile;
+    Policy policy;
+};
+
+/// The size limit of an HTTP body with a signal, and the allowance for MIME and SOAP in others.
+inline constexpr qint64 maxSignalBytes = 2 << 20;
+
+} // namespace millrace::as4

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/as4/msh.h"
+
+#include "engine/as4/joiner.h"
+#include "engine/as4/outbox.h"
+#include "engine/as4/pull_responder.h"
+#include "engine/as4/pusher.h"
+#include "engine/as4/splitter.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/thread_name.h"
+#include "engine/base/worker_pool.h"
+#include "engine/store/spool.h"
+
+namespace millrace::as4 {
+
+struct Msh::Components
+{
+    explicit Components(MshOptions given) : options(std::move(given)) {}
+
+    // Needs the lock.
+    Jobs plan()
+    {
+        Jobs jobs;
+        if (!isPurging && purgeDue <= options.now()) {
+            isPurging = true;
+            jobs.push_back(std::bind_front(&Components::purge, this));
+        }
+        outbound.plan(jobs);
+        splitter.plan(jobs);
+        pusher.plan(jobs);
+        joiner.plan(jobs);
+        deliverer.plan(jobs);
+        outbox.plan(jobs);
+        puller.plan(jobs);
+        return jobs;
+    }
+
+    void schedule(const std::stop_token &stop)
+    {
+        const ThreadName name(u"AS4 Scheduler"_s);
+        WorkerPool workers;
+        TransferTable::Lock lock = table.lock();
+        while (!stop.stop_requested()) {
+            const Jobs jobs = plan();
+            const bool hasTimers = !table.isEmpty() || !deliverer.consumers().empty();
+            lock.unlock();
+            for (const Job &job : jobs) {
+                const auto work = [job, stop] {
+                    const ThreadName workerName(u"AS4 Worker"_s);
+                    job(stop);
+                };
+                if (!workers.run(work).valid())
+                    job(stop);
+            }
+            lock.lock();
+            table.waitForChange(lock, std::chrono::milliseconds(hasTimers ? 500 : 60'000), stop);
+        }
+    }
+
+    // Deletes expired records, and the files that a crash or a backup has left behind.
+    void purge(const std::stop_token &stop)
+    {
+        for (bool hasMore = true; hasMore && !stop.stop_requested();) {
+            const auto expired = table.store().expired(options.now());
+            hasMore = expired && !expired->empty();
+            for (size_t i = 0; hasMore && i < expired->size(); ++i) {
+                const TransferTable::Lock lock = table.lock();
+                hasMore = !stop.stop_requested() && table.remove((*expired)[i]);
+            }
+        }
+        for (const QString &id : options.spool.list(QLatin1String(transfersFolder))) {
+            const TransferTable::Lock lock = table.lock();
+            if (!stop.stop_requested())
+                table.removeUnusedFiles(id.toLongLong());
+        }
+        const TransferTable::Lock lock = table.lock();
+        isPurging = false;
+        purgeDue = options.now() + 60'000 * options.configuration()->settings.purgeIntervalMinutes;
+    }
+
+    Result<std::unique_ptr<Incoming>, Fault> receive(const Request &request,
+                                                     const Consumer &consumer)
+    {
+        qint64 maxBytes = maxSignalBytes;
+        for (const Agreement &agreement : pushProfilesOf(consumer))
+            maxBytes = std::max(maxBytes, agreement.maxBodyBytes());
+        const Result<Blob> body = options.spool.write(request.body, maxBytes, Spool::Use::Discard);
+        if (!body)
+            return Fault(body.error());
+        return Incoming::parse({request.contentType, *body},
+                               {options.spool, options.now(), request.stop});
+    }
+
+    std::vector<Agreement> pushProfilesOf(const Consumer &consumer) const
+    {
+        std::vector<Agreement> agreements = Agreement::all(options, Direction::Inbound);
+        std::erase_if(agreements, [&](const Agreement &agreement) {
+            return agreement.profile.binding != Binding::Push || !agreement.isServedBy(consumer);
+        });
+        return agreements;
+    }
+
+    // Responds, unless it returns a fault.
+    Result<std::monostate, Fault> process(Incoming &incoming, const Consumer &consumer,
+                                          const Request &request)
+    {
+        const Message &header = incoming.header();
+        if (header.signal && header.signal->pull)
+            return pullResponder.respond(incoming, consumer, request);
+        Package response;
+        if (header.signal) {
+            if (const auto accepted = outbound.acceptSignal(incoming, consumer); !accepted)
+                return accepted;
+        } else {
+            const std::vector<Agreement> agreements = pushProfilesOf(consumer);
+            const auto agreement = std::ranges::find_if(
+                agreements, [&](const Agreement &each) { return each.matches(*header.user); });
+            if (agreement == agreements.end())
+                return Fault(EbmsCode::ProcessingModeMismatch,
+                             u"No exchange profile has these parties, this service, action, "
+                             "agreement and message partition channel"_s);
+            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement);
+            if (!accepted)
+                return accepted.error();
+            response = accepted->response;
+        }
+        // If this fails, the partner repeats its request.
+        (void)request.respond({response.body.size() > 0 ? 200 : 202, response});
+        return std::monostate();
+    }
+
+    // The error is not signed: anybody could otherwise obtain one, and push it to our partner.
+    Reply refusal(const Fault &fault, const QString &refToMessageId)
+    {
+        if (fault.ebms != EbmsCode::EmptyMessagePartitionChannel) {
+            Log::warning("as4", u"A request was refused"_s,
+                         {{"status", ErrorReport::of(fault.ebms, {}).text()}, Log::reason(fault)});
+        }
+        const bool isFull = fault.ebms == EbmsCode::OutOfStorageSpace;
+        if (fault.code != ErrorCode::Invalid && !isFull)
+            return {503};
+        const Result<Packed> packed = pack(
+            {.signal = errorSignal(fault, refToMessageId, options.now())}, {},
+            PayloadCompression::None, {options.spool, options.now()});
+        return packed ? Reply{isFull ? 507 : 200, packed->package} : Reply{400};
+    }
+
+    const MshOptions options;
+    TransferTable table{options};
+    Outbound outbound{options, table};
+    Splitter splitter{options, table, outbound};
+    Pusher pusher{options, table, outbound};
+    PullResponder pullResponder{options, table, outbound};
+    Inbound inbound{options, table};
+    Joiner joiner{options, table, inbound};
+    Deliverer deliverer{options, table, inbound};
+    Puller puller{options, table, inbound, deliverer};
+    Outbox outbox{options, table, puller};
+    Timestamp purgeDue = 0; // Guarded by the table's lock, like the next.
+    bool isPurging = false;
+    std::jthread scheduler;
+};
+
+Msh::Msh(MshOptions options) : d(std::make_unique<Components>(std::move(options))) {}
+
+Msh::~Msh()
+{
+    stop();
+}
+
+Result<void> Msh::load()
+{
+    const TransferTable::Lock lock = d->table.lock();
+    return d->table.load();
+}
+
+void Msh::start()
+{
+    d->scheduler = std::jthread([this](const std::stop_token &stop) { d->schedule(stop); });
+}
+
+void Msh::stop()
+{
+    d->scheduler = {};
+}
+
+void Msh::runDueWork()
+{
+    for (;;) {
+        TransferTable::Lock lock = d->table.lock();
+        const Jobs jobs = d->plan();
+        lock.unlock();
+        if (jobs.empty())
+            return;
+        for (const Job &job : jobs)
+            job({});
+    }
+}
+
+Result<TransferId> Msh::submit(const Submission &submission)
+{
+    return d->outbound.submit(submission);
+}
+
+void Msh::attach(Consumer consumer)
+{
+    d->deliverer.attach(std::move(consumer));
+}
+
+void Msh::detach(const ChannelId &channelId)
+{
+    d->deliverer.detach(channelId);
+}
+
+void Msh::handle(const Request &request)
+{
+    TransferTable::Lock lock = d->table.lock();
+    const auto attached = d->deliverer.consumers().find(request.channelId);
+    const bool isAttached = attached != d->deliverer.consumers().end();
+    const Consumer consumer = isAttached ? attached->second : Consumer();
+    lock.unlock();
+    if (!isAttached)
+        return void(request.respond({503}));
+    const Result<std::unique_ptr<Incoming>, Fault> incoming = d->receive(request, consumer);
+    if (!incoming)
+        return void(request.respond(d->refusal(incoming.error(), {})));
+    if (const auto processed = d->process(**incoming, consumer, request); !processed) {
+        const Message &header = (*incoming)->header();
+        (void)request.respond(
+            d->refusal(processed.error(), header.user ? header.user->id : header.signal->id));
+    }
+}
+
+Result<std::vector<Transfer>> Msh::transfers(const TransferQuery &query) const
+{
+    return d->table.store().transfers(query);
+}
+
+Result<TransferDetail> Msh::transfer(TransferId id) const
+{
+    TransferTable::Lock lock = d->table.lock();
+    const Result<Record> record = d->table.get(id);
+    if (!record)
+        return record.error();
+    const TransferTable::Active *active = d->table.active(id);
+    const Result<Fragments> fragments = active ? active->fragments : d->table.store().fragments(id);
+    lock.unlock();
+    Result<std::vector<Event>> events = fragments ? d->table.store().events(id) : fragments.error();
+    if (!events)
+        return events.error();
+
+    TransferDetail detail{.transfer = *record,
+                          .events = std::move(*events),
+                          .sourceDigest = record->sourceDigest.toHex(),
+                          .receiptEvent = record->receiptEvent,
+                          .hasSourceMessage = !record->sourceType.isEmpty()};
+    for (size_t i = 0; i < record->payloadSizes.size(); ++i) {
+        const Payload &payload = record->header.payloads.at(i);
+        detail.payloads.push_back({payload.contentId, payload.mimeType, record->payloadSizes[i]});
+    }
+    // The rows of a complete transfer have been deleted.
+    const FragmentState usual = record->fragmentsDone < record->fragmentCount
+            || record->fragmentCount == 0
+        ? FragmentState::Missing
+        : record->direction == Direction::Outbound ? FragmentState::Sent
+                                                   : FragmentState::Received;
+    detail.fragments.assign(size_t(std::max(record->fragmentCount,
+                                            fragments->empty() ? 0 : fragments->rbegin()->first)),
+                            usual);
+    for (const auto &[number, fragment] : *fragments) {
+        detail.fragments[size_t(number - 1)] = fragment.claimedUntil > d->options.now()
+            ? FragmentState::InTransit
+            : fragment.state;
+    }
+    return detail;
+}
+
+Result<QByteArray> Msh::envelope(TransferId id, qint64 eventId) const
+{
+    return d->table.store().envelope(id, eventId);
+}
+
+Result<void> Msh::resubmit(TransferId id, Resubmission how)
+{
+    return d->outbound.resubmit(id, how);
+}
+
+Result<void> Msh::cancel(TransferId id)
+{
+    return d->outbound.cancel(id);
+}
+
+Result<void> Msh::remove(TransferId id)
+{
+    return d->outbound.remove(id);
+}
+
+void Msh::retryNow()
+{
+    const TransferTable::Lock lock = d->table.lock();
+    for (const Direction direction : {Direction::Outbound, Direction::Inbound}) {
+        for (const auto &[profile, lane] : d->table.lanes(direction)) {
+            for (const auto &[id, transfer] : lane) {
+                transfer->postponedUntil = 0;
+                if (transfer->record.isTransmitting())
+                    transfer->record.due = 0;
+            }
+        }
+    }
+    const std::shared_ptr<const Configuration> configuration = d->options.configuration();
+    for (const Profile &profile : configuration->profiles)
+        d->puller.pullNow(profile.name);
+    d->outbox.retryNow();
+    d->table.wake();
+}
+
+Result<Package> Msh::sourceMessage(TransferId id) const
+{
+    const TransferTable::Lock lock = d->table.lock();
+    const Result<Record> record = d->table.get(id);
+    if (!record)
+        return record.error();
+    if (record->sourceType.isEmpty())
+        return Error{ErrorCode::NotFound,
+                     u"The source message of transfer %1 was not kept"_s.arg(id)};
+    const Result<Blob> body = d->options.spool.open(record->sourceName());
+    if (!body)
+        return body.error();
+    return Package{record->sourceType, *body};
+}
+
+bool Msh::hasUnfinishedTransfers(const QString &profile) const
+{
+    const TransferTable::Lock lock = d->table.lock();
+    return d->table.lanes(Direction::Outbound).contains(profile)
+        || d->table.lanes(Direction::Inbound).contains(profile)
+        || d->table.outbox().contains({OutboxItem::Kind::Receipt, profile});
+}
+
+} // namespace millrace::as4

@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/as4/outbound.h"
+
+#include "engine/as4/receipts.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/store/spool.h"
+
+namespace millrace::as4 {
+
+namespace {
+
+UserMessage userMessageOf(const Submission &submission, const Profile &profile, Timestamp now)
+{
+    UserMessage message{.id = submission.messageId,
+                        .timestamp = now,
+                        .refToMessageId = submission.refToMessageId,
+                        .mpc = profile.mpc,
+                        .from = profile.own,
+                        .to = profile.partner,
+                        .agreement = profile.agreement,
+                        .pmodeId = profile.pmodeId,
+                        .service = profile.service,
+                        .serviceType = profile.serviceType,
+                        .action = profile.action,
+                        .conversationId = submission.conversationId,
+                        .properties = submission.properties,
+                        .payloads = submission.payloads};
+    if (message.conversationId.isEmpty())
+        message.conversationId = message.id;
+    for (Payload &payload : message.payloads) {
+        if (payload.contentId.isEmpty())
+            payload.contentId = newEbmsId();
+    }
+    return message;
+}
+
+bool haveSameDigests(const std::vector<Reference> &a, const std::vector<Reference> &b)
+{
+    return std::ranges::equal(a, b, {}, &Reference::digest, &Reference::digest);
+}
+
+} // namespace
+
+Result<TransferId> Outbound::submit(const Submission &submission)
+{
+    const Result<Agreement> agreement = Agreement::named(m_options, submission.profile,
+                                                         Direction::Outbound);
+    if (!agreement)
+        return agreement.error();
+    const UserMessage message = userMessageOf(submission, agreement->profile, m_options.now());
+    // What could not be read back would be stored for nothing.
+    const Result<QByteArray> envelope = writeEnvelope({.user = message});
+    if (!envelope)
+        return envelope.error();
+    if (const Result<Message, Fault> readable = readEnvelope(*envelope); !readable)
+        return Error(readable.error());
+
+    const TransferTable::Lock lock = m_table.lock();
+    const auto earlier = m_table.find(TransferStore::Key::Message, outboundKey(message.id));
+    if (!earlier)
+        return earlier.error();
+    if (*earlier)
+        return (*earlier)->id;
+    Change change{m_table.newRecord(Direction::Outbound, submission.profile)};
+    const TransferId id = change.record.id;
+    change.record.messageKey = outboundKey(message.id);
+    change.record.channelId = submission.channelId;
+    change.record.channelMessageId = submission.channelMessageId;
+    Result<void> state = change.record.keepMessage(m_options.spool, message);
+    if (state) {
+        change.note("SUBMITTED", u"%1 bytes"_s.arg(change.record.size));
+        change.note("PROFILE_RESOLVED",
+                    u"%1, with the policy %2"_s.arg(submission.profile, agreement->policy.name));
+        begin(change, *agreement);
+        state = m_table.commit(std::move(change));
+    }
+    if (state)
+        return id;
+    m_table.removeUnusedFiles(id);
+    return state.error();
+}
+
+void Outbound::begin(Change &change, const Agreement &agreement)
+{
+    Record &record = change.record;
+    record.state = TransferState::Submitted;
+    record.group.reset();
+    record.groupId.clear();
+    record.groupKey.clear();
+    record.fragmentCount = record.fragmentsDone = record.failures = record.due = 0;
+    change.dropsFragments = true;
+    const Policy::FileSize &sizes = agreement.policy.fileSize;
+    if (!sizes.splits || record.size <= sizes.fragmentSize)
+        beginTransmission(change, agreement, 1);
+}
+
+void Outbound::beginTransmission(Change &change, const Agreement &agreement, qint64 count)
+{
+    change.record.state = agreement.profile.binding == Binding::Push
+        ? TransferState::Sending
+        : TransferState::WaitingForPull;
+    change.record.fragmentCount = count;
+    for (qint64 number = 1; number <= count; ++number)
+        change.fragments[number] = {};
+}
+
+Result<Record> Outbound::getFailed(TransferId id)
+{
+    Result<Record> record = m_table.get(id);
+    if (record && record->state != TransferState::Failed)
+        return Error{ErrorCode::Invalid, u"Transfer %1 is not a failed outbound one"_s.arg(id)};
+    return record;
+}
+
+Result<void> Outbound::resubmit(TransferId id, Resubmission how)
+{
+    const TransferTable::Lock lock = m_table.lock();
+    const Result<Record> failed = getFailed(id);
+    const Result<Agreement> agreement = failed
+        ? Agreement::named(m_options, failed->profile, Direction::Outbound)
+        : failed.error();
+    if (!agreement)
+        return agreement.error();
+    Change change{*failed};
+    Record &record = change.record;
+    // The profile may have been corrected meanwhile.
+    record.header = userMessageOf(
+        {record.profile, how == Resubmission::NewMessageId ? newEbmsId() : record.messageId,
+         record.conversationId, record.header.refToMessageId, record.header.properties,
+         record.header.payloads},
+        agreement->profile, record.header.timestamp);
+    if (how == Resubmission::NewMessageId) {
+        record.messageId = record.header.id;
+        record.messageKey = outboundKey(record.messageId);
+        record.references.clear();
+    }
+    record.expires = record.missingReceipts = 0;
+    record.error.clear();
+    change.note("RESUBMITTED", record.messageId);
+    begin(change, *agreement);
+    return m_table.commit(std::move(change));
+}
+
+Result<void> Outbound::cancel(TransferId id)
+{
+    const TransferTable::Lock lock = m_table.lock();
+    const Result<Record> record = m_table.get(id);
+    if (!record)
+        return record.error();
+    if (record->isFinished() || record->direction != Direction::Outbound)
+        return Error{ErrorCode::Invalid,
+                     u"Transfer %1 is not an unfinished outbound one"_s.arg(id)};
+    const Result<Agreement> agreement = Agreement::named(m_options, record->profile,
+                                                         Direction::Outbound);
+    Change change{*record};
+    fail(change, agreement ? *agreement : Agreement(), u"The transfer was canceled"_s);
+    return m_table.commit(std::move(change));
+}
+
+Result<void> Outbound::remove(TransferId id)
+{
+    const TransferTable::Lock lock = m_table.lock();
+    const Result<Record> failed = getFailed(id);
+    return failed ? m_table.remove(id) : failed.error();
+}
+
+void Outbound::plan(Jobs &jobs)
+{
+    const Timestamp now = m_options.now();
+    for (const auto &[profile, lane] : m_table.lanes(Direction::Outbound)) {
+        for (const auto &[id, transfer] : lane) {
+            const Record &record = transfer->record;
+            if (record.state == TransferState::Sending) // The backlog behind it can be long.
+                break;
+            if (record.state == TransferState::WaitingForReceipt && record.due <= now
+                && m_table.isIdle(*transfer))
+                jobs.push_back(m_table.newJob(
+                    id, [this, id = id](const auto &) { return handleMissingReceipt(id); }));
+        }
+    }
+}
+
+Result<void> Outbound::handleMissingReceipt(TransferId id)
+{
+    const TransferTable::Lock lock = m_table.lock();
+    const TransferTable::Active *transfer = m_table.active(id);
+    if (!transfer || transfer->record.state != TransferState::WaitingForReceipt)
+        return {};
+    Change change{transfer->record};
+    const Result<Agreement> agreement = Agreement::named(m_options, change.record.profile,
+                                                         Direction::Outbound);
+    if (!agreement)
+        return agreement.error();
+    const QString problem = faultText(
+        {EbmsCode::MissingReceipt,
+         u"No receipt within %1 s"_s.arg(agreement->policy.receipts.timeoutSeconds)});
+    change.noteError("RECEIPT_MISSING", problem);
+    if (++change.record.missingReceipts > agreement->policy.retry.count) {
+        fail(change, *agreement, problem);
+    } else {
+        change.note(change.record.group ? "RESPLIT" : "RESEND");
+        begin(change, *agreement);
+    }
+    return m_table.commit(std::move(change));
+}
+
+Result<std::optional<Record>> Outbound::findByReference(const QString &messageId)
+{
+    const auto found = m_table.find(TransferStore::Key::Message, outboundKey(messageId));
+    if (!found || *found)
+        return found;
+    // See messageIdOf(). The group of an earlier attempt is not found, as it no longer matters.
+    const QString groupId = messageId.section(u'_', 1);
+    return m_table.find(TransferStore::Key::Group, outboundKey(groupId));
+}
+
+Result<std::monostate, Fault> Outbound::acceptSignal(Incoming &incoming, const Consumer &consumer)
+{
+    const Signal &signal = *incoming.header().signal;
+    const ErrorReport *failure = failureIn(signal);
+    if (!failure && !signal.receipt)
+        return std::monostate();
+    const QString reference = failure && !failure->refToMessageId.isEmpty()
+        ? failure->refToMessageId
+        : signal.refToMessageId;
+
+    const TransferTable::Lock lock = m_table.lock();
+    const auto found = findByReference(reference);
+    if (!found)
+        return Fault(found.error());
+    const Result<Agreement> agreement = Agreement::named(
+        m_options, *found ? (*found)->profile : QString(), Direction::Outbound);
+    if (!agreement || !agreement->isServedBy(consumer)) {
+        if (failure) // An error about an error could go back and forth.
+            return std::monostate();
+        return Fault(EbmsCode::ProcessingModeMismatch, u"The receipt is for an unknown message"_s);
+    }
+    // Anybody can push a signal, so one that is not authentic must not fail the transfer.
+    const Result<Protection> protection = agreement->protection(
+        m_options, failure ? Agreement::Purpose::Error : Agreement::Purpose::Receipt);
+    if (!protection)
+        return Fault(protection.error());
+    if (const auto verified = incoming.verify(*protection); !verified)
+        return verified.error();
+
+    Change change{**found};
+    const Record &record = change.record;
+    if (failure && !record.isFinished()) {
+        change.noteError("ERROR_RECEIVED", failure->text()).envelope = incoming.envelope();
+        fail(change, *agreement, failure->text());
+    } else if (!failure && reference == record.messageId) {
+        // A late receipt still proves that a failed transfer has arrived.
+        const bool isLate = record.state == TransferState::Failed
+            && checkReceipt(signal, record.messageId, record.references, agreement->policy);
+        if (!record.isFinished() || isLate)
+            applyReceipt(change, *agreement, incoming);
+    }
+    if (const Result<void> stored = change.events.empty() ? Result<void>()
+                                                          : m_table.commit(std::move(change));
+        !stored)
+        return Fault(stored.error());
+    return std::monostate();
+}
+
+QString Outbound::messageIdOf(const Record &record, qint64 number)
+{
+    return record.group ? u"%1_%2"_s.arg(number).arg(record.groupId) : record.messageId;
+}
+
+TransferTable::Active *Outbound::unchanged(const Record &record)
+{
+    TransferTable::Active *transfer = m_table.active(record.id);
+    return transfer && transfer->record.messageId == record.messageId
+            && transfer->record.groupId == record.groupId
+            && transfer->record.state != TransferState::Submitted
+        ? transfer
+        : nullptr;
+}
+
+Result<Packed> Outbound::packForSending(const Record &record, qint64 number,
+                                        const Agreement &agreement, const std::stop_token &stop)
+{
+    const Result<Protection> protection = agreement.protection(m_options,
+                                                               Agreement::Purpose::UserMessage);
+    if (!protection)
+        return protection.error();
+    const Resources resources{m_options.spool, m_options.now(), stop};
+    if (record.group) {
+        const Result<Blob> content = m_options.spool.open(record.fragmentName(number));
+        if (!content && content.error().code == ErrorCode::NotFound)
+            return Error{ErrorCode::Corrupt, content.error().message};
+        if (!content)
+            return content.error();
+        Message fragment = *record.group;
+        fragment.user->id = messageIdOf(record, number);
+        fragment.user->payloads.front().content = *content;
+        fragment.fragment->number = number;
+        return pack(fragment, *protection, PayloadCompression::None, resources);
+    }
+
+    const Result<UserMessage> message = record.openMessage(m_options.spool);
+    Result<Packed> packed = message
+        ? pack({.user = *message}, *protection, agreement.compression(), resources)
+        : message.error();
+    if (!packed
+        || std::ranges::any_of(record.references,
+                               std::bind_front(haveSameDigests, packed->references)))
+        return packed;
+    const TransferTable::Lock lock = m_table.lock();
+    const TransferTable::Active *transfer = unchanged(record);
+    if (!transfer)
+        return Error{ErrorCode::Stopped, u"The transfer has ended"_s};
+    Change change{transfer->record};
+    change.record.references.push_back(packed->references);
+    change.note("PACKAGED").envelope = packed->envelope;
+    if (const Result<void> stored = m_table.commit(std::move(change)); !stored)
+        return stored.error();
+    return packed;
+}
+
+void Outbound::markSent(Change &change, const Agreement &agreement, qint64 number) const
+{
+    Record &record = change.record;
+    change.fragments[number] = {FragmentState::Sent};
+    record.failures = 0;
+    record.error.clear();
+    if (++record.fragmentsDone < record.fragmentCount)
+        return;
+    if (agreement.profile.binding == Binding::Pull) {
+        change.note(record.group ? "GROUP_PULLED" : "MESSAGE_PULLED");
+        change.notify(agreement, &Policy::Notify::pulled);
+    }
+    if (agreement.wantsReceipt(record.groupId)) {
+        record.state = TransferState::WaitingForReceipt;
+        record.due = m_options.now() + 1000 * agreement.policy.receipts.timeoutSeconds;
+    } else if (agreement.wantsFragmentReceipts()) {
+        change.note("RECEIPT_RECEIVED", u"All fragments are acknowledged"_s);
+        change.notify(agreement, &Policy::Notify::receipt);
+        change.finish(TransferState::Acknowledged, agreement, m_options);
+    } else {
+        change.finish(TransferState::Sent, agreement, m_options);
+    }
+}
+
+void Outbound::applyReceipt(Change &change, const Agreement &agreement,
+                            const Incoming &receipt) const
+{
+    const auto valid = checkReceipt(*receipt.header().signal, change.record.messageId,
+                                    change.record.references, agreement.policy);
+    if (!valid) {
+        change.noteError("RECEIPT_INVALID", faultText(valid.error())).envelope = receipt.envelope();
+        return fail(change, agreement, faultText(valid.error()));
+    }
+    Change::NewEvent &event = change.note("RECEIPT_RECEIVED");
+    event.envelope = receipt.envelope();
+    event.isReceipt = true;
+    change.notify(agreement, &Policy::Notify::receipt);
+    change.note("PURGED", u"The payload and its fragments"_s);
+    change.finish(TransferState::Acknowledged, agreement, m_options);
+}
+
+void Outbound::fail(Change &change, const Agreement &agreement, const QString &problem) const
+{
+    change.noteError("TRANSFER_FAILED", problem);
+    change.notify(agreement, &Policy::Notify::errors);
+    change.finish(TransferState::Failed, agreement, m_options);
+    Log::error("as4", u"A transfer has failed, and can be resubmitted"_s,
+               {{"transfer", QString::number(change.record.id)},
+                {"profile", change.record.profile},
+                Log::confidential("reason", problem)});
+}
+
+} // namespace millrace::as4

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/as4/pull_responder.h"
+
+#include "engine/base/literals.h"
+#include "engine/store/spool.h"
+
+namespace millrace::as4 {
+
+namespace {
+
+constexpr qint64 leaseMilliseconds = 5 * 60'000;
+constexpr qint64 maxRequestAge = 5 * 60'000;
+
+bool selects(const QString &wanted, const QString &actual)
+{
+    return wanted.isEmpty() || wanted == actual;
+}
+
+bool selects(const Party &wanted, const Party &actual)
+{
+    return selects(wanted.id, actual.id) && selects(wanted.type, actual.type)
+        && selects(wanted.role, actual.role);
+}
+
+bool selects(const PullRequest &pull, const Record &record)
+{
+    const UserMessage &message = record.header;
+    const auto isPresent = [&](const Property &property) {
+        return std::ranges::count(message.properties, property) > 0;
+    };
+    return selects(pull.groupId, record.groupId)
+        && selects(pull.refToMessageId, message.refToMessageId)
+        && selects(pull.conversationId, message.conversationId)
+        && selects(pull.agreement, message.agreement) && selects(pull.service, message.service)
+        && selects(pull.action, message.action) && selects(pull.from, message.from)
+        && selects(pull.to, message.to) && std::ranges::all_of(pull.properties, isPresent);
+}
+
+qint64 wantedNumber(const PullRequest &pull)
+{
+    return pull.groupId.isEmpty() ? 0 : pull.fragment;
+}
+
+} // namespace
+
+Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const Consumer &consumer,
+                                                     const Request &request)
+{
+    const Result<std::vector<Agreement>, Fault> agreements = authorize(incoming, consumer);
+    if (!agreements)
+        return agreements.error();
+    const Signal &signal = *incoming.header().signal;
+    TransferTable::Lock lock = m_table.lock();
+    if (!isFresh(signal))
+        return Fault(EbmsCode::FailedAuthentication,
+                     u"The pull request was repeated, or its time is more than 5 minutes off"_s);
+    for (const Agreement &agreement : *agreements) {
+        const Result<std::optional<Lease>> leased = lease(*signal.pull, agreement);
+        if (!leased)
+            return Fault(leased.error());
+        if (!*leased)
+            continue;
+        lock.unlock();
+        const Lease &taken = **leased;
+        const Result<Packed> packed = m_outbound.packForSending(taken.record, taken.number,
+                                                                agreement, request.stop);
+        const Result<void> written = packed ? request.respond({200, packed->package})
+                                            : packed.error();
+        lock.lock();
+        (void)conclude(taken, packed, written); // If this is not stored, it is offered again.
+        if (packed)
+            return std::monostate();
+        return Fault(Error{ErrorCode::Io, packed.error().message});
+    }
+    return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
+}
+
+Result<std::vector<Agreement>, Fault> PullResponder::authorize(Incoming &incoming,
+                                                               const Consumer &consumer)
+{
+    std::vector<Agreement> authorized;
+    Fault refusal(EbmsCode::ProcessingModeMismatch,
+                  u"No exchange profile offers this message partition channel"_s);
+    for (const Agreement &agreement : Agreement::all(m_options, Direction::Outbound)) {
+        if (agreement.profile.binding != Binding::Pull || !agreement.isServedBy(consumer)
+            || agreement.profile.mpc != incoming.header().signal->pull->mpc)
+            continue;
+        const Result<Protection> protection = agreement.protection(m_options,
+                                                                   Agreement::Purpose::PullRequest);
+        if (!protection)
+            refusal = protection.error();
+        else if (const auto verified = incoming.verify(*protection); verified)
+            authorized.push_back(agreement);
+        else
+            refusal = {EbmsCode::FailedAuthentication, verified.error().message};
+    }
+    if (authorized.empty())
+        return refusal;
+    return authorized;
+}
+
+// Whoever replays a request would otherwise take messages away from the partner.
+bool PullResponder::isFresh(const Signal &signal)
+{
+    const Timestamp now = m_options.now();
+    while (!m_recentRequests.empty() && m_recentRequests.front().first < now - 2 * maxRequestAge) {
+        m_recentIds.erase(m_recentRequests.front().second);
+        m_recentRequests.pop_front();
+    }
+    if (std::abs(now - signal.timestamp) > maxRequestAge || !m_recentIds.insert(signal.id).second)
+        return false;
+    m_recentRequests.emplace_back(now, signal.id);
+    return true;
+}
+
+// Only the oldest selected transfer is offered, even if it just waits for its receipt: a response
+// can be lost after it was written, and the next message would then overtake it.
+Result<std::optional<PullResponder::Lease>> PullResponder::lease(const PullRequest &pull,
+                                                                 const Agreement &agreement)
+{
+    const std::optional<Lease> none;
+    const auto &lanes = m_table.lanes(Direction::Outbound);
+    const auto lane = lanes.find(agreement.profile.name);
+    if (lane == lanes.end())
+        return none;
+    const auto oldest = std::ranges::find_if(
+        lane->second, [&](const auto &entry) { return selects(pull, entry.second->record); });
+    if (oldest == lane->second.end())
+        return none;
+    const TransferId id = oldest->first;
+    if (const Result<void> confirmed = confirmEarlier(id, pull, agreement); !confirmed)
+        return confirmed.error();
+    TransferTable::Active *transfer = m_table.active(id);
+    if (!transfer)
+        return none;
+    const Timestamp now = m_options.now();
+    const qint64 wanted = wantedNumber(pull);
+    for (auto &[number, fragment] : transfer->fragments) {
+        if (wanted > 0 ? number == wanted && !fragment.isPurged
+                       : fragment.state == FragmentState::Ready && fragment.claimedUntil <= now) {
+            fragment.claimedUntil = now + leaseMilliseconds;
+            return std::optional(Lease{transfer->record, number, agreement});
+        }
+    }
+    return none;
+}
+
+// A selective request shows what the partner has stored, so that those fragments can be deleted.
+Result<void> PullResponder::confirmEarlier(TransferId id, const PullRequest &pull,
+                                           const Agreement &agreement)
+{
+    TransferTable::Active *transfer = m_table.active(id);
+    const qint64 wanted = wantedNumber(pull);
+    Change change{transfer->record};
+    for (const auto &[number, fragment] : transfer->fragments) {
+        if (number < wanted && fragment.state == FragmentState::Ready)
+            m_outbound.markSent(change, agreement, number);
+    }
+    if (change.record.fragmentsDone != transfer->record.fragmentsDone) {
+        if (const Result<void> stored = m_table.commit(std::move(change)); !stored)
+            return stored;
+    }
+    transfer = m_table.active(id);
+    if (!transfer || !transfer->record.group
+        || (pull.groupId.isEmpty() && pull.conversationId.isEmpty()))
+        return {};
+    for (auto &[number, fragment] : transfer->fragments) {
+        if (fragment.state == FragmentState::Sent && (wanted <= 0 || number < wanted)
+            && !std::exchange(fragment.isPurged, true))
+            m_options.spool.remove(transfer->record.fragmentName(number));
+    }
+    return {};
+}
+
+Result<void> PullResponder::conclude(const Lease &lease, const Result<Packed> &packed,
+                                     const Result<void> &written)
+{
+    TransferTable::Active *transfer = m_outbound.unchanged(lease.record);
+    if (!transfer)
+        return {};
+    Fragment &fragment = transfer->fragments.at(lease.number);
+    fragment.claimedUntil = 0;
+    if (fragment.state != FragmentState::Ready)
+        return {};
+    Change change{transfer->record};
+    const qint64 number = lease.record.group ? lease.number : 0;
+    change.note("PULL_REQUEST_RECEIVED", {}, number);
+    if (written) {
+        if (number > 0)
+            change.note("FRAGMENT_PULLED", {}, number).envelope = packed->envelope;
+        m_outbound.markSent(change, lease.agreement, lease.number);
+    } else if (const ErrorCode code = written.error().code;
+               code == ErrorCode::Corrupt || (!packed && code == ErrorCode::Invalid)) {
+        m_outbound.fail(change, lease.agreement, written.error().message);
+    } else {
+        change.noteError(number > 0 ? "FRAGMENT_RETRY" : "MESSAGE_RETRY", written.error().message,
+                         number);
+    }
+    return m_table.commit(std::move(change));
+}
+
+} // namespace millrace::as4

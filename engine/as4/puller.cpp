@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/as4/puller.h"
+
+#include "engine/as4/receipts.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
+namespace millrace::as4 {
+
+void Puller::plan(Jobs &jobs)
+{
+    const Timestamp now = m_options.now();
+    for (const Agreement &agreement : Agreement::all(m_options, Direction::Inbound)) {
+        const Profile &profile = agreement.profile;
+        if (profile.binding != Binding::Pull || !m_deliverer.consumerOf(agreement))
+            continue;
+        Progress &progress = m_progress[profile.name];
+        if (progress.isBusy || progress.due > now)
+            continue;
+        progress.isBusy = true;
+        progress.due = now + 1000 * profile.pullIntervalSeconds;
+        if (std::exchange(progress.isRoundOver, false))
+            progress.group = nextIncompleteGroup(profile.name, 0);
+        jobs.push_back(
+            std::bind_front(&Puller::run, this, agreement, requestFor(profile, progress.group)));
+    }
+}
+
+void Puller::pullNow(const QString &profile)
+{
+    m_progress[profile].due = 0;
+    m_table.wake();
+}
+
+Transfer Puller::nextIncompleteGroup(const QString &profile, TransferId after)
+{
+    const auto &lanes = m_table.lanes(Direction::Inbound);
+    if (const auto lane = lanes.find(profile); lane != lanes.end()) {
+        for (const auto &[id, transfer] : lane->second) {
+            if (id > after && transfer->record.state == TransferState::Receiving)
+                return transfer->record;
+        }
+    }
+    return {};
+}
+
+PullRequest Puller::requestFor(const Profile &profile, const Transfer &group)
+{
+    PullRequest request{.mpc = profile.mpc};
+    if (group.id == 0)
+        return request;
+    request.conversationId = group.conversationId;
+    if (!profile.selectsFragments) {
+        request.service = profile.service;
+        request.action = profile.action;
+        return request;
+    }
+    request.groupId = group.groupId;
+    request.fragment = group.fragmentCount + 1;
+    const TransferTable::Active *transfer = m_table.active(group.id);
+    if (transfer && transfer->record.state == TransferState::Receiving) {
+        request.fragment = 1;
+        while (transfer->fragments.contains(request.fragment))
+            ++request.fragment;
+    } else if (group.fragmentsDone != group.fragmentCount) { // It has just been rejected.
+        request.fragment = 0;
+    }
+    return request;
+}
+
+void Puller::run(const Agreement &agreement, const PullRequest &request,
+                 const std::stop_token &stop)
+{
+    const Result<Pulled> pulled = pull(agreement, request, stop);
+    const TransferTable::Lock lock = m_table.lock();
+    const QString &profile = agreement.profile.name;
+    Progress &progress = m_progress[profile];
+    progress.isBusy = false;
+    m_table.wake();
+    const QString problem = pulled ? QString() : pulled.error().message;
+    if (std::exchange(progress.problem, problem) != problem && !pulled && !stop.stop_requested()) {
+        Log::warning("as4", u"A pull request has failed"_s,
+                     {{"profile", profile}, Log::confidential("reason", problem)});
+    }
+    if (pulled && pulled->isEmpty && progress.group.id != 0) {
+        progress.group = nextIncompleteGroup(profile, progress.group.id);
+        progress.due = 0;
+    } else if (pulled && pulled->accepted.isNew) {
+        const Result<Record> record = m_table.get(pulled->accepted.transfer);
+        progress.group = record && !record->groupId.isEmpty() ? Transfer(*record) : Transfer();
+        progress.due = 0;
+    } else {
+        progress.isRoundOver = true;
+    }
+}
+
+Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullRequest &request,
+                                    const std::stop_token &stop)
+{
+    const Result<Packed> packed = packSignal(
+        {.id = newEbmsId(), .timestamp = m_options.now(), .pull = request}, agreement, m_options);
+    const Result<Answer> answer = packed
+        ? Answer::to(packed->package, agreement.maxBodyBytes(), agreement, m_options, stop)
+        : packed.error();
+    if (!answer)
+        return answer.error();
+    if (!answer->problem.isEmpty())
+        return Error{ErrorCode::Io, answer->problem};
+    if (!answer->message || !answer->message->header().user)
+        return Pulled{.isEmpty = true};
+    // One partition channel can carry the messages of several profiles.
+    for (const Agreement &candidate : Agreement::all(m_options, Direction::Inbound)) {
+        if (candidate.profile.binding != Binding::Pull
+            || candidate.profile.url != agreement.profile.url
+            || !candidate.matches(*answer->message->header().user))
+            continue;
+        const Result<Inbound::Accepted, Fault> accepted = m_inbound.accept(*answer->message,
+                                                                           candidate);
+        if (!accepted)
+            return Error{accepted.error().code, faultText(accepted.error())};
+        return Pulled{.accepted = *accepted};
+    }
+    return Error{ErrorCode::Invalid,
+                 faultText({EbmsCode::ProcessingModeMismatch,
+                            u"No exchange profile matches the pulled message"_s})};
+}
+
+} // namespace millrace::as4

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/as4/deliverer.h"
+
+namespace millrace::as4 {
+
+/// Sends the pull requests of each inbound pull profile whose channel is running.
+///
+/// A request that brings a fragment is followed by selective ones for its group, until the partner
+/// has no more. Each round begins with the groups that are still incomplete. All methods need the
+/// table's lock.
+class Puller
+{
+public:
+    /// The arguments must outlive this object.
+    Puller(const MshOptions &options, TransferTable &table, Inbound &inbound,
+           const Deliverer &deliverer)
+        : m_options(options), m_table(table), m_inbound(inbound), m_deliverer(deliverer)
+    {}
+
+    void plan(Jobs &jobs);
+    /// Makes the profile's next request due.
+    void pullNow(const QString &profile);
+
+private:
+    struct Progress
+    {
+        Timestamp due = 0;
+        bool isBusy = false;
+        bool isRoundOver = true;
+        /// The group that is being pulled. If its ID is 0, the request is not selective.
+        Transfer group = {};
+        QString problem = {};
+    };
+    struct Pulled
+    {
+        bool isEmpty = false;
+        Inbound::Accepted accepted = {};
+    };
+
+    Transfer nextIncompleteGroup(const QString &profile, TransferId after);
+    PullRequest requestFor(const Profile &profile, const Transfer &group);
+    void run(const Agreement &agreement, const PullRequest &request, const std::stop_token &stop);
+    Result<Pulled> pull(const Agreement &agreement, const PullRequest &request,
+                        const std::stop_token &stop);
+
+    const MshOptions &m_options;
+    TransferTable &m_table;
+    Inbound &m_inbound;
+    const Deliverer &m_deliverer;
+    std::map<QString, Progress> m_progress;
+};
+
+} // namespace millrace::as4
