@@ -43,6 +43,7 @@ add_subdirectory(connectors)
 add_subdirectory(as4_connectors)
 add_subdirectory(services)
 add_subdirectory(publisher)
+add_subdirectory(as4)
 add_subdirectory(testing)
 add_subdirectory(rules)
 

@@ -18,7 +18,10 @@ std::optional<Agreement> withPolicy(const Configuration &configuration, const Pr
     const auto policy = std::ranges::find(configuration.policies, profile.policy, &Policy::name);
     if (policy == configuration.policies.end())
         return std::nullopt;
-    return Agreement{profile, *policy};
+    Agreement agreement{profile, *policy};
+    if (profile.mpc == u"http://docs.oasis-open.org/ebxml-msg/ebms/v3.0/ns/core/200704/defaultMPC")
+        agreement.profile.mpc.clear();
+    return agreement;
 }
 
 } // namespace
@@ -74,6 +77,8 @@ Result<Protection> Agreement::protection(const MshOptions &options, Purpose purp
                                                              : true;
     result.security.signs = result.security.signs && isSecured;
     result.security.encrypts = result.security.encrypts && isSecured;
+    // A source message can wait for days before its fragments are sent.
+    result.checksTimestamps = purpose != Purpose::SourceMessage;
     if (purpose == Purpose::PullRequest) {
         result.user = profile.pullUser;
         result.password = profile.pullPassword.value_or(QString());

@@ -7,6 +7,19 @@
 
 namespace millrace::as4 {
 
+namespace {
+
+// Tells a damaged payload from a damaged database, which the channel reports alike.
+bool isDamaged(const Result<UserMessage> &message)
+{
+    return !message || std::ranges::any_of(message->payloads, [](const Payload &payload) {
+        const Result<void> read = payload.content.copyTo([](auto) { return Result<void>(); });
+        return !read && read.error().code == ErrorCode::Corrupt;
+    });
+}
+
+} // namespace
+
 void Deliverer::attach(Consumer consumer)
 {
     const TransferTable::Lock lock = m_table.lock();
@@ -76,10 +89,12 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
     const Result<MessageId> delivered = message
         ? consumer.deliver({record.token, record.id, record.profile, *message})
         : message.error();
+    const bool isLost = !delivered && delivered.error().code == ErrorCode::Corrupt
+        && isDamaged(message);
     lock.lock();
     Change change{m_table.active(record.id)->record};
     // The partner may already have a receipt, so only a payload that is gone is given up.
-    if (!message && message.error().code == ErrorCode::Corrupt) {
+    if (isLost) {
         change.record.messageKey.clear(); // The partner can send it again.
         m_inbound.reject(change, agreement,
                          {EbmsCode::DeliveryFailure, u"The stored payload is damaged"_s},

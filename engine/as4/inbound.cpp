@@ -28,6 +28,25 @@ Fault joinTimeoutFault()
     return {EbmsCode::ReceiveIntervalExceeded, u"The fragments did not all arrive in time"_s};
 }
 
+// Returns the message ID with a digest of the content, which a signature has computed already.
+Result<QString> fragmentIdentity(const UserMessage &fragment,
+                                 const std::vector<Reference> &signature)
+{
+    const auto part = std::ranges::find_if(
+        signature, [](const Reference &reference) { return reference.uri.startsWith(u"cid:"); });
+    const Result<QByteArray> digest = part != signature.end()
+        ? part->digest
+        : sha256(fragment.payloads.front().content, {});
+    if (!digest)
+        return digest.error();
+    return QString(QString::fromLatin1(digest->toHex()) + fragment.id);
+}
+
+Fault duplicateFragmentFault(qint64 number)
+{
+    return {EbmsCode::DuplicateFragment, u"Another fragment has the number %1"_s.arg(number)};
+}
+
 bool isSecurityFault(const Fault &fault)
 {
     return fault.ebms >= EbmsCode::FailedAuthentication
@@ -47,31 +66,38 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
         ? incoming.unpack(agreement.policy.fileSize.maxMessageSize)
         : verified.error();
 
+    const Result<QString> identity = message && message->fragment
+        ? fragmentIdentity(*message->user, verified->references)
+        : QString();
+    if (!identity)
+        return Fault(identity.error());
+
     const TransferTable::Lock lock = m_table.lock();
     if (!message) {
-        recordRefusal(incoming, agreement, message.error(),
-                      verified ? reportingOf(agreement) : Reporting::Response);
+        recordRefusal(incoming, agreement, message.error());
         return message.error();
     }
-    return message->fragment
-        ? acceptFragment(*message, incoming.envelope(), verified->references, agreement)
-        : acceptWhole(*message->user, incoming.envelope(), verified->references, agreement);
+    if (!message->fragment)
+        return acceptWhole(*message->user, incoming.envelope(), verified->references, agreement);
+    return acceptFragment(*message, inboundKey(agreement.profile, *identity), incoming.envelope(),
+                          verified->references, agreement);
 }
 
 // The record has no keys, so it can affect neither a group nor the detection of duplicates.
 void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement,
-                            const Fault &fault, Reporting reporting)
+                            const Fault &fault)
 {
+    std::deque<Timestamp> &refusals = m_refusals[agreement.profile.name];
     const Timestamp now = m_options.now();
-    while (!m_refusals.empty() && m_refusals.front() <= now - 3'600'000)
-        m_refusals.pop_front();
-    if (fault.code != ErrorCode::Invalid || m_refusals.size() >= maxRefusalsPerHour)
+    while (!refusals.empty() && refusals.front() <= now - 3'600'000)
+        refusals.pop_front();
+    if (fault.code != ErrorCode::Invalid || refusals.size() >= maxRefusalsPerHour)
         return;
-    m_refusals.push_back(now);
+    refusals.push_back(now);
     Change change{m_table.newRecord(Direction::Inbound, agreement.profile.name)};
     change.record.messageId = incoming.header().user->id;
     change.note("REQUEST_RECEIVED").envelope = incoming.envelope().left(maxRefusedEnvelopeBytes);
-    reject(change, agreement, fault, reporting);
+    reject(change, agreement, fault, reportingOf(agreement));
     change.record.expires = now + refusalRetention;
     (void)m_table.commit(std::move(change)); // The sender is told in any case.
 }
@@ -81,7 +107,7 @@ Result<Inbound::Accepted, Fault> Inbound::acceptWhole(const UserMessage &message
                                                       const std::vector<Reference> &references,
                                                       const Agreement &agreement)
 {
-    const QString key = inboundKey(message, message.id);
+    const QString key = inboundKey(agreement.profile, message.id);
     const auto earlier = m_table.find(TransferStore::Key::Message, key);
     if (!earlier)
         return Fault(earlier.error());
@@ -129,13 +155,14 @@ Result<Inbound::Accepted, Fault> Inbound::acceptWhole(const UserMessage &message
 }
 
 Result<Inbound::Accepted, Fault> Inbound::acceptFragment(const Message &message,
+                                                         const QString &identity,
                                                          const QByteArray &envelope,
                                                          const std::vector<Reference> &references,
                                                          const Agreement &agreement)
 {
     const UserMessage &user = *message.user;
     const FragmentHeader &header = *message.fragment;
-    const QString key = inboundKey(user, header.groupId);
+    const QString key = inboundKey(agreement.profile, header.groupId);
     const auto earlier = m_table.find(TransferStore::Key::Group, key);
     if (!earlier)
         return Fault(earlier.error());
@@ -166,9 +193,9 @@ Result<Inbound::Accepted, Fault> Inbound::acceptFragment(const Message &message,
         response = receiptFor(user, references, agreement.policy, m_options.now());
     if (record.state == TransferState::Receiving) {
         response.errors = fragmentWarnings(user, *record.group->user, agreement.policy);
-        const Result<bool, Fault> added = addFragment(change, message, agreement);
+        const Result<bool, Fault> added = addFragment(change, message, identity, agreement);
         Result<void> stored;
-        if (!added && added.error().ebms != EbmsCode::Other) {
+        if (!added && added.error().code == ErrorCode::Invalid) {
             change.noteError("FRAGMENT_REJECTED", faultText(added.error()), header.number)
                 .envelope = envelope;
             reject(change, agreement, added.error(), reportingOf(agreement));
@@ -184,6 +211,15 @@ Result<Inbound::Accepted, Fault> Inbound::acceptFragment(const Message &message,
             m_table.removeUnusedFiles(accepted.transfer);
             return added ? Fault(stored.error()) : added.error();
         }
+    } else {
+        // The group is complete, so nothing but a retransmission may be acknowledged.
+        const Result<Fragments> received = m_table.store().fragments(record.id);
+        if (!received)
+            return Fault(received.error());
+        if (!received->contains(header.number))
+            return Fault(EbmsCode::BadFragmentNum, u"The group is complete"_s);
+        if (received->at(header.number).messageKey != identity)
+            return duplicateFragmentFault(header.number);
     }
     if (response.receipt || !response.errors.empty()) {
         const Result<Packed> packed = packSignal(response, agreement, m_options);
@@ -196,12 +232,11 @@ Result<Inbound::Accepted, Fault> Inbound::acceptFragment(const Message &message,
 
 // Returns false for a retransmission.
 Result<bool, Fault> Inbound::addFragment(Change &change, const Message &message,
-                                         const Agreement &agreement)
+                                         const QString &identity, const Agreement &agreement)
 {
     Record &record = change.record;
     const qint64 number = message.fragment->number;
     const Blob &content = message.user->payloads.front().content;
-    const QString messageKey = inboundKey(*message.user, message.user->id);
     const Fragments none;
     const TransferTable::Active *transfer = m_table.active(record.id);
     const Fragments &received = transfer ? transfer->fragments : none;
@@ -212,15 +247,9 @@ Result<bool, Fault> Inbound::addFragment(Change &change, const Message &message,
         return merged.error();
 
     if (const auto same = received.find(number); same != received.end()) {
-        const Result<Blob> stored = m_options.spool.open(record.fragmentName(number));
-        const Result<QByteArray> ours = stored ? sha256(*stored, {}) : stored.error();
-        const Result<QByteArray> theirs = ours ? sha256(content, {}) : ours;
-        if (!theirs)
-            return Fault(theirs.error());
-        if (same->second.messageKey == messageKey && *ours == *theirs)
+        if (same->second.messageKey == identity)
             return false;
-        return Fault(EbmsCode::DuplicateFragment,
-                     u"Another fragment has the number %1"_s.arg(number));
+        return duplicateFragmentFault(number);
     }
     const qint64 limit = agreement.policy.fileSize.maxMessageSize;
     if (record.receivedBytes + content.size() > limit + maxSignalBytes)
@@ -228,7 +257,7 @@ Result<bool, Fault> Inbound::addFragment(Change &change, const Message &message,
     if (const Result<void> kept = m_options.spool.keep(record.fragmentName(number), content); !kept)
         return Fault(kept.error());
 
-    change.fragments[number] = {FragmentState::Received, content.size(), messageKey};
+    change.fragments[number] = {FragmentState::Received, content.size(), identity};
     record.group->fragment = *merged;
     record.receivedBytes += content.size();
     record.size = std::max<qint64>(merged->messageSize.value_or(0), 0);

@@ -20,8 +20,8 @@ public:
         bool isNew = false; ///< Otherwise it had been received before.
         Package response = {}; ///< For a pushed message. It may be empty.
     };
-    /// Returns once the message is on disk. A fault in a pulled message is also sent to the
-    /// partner, if the message is authentic.
+    /// Returns once the message is on disk. A fault in a pulled message is also pushed to the
+    /// partner.
     Result<Accepted, Fault> accept(Incoming &incoming, const Agreement &agreement);
 
     /// Whether an error is for the outbox, or goes back in the HTTP response.
@@ -40,17 +40,18 @@ private:
     Result<Accepted, Fault> acceptWhole(const UserMessage &message, const QByteArray &envelope,
                                         const std::vector<Reference> &references,
                                         const Agreement &agreement);
-    Result<Accepted, Fault> acceptFragment(const Message &message, const QByteArray &envelope,
+    Result<Accepted, Fault> acceptFragment(const Message &message, const QString &identity,
+                                           const QByteArray &envelope,
                                            const std::vector<Reference> &references,
                                            const Agreement &agreement);
-    Result<bool, Fault> addFragment(Change &change, const Message &message,
+    Result<bool, Fault> addFragment(Change &change, const Message &message, const QString &identity,
                                     const Agreement &agreement);
-    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault,
-                       Reporting reporting);
+    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault);
 
     const MshOptions &m_options;
     TransferTable &m_table;
-    std::deque<Timestamp> m_refusals; ///< Those of the last hour that were recorded.
+    /// For each profile, those of the last hour that were recorded.
+    std::map<QString, std::deque<Timestamp>> m_refusals;
 };
 
 } // namespace millrace::as4

@@ -56,7 +56,10 @@ Result<void> Joiner::join(const Record &record, const std::stop_token &stop)
     if (stored)
         return {};
     const ErrorCode code = stored.error().code;
-    if (code != ErrorCode::Invalid && code != ErrorCode::Exhausted && code != ErrorCode::Corrupt)
+    // Space may become free. Without a receipt to wait for, the sender has no copy any more.
+    const bool staysFull = code == ErrorCode::Exhausted && agreement->wantsReceipt(record.groupId)
+        && m_options.now() >= record.created + 2 * agreement->joinTimeout();
+    if (code != ErrorCode::Invalid && code != ErrorCode::Corrupt && !staysFull)
         return stored;
     m_inbound.reject(change, *agreement, joined ? Fault(stored.error()) : joined.error(),
                      Inbound::Reporting::Push);
@@ -104,7 +107,7 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
                                                                Agreement::Purpose::SourceMessage);
     if (!protection)
         return Fault(protection.error());
-    // The source message was secured before its first fragment was sent.
+    // The certificates need only have been valid when the transfer began.
     const Resources resources{m_options.spool, record.created, stop};
     const Result<Blob, Fault> body = concatenate(record, agreement.policy, resources);
     if (!body)
@@ -134,14 +137,15 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
 Result<void> Joiner::store(Change change, const Joined &joined, const Agreement &agreement)
 {
     Record &record = change.record;
-    const QString key = inboundKey(joined.message, joined.message.id);
+    const QString key = inboundKey(agreement.profile, joined.message.id);
     const auto earlier = m_table.find(TransferStore::Key::Message, key);
     if (!earlier)
         return Error{ErrorCode::Io, earlier.error().message};
     record.sourceDigest = joined.digests.whole;
     record.error.clear();
     change.note("JOIN_DONE").envelope = joined.envelope;
-    if (*earlier) {
+    // It finds itself if its last commit was reported as failed but took effect.
+    if (*earlier && (*earlier)->id != record.id) {
         Change original{**earlier};
         Inbound::noteDuplicate(original);
         if (original.record.isFinished() && agreement.wantsReceipt(record.groupId))

@@ -60,8 +60,12 @@ Result<TransferId> Outbound::submit(const Submission &submission)
     const auto earlier = m_table.find(TransferStore::Key::Message, outboundKey(message.id));
     if (!earlier)
         return earlier.error();
-    if (*earlier)
-        return (*earlier)->id;
+    if (const std::optional<Record> &record = *earlier) {
+        if (record->profile == submission.profile && record->channelId == submission.channelId
+            && record->channelMessageId == submission.channelMessageId)
+            return record->id;
+        return Error{ErrorCode::Invalid, u"Transfer %1 has this message ID"_s.arg(record->id)};
+    }
     Change change{m_table.newRecord(Direction::Outbound, submission.profile)};
     const TransferId id = change.record.id;
     change.record.messageKey = outboundKey(message.id);
@@ -162,7 +166,8 @@ Result<void> Outbound::remove(TransferId id)
 {
     const TransferTable::Lock lock = m_table.lock();
     const Result<Record> failed = getFailed(id);
-    return failed ? m_table.remove(id) : failed.error();
+    const bool isDamaged = !failed && failed.error().code == ErrorCode::Corrupt;
+    return failed || isDamaged ? m_table.remove(id) : failed.error();
 }
 
 void Outbound::plan(Jobs &jobs)
@@ -249,6 +254,9 @@ Result<std::monostate, Fault> Outbound::acceptSignal(Incoming &incoming, const C
     if (failure && !record.isFinished()) {
         change.noteError("ERROR_RECEIVED", failure->text()).envelope = incoming.envelope();
         fail(change, *agreement, failure->text());
+    } else if (failure && record.error.isEmpty()) { // The partner has lost what it had taken.
+        change.noteError("ERROR_RECEIVED", failure->text()).envelope = incoming.envelope();
+        change.notify(*agreement, &Policy::Notify::errors);
     } else if (!failure && reference == record.messageId) {
         // A late receipt still proves that a failed transfer has arrived.
         const bool isLate = record.state == TransferState::Failed

@@ -110,7 +110,8 @@ std::optional<qint64> Outbox::sendSignal(const OutboxItem &item, qint64 failures
         change.note(isReceipt ? "RECEIPT_SENT" : "ERROR_SENT").envelope = packed->envelope;
         if (isReceipt) {
             change.events.back().isReceipt = true;
-            change.record.error.clear();
+            if (record->state == TransferState::Delivered)
+                change.record.error.clear();
             change.notify(*agreement, &Policy::Notify::receipt);
         }
         m_puller.pullNow(item.target); // The partner may have held back its next message.

@@ -78,7 +78,8 @@ Result<QByteArray> Record::encode() const
     for (const std::vector<Reference> &attempt : references) {
         stream << qint64(attempt.size());
         for (const Reference &each : attempt)
-            stream << each.uri << each.digest << each.algorithm << each.transforms;
+            stream << each.uri << each.digest << each.algorithm << each.transforms
+                   << each.inclusivePrefixes;
     }
     return encoded;
 }
@@ -101,7 +102,8 @@ Result<Record> Record::decode(const QByteArray &encoded)
         stream >> count;
         attempt.resize(size_t(count));
         for (Reference &each : attempt)
-            stream >> each.uri >> each.digest >> each.algorithm >> each.transforms;
+            stream >> each.uri >> each.digest >> each.algorithm >> each.transforms
+                >> each.inclusivePrefixes;
     }
     if (stream.status() != QDataStream::Ok)
         return damagedRecord();
@@ -245,7 +247,8 @@ void Change::finish(TransferState state, const Agreement &agreement, const MshOp
         && state != TransferState::Rejected) {
         record.error.clear();
         record.fragmentsDone = record.fragmentCount;
-        dropsFragments = true;
+        // Those of an inbound group are needed to recognize retransmissions.
+        dropsFragments = record.direction == Direction::Outbound;
         fragments.clear();
     }
 }
@@ -255,11 +258,11 @@ QString outboundKey(const QString &id)
     return hashOf({id});
 }
 
-QString inboundKey(const UserMessage &message, const QString &id)
+QString inboundKey(const Profile &profile, const QString &id)
 {
-    return hashOf({message.from.type, message.from.id, message.to.type, message.to.id,
-                   message.agreement, message.serviceType, message.service, message.action,
-                   message.mpc, id});
+    return hashOf({profile.partner.type, profile.partner.id, profile.own.type, profile.own.id,
+                   profile.agreement, profile.pmodeId, profile.serviceType, profile.service,
+                   profile.action, profile.mpc, id});
 }
 
 QString newEbmsId()

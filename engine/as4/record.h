@@ -62,7 +62,7 @@ struct Fragment
 {
     FragmentState state = FragmentState::Ready;
     qint64 size = 0;
-    QString messageKey = {}; ///< Of an inbound one.
+    QString messageKey = {}; ///< Stands for the message ID and content of an inbound one.
 
     // These are not stored.
     Timestamp claimedUntil = 0; ///< While it is being pushed or pulled.
@@ -115,7 +115,7 @@ inline constexpr char transfersFolder[] = "as4";
 QString outboundKey(const QString &id);
 /// Returns a database key for a partner's ID. It includes what selects the profile, so that one
 /// partner can neither disturb another's groups nor suppress its messages as duplicates.
-QString inboundKey(const UserMessage &message, const QString &id);
+QString inboundKey(const Profile &profile, const QString &id);
 /// Returns a new message or group ID.
 QString newEbmsId();
 

@@ -18,7 +18,7 @@ using Jobs = std::vector<Job>;
 /// deleted only after that.
 ///
 /// Its lock guards all state of the Msh. Hold it while calling any method but lock(), and never
-/// during a request, a delivery or work that depends on the size of a message. Methods fail like
+/// during a request, a delivery, or while a message is hashed or compressed. Methods fail like
 /// those of TransferStore.
 class TransferTable
 {

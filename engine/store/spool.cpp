@@ -504,7 +504,10 @@ Result<Blob> Spool::open(const QString &name) const
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return spoolError(u"open"_s, path);
-    const Result<QByteArray> list = d->key.decrypt(file.readAll(), name.toLatin1());
+    const QByteArray stored = file.readAll();
+    if (file.error() != QFileDevice::NoError) // Corrupt would make the owner give up the content.
+        return Error{ErrorCode::Io, u"cannot read %1: %2"_s.arg(path, file.errorString())};
+    const Result<QByteArray> list = d->key.decrypt(stored, name.toLatin1());
     if (!list)
         return damagedSpoolFile(path);
     QDataStream stream(*list);

@@ -150,7 +150,8 @@ private:
             return Fault(EbmsCode::PolicyNoncompliance, u"the message has several signatures"_s);
         if (signatures.empty() && protection.security.signs)
             return Fault(EbmsCode::PolicyNoncompliance, u"the message is not signed"_s);
-        Refusal refusal = checkTimestamps(envelope.security, now);
+        Refusal refusal = protection.checksTimestamps ? checkTimestamps(envelope.security, now)
+                                                      : Refusal();
         if (!refusal && !signatures.empty())
             refusal = authenticate(signatures.front(), envelope.ids, protection, now);
         if (!refusal && !protection.user.isEmpty())

@@ -32,6 +32,7 @@ struct Protection
     std::vector<CertificateBundle> partner = {}; ///< The first encrypts. Any may have signed.
     QString user = {}; ///< If set, there is a username token with a password digest.
     QString password = {};
+    bool checksTimestamps = true; ///< Whether a wsu:Timestamp must be recent.
 };
 
 struct Resources
