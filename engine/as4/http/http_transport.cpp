@@ -13,7 +13,7 @@ Result<Reply> HttpTransport::post(const Profile &profile, const Package &package
     const Result<SharedTls> tls = tlsFor(profile);
     if (!tls)
         return tls.error();
-    const std::unique_ptr<Spool::Writer> writer = m_spool.newWriter(Spool::Use::Keep);
+    const std::unique_ptr<Spool::Writer> writer = m_spool.newWriter(Spool::Use::Discard);
     qint64 received = 0;
 
     HttpRequest request;
