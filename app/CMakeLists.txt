@@ -16,12 +16,14 @@ millrace_add_module(millrace_app AUTOMOC
         Qt6Keychain::Qt6Keychain
     SOURCES
         action_request.cpp
+        action_table.cpp
         application.cpp
+        as4_requests.cpp
         broker_json.cpp
         broker_requests.cpp
         command_line.cpp
         commands/about.cpp
-        commands/broker.cpp
+        commands/actions.cpp
         commands/certificates.cpp
         commands/channel_control.cpp
         commands/connector_action.cpp

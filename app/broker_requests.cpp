@@ -14,42 +14,20 @@ namespace millrace {
 
 namespace {
 
-using BrokerAnswer = Result<QJsonValue>;
-
-// Reads the arguments of one action in order. After the first error, call() does nothing.
-class BrokerCall
+class BrokerCall : public ActionArguments
 {
 public:
-    BrokerCall(BrokerService &service, QStringList arguments, QByteArray content)
-        : input(std::move(content)), m_service(service), m_arguments(std::move(arguments))
+    BrokerCall(BrokerService &service, const QJsonObject &request)
+        : ActionArguments(request), m_service(service)
     {}
 
-    bool hasMore() const { return !m_arguments.isEmpty(); }
-    bool isAtAddress() const { return broker::parseAddress(m_arguments.value(0)).has_value(); }
-    QString text() { return hasMore() ? m_arguments.takeFirst() : QString(); }
-
-    qint64 number()
-    {
-        const QString given = text();
-        bool ok = false;
-        const qint64 value = given.toLongLong(&ok);
-        if (!ok || value < 0)
-            refuse(u"a number"_s, given);
-        return value;
-    }
+    bool isAtAddress() const { return broker::parseAddress(peek()).has_value(); }
     std::vector<qint64> numbers()
     {
         std::vector<qint64> all;
         while (hasMore())
             all.push_back(number());
         return all;
-    }
-    int choice(const QStringList &names)
-    {
-        const QString given = text();
-        if (!names.contains(given))
-            refuse(names.join(u" or "_s), given);
-        return int(std::max<qsizetype>(0, names.indexOf(given)));
     }
     broker::Disposal disposal() { return broker::Disposal(choice({u"discard"_s, u"keep"_s})); }
     broker::DestinationName address()
@@ -77,24 +55,17 @@ public:
     template<typename Settings>
     Settings changed(const Settings &settings)
     {
-        broker::SettingValues values;
-        while (hasMore()) {
-            const QString given = text();
-            if (!given.contains(u'='))
-                refuse(u"NAME=VALUE"_s, given);
-            values.insert(given.section(u'=', 0, 0), given.section(u'=', 1));
-        }
-        return valueOf(broker::withValues(settings, values));
+        return valueOf(broker::withValues(settings, assignments()));
     }
 
     broker::Status status() { return valueOf(m_service.status().result()); }
     broker::Settings settings() { return valueOf(m_service.settings().result()); }
 
     template<typename T, typename... Parameters, typename... Arguments>
-    BrokerAnswer call(QFuture<Result<T>> (BrokerService::*method)(Parameters...),
+    ActionAnswer call(QFuture<Result<T>> (BrokerService::*method)(Parameters...),
                       const Arguments &...arguments)
     {
-        const Result<T> result = m_error ? *m_error : (m_service.*method)(arguments...).result();
+        const Result<T> result = await(m_service, method, arguments...);
         if (!result)
             return result.error();
         if constexpr (std::is_void_v<T>)
@@ -108,36 +79,11 @@ public:
             return QJsonValue(brokerJson(*result));
     }
 
-    const QByteArray input;
-
 private:
-    template<typename T>
-    T valueOf(const Result<T> &result)
-    {
-        if (!result)
-            fail(result.error());
-        return result ? *result : T();
-    }
-    void fail(const Error &error) { m_error = m_error.value_or(error); }
-    void refuse(const QString &expected, const QString &given)
-    {
-        fail({ErrorCode::Invalid, u"expected %1, not \"%2\""_s.arg(expected, given)});
-    }
-
     BrokerService &m_service;
-    QStringList m_arguments;
-    std::optional<Error> m_error;
 };
 
-struct BrokerAction
-{
-    const char *usage; // Optional arguments are in brackets, and repeatable ones end with dots.
-    const char *help;
-    BrokerActionNeeds needs;
-    BrokerAnswer (*run)(BrokerCall &);
-};
-
-BrokerAnswer saveBrokerDestination(BrokerCall &c)
+ActionAnswer saveBrokerDestination(BrokerCall &c)
 {
     const broker::DestinationName name = c.address();
     const std::vector<broker::DestinationStatus> all = c.status().destinations;
@@ -148,7 +94,7 @@ BrokerAnswer saveBrokerDestination(BrokerCall &c)
 }
 
 template<auto byAddress, auto bySubscription>
-BrokerAnswer disposeOf(BrokerCall &c)
+ActionAnswer disposeOf(BrokerCall &c)
 {
     if (c.isAtAddress()) {
         const broker::DestinationName name = c.address();
@@ -158,7 +104,7 @@ BrokerAnswer disposeOf(BrokerCall &c)
     return c.call(bySubscription, id, c.disposal());
 }
 
-BrokerAnswer sendBrokerMessage(BrokerCall &c)
+ActionAnswer sendBrokerMessage(BrokerCall &c)
 {
     const auto kind = c.input.isValidUtf8() ? AmqpMessage::BodyKind::Text
                                             : AmqpMessage::BodyKind::Binary;
@@ -166,11 +112,11 @@ BrokerAnswer sendBrokerMessage(BrokerCall &c)
                   AmqpMessage{.header = {.isDurable = true}, .bodyKind = kind, .body = c.input});
 }
 
-const std::vector<BrokerAction> &brokerActions()
+const ActionTable<BrokerCall> &brokerActions()
 {
-    using enum BrokerActionNeeds;
+    using enum ActionNeeds;
     using S = BrokerService;
-    static const std::vector<BrokerAction> actions{
+    static const std::vector<ActionTable<BrokerCall>::Action> actions{
         {"status", "Print destinations, subscriptions and clients", Nothing,
          [](BrokerCall &c) { return c.call(&S::status); }},
         {"online", "Accept clients", RunningEngine,
@@ -231,51 +177,25 @@ const std::vector<BrokerAction> &brokerActions()
         {"roll-back ID", "Roll back a transaction", RunningEngine,
          [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); }},
     };
-    return actions;
-}
-
-Result<const BrokerAction *> findBrokerAction(const QStringList &arguments)
-{
-    for (const BrokerAction &action : brokerActions()) {
-        const QString usage = QString::fromLatin1(action.usage);
-        const QStringList words = usage.split(u' ');
-        if (words.front() != arguments.value(0))
-            continue;
-        if (arguments.size() < words.size() - usage.count(u'[')
-            || (arguments.size() > words.size() && !usage.contains(u"...")))
-            return Error{ErrorCode::Invalid, u"usage: millrace broker "_s + usage};
-        return &action;
-    }
-    return Error{
-        ErrorCode::Invalid,
-        u"broker has no action \"%1\"; see millrace help broker"_s.arg(arguments.value(0))};
+    static const ActionTable<BrokerCall> table{u"broker"_s, actions};
+    return table;
 }
 
 } // namespace
 
 QStringList brokerActionHelp()
 {
-    QStringList lines;
-    for (const BrokerAction &action : brokerActions())
-        lines << QString::fromLatin1(action.usage).leftJustified(39) + QLatin1String(action.help);
-    return lines;
+    return brokerActions().help();
 }
 
-Result<BrokerActionNeeds> checkBrokerAction(const QStringList &arguments)
+Result<ActionNeeds> checkBrokerAction(const QStringList &arguments)
 {
-    const Result<const BrokerAction *> action = findBrokerAction(arguments);
-    return action ? Result<BrokerActionNeeds>((*action)->needs) : action.error();
+    return brokerActions().check(arguments);
 }
 
-Result<QJsonValue> answerBrokerRequest(BrokerService &service, const QJsonObject &request)
+ActionAnswer answerBrokerRequest(BrokerService &service, const QJsonObject &request)
 {
-    const QStringList arguments = request.value(u"arguments"_s).toVariant().toStringList();
-    const Result<const BrokerAction *> action = findBrokerAction(arguments);
-    if (!action)
-        return action.error();
-    BrokerCall call(service, arguments.mid(1),
-                    QByteArray::fromBase64(request.value(u"content"_s).toString().toLatin1()));
-    return (*action)->run(call);
+    return brokerActions().answer(service, request);
 }
 
 } // namespace millrace

@@ -2,27 +2,16 @@
 #pragma once
 
 /// \file
-/// The actions of `millrace broker`, shared by the control server and by the command when it opens
-/// the workspace itself.
+/// The actions of `millrace broker`. See ActionTable for the functions, which can be called on any
+/// thread.
 
+#include "app/action_table.h"
 #include "engine/api/broker_service.h"
-
-#include <QJsonObject>
 
 namespace millrace {
 
-/// What an action needs besides its arguments.
-enum class BrokerActionNeeds {
-    Nothing,
-    RunningEngine,
-    Input, ///< The content of the file that its last argument names.
-};
-
-/// Returns one line for each action, with its arguments and purpose.
 QStringList brokerActionHelp();
-/// Checks the name of an action and the number of its arguments. Fails with Invalid.
-Result<BrokerActionNeeds> checkBrokerAction(const QStringList &arguments);
-/// Answers the control request "broker". Blocks, and can be called on any thread.
-Result<QJsonValue> answerBrokerRequest(BrokerService &service, const QJsonObject &request);
+Result<ActionNeeds> checkBrokerAction(const QStringList &arguments);
+ActionAnswer answerBrokerRequest(BrokerService &service, const QJsonObject &request);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/command_line.h"
 
+#include "app/as4_requests.h"
 #include "app/broker_requests.h"
 #include "engine/base/literals.h"
 
@@ -243,6 +244,11 @@ CommandParser::CommandParser()
                      + "\n\nADDRESS is queue://NAME or topic://NAME. TARGET is an ADDRESS or the "
                        "ID of a subscription.\n"
                        "With keep, messages move to the dead message queue, queue://mq.sys.dmq.");
+    add("as4", "Configure AS4, or inspect and control its transfers",
+        {" ACTION [ARGUMENT...]", 1, fileList.max})
+        .app->footer("Actions:\n  " + as4ActionHelp().join(u"\n  "_s).toStdString()
+                     + "\n\nTransfers are filtered by direction, state, profile, before (an ID) "
+                       "and limit.");
     addHistoryCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});

@@ -163,7 +163,8 @@ std::map<QString, RequestMembers> membersByCommand()
         add(command, {});
     for (const char *command : {"link-folder", "take-folder", "keep-folder"})
         add(command, {{"argument", name, required}});
-    add("broker", {{"arguments", nonEmptyListOf(text), required}, {"content", isBase64Text}});
+    for (const char *command : {"as4", "broker"})
+        add(command, {{"arguments", nonEmptyListOf(text), required}, {"content", isBase64Text}});
     const auto among = [](const QStringList &names) -> JsonTest {
         return [names](const QJsonValue &value) { return names.contains(value.toString()); };
     };

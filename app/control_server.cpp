@@ -2,6 +2,7 @@
 #include "app/control_server.h"
 
 #include "app/action_request.h"
+#include "app/as4_requests.h"
 #include "app/broker_requests.h"
 #include "app/control_protocol.h"
 #include "app/control_request.h"
@@ -206,10 +207,12 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
             reply(queues ? successResponse(queuesJson(*queues, m_services.channels.snapshots()))
                          : errorResponse(queues.error()));
         });
-    } else if (command == QLatin1String("broker")) {
-        const auto work = [&service = m_services.broker, request, actor = Actor::current()] {
+    } else if (command == QLatin1String("broker") || command == QLatin1String("as4")) {
+        const auto work = [&services = m_services, command, request, actor = Actor::current()] {
             const ActorScope scope(actor);
-            const Result<QJsonValue> result = answerBrokerRequest(service, request);
+            const ActionAnswer result = command == QLatin1String("as4")
+                ? answerAs4Request(services.as4, request)
+                : answerBrokerRequest(services.broker, request);
             return result ? successResponse(*result) : errorResponse(result.error());
         };
         whenReady(this, QtConcurrent::run(&m_blockingRequests, work), reply);

@@ -52,6 +52,7 @@ Command findCommand(const QString &name)
         {u"test-listen"_s, commands::testListen},
         {u"redeploy"_s, commands::redeploy},
         {u"events"_s, commands::events},
+        {u"as4"_s, commands::administerAs4},
         {u"broker"_s, commands::administerBroker},
         {u"alerts"_s, commands::alerts},
         {u"settings"_s, commands::settings},

@@ -32,6 +32,7 @@ ExitCode trace(const CommandLine &line);
 ExitCode testSend(const CommandLine &line);
 ExitCode testListen(const CommandLine &line);
 ExitCode administerBroker(const CommandLine &line);
+ExitCode administerAs4(const CommandLine &line);
 ExitCode clearStatistics(const CommandLine &line);
 ExitCode prune(const CommandLine &line);
 ExitCode prunerSettings(const CommandLine &line);

@@ -61,6 +61,21 @@ ExitCode misused(const Error &error)
     return ExitCode::Usage;
 }
 
+ExitCode printAnswer(const Result<QJsonValue> &answer)
+{
+    if (!answer)
+        return failed(answer.error());
+    if (answer->isString()) {
+        const auto written = writeOut(QByteArray::fromBase64(answer->toString().toLatin1()));
+        return written ? ExitCode::Done : failed(written.error());
+    }
+    if (answer->isObject())
+        printJsonLine(answer->toObject());
+    for (const QJsonValueRef &item : answer->toArray())
+        printJsonLine(item.toObject());
+    return ExitCode::Done;
+}
+
 ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
 {
     const auto asked = sendControlRequest(line.dataDir, request);

@@ -24,6 +24,8 @@ ExitCode failed(const Error &error);
 /// Prints the error and returns ExitCode::Usage.
 ExitCode misused(const Error &error);
 
+/// Prints an error, objects as JSON Lines, or the content that a string holds in Base64.
+ExitCode printAnswer(const Result<QJsonValue> &answer);
 /// Sends `request` to the running engine and prints the result, if any, as JSON. On failure, prints
 /// the error and returns NoEngine or Failed.
 ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request);

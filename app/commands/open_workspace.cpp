@@ -23,6 +23,7 @@ Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOpt
 {
     EngineOptions options = workspaceOptions(line);
     options.access = access;
+    options.lifetime = EngineOptions::Lifetime::OneCommand;
     options.forwardEvent = [dataDir = line.dataDir](const ServerEvent &event) -> Result<void> {
         const auto asked = sendControlRequest(
             dataDir,

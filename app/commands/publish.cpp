@@ -48,21 +48,9 @@ public:
         return answer;
     }
 
-    // Prints objects as JSON Lines, and content as it is.
     ExitCode print(const QString &action, const QJsonObject &request = {})
     {
-        const Result<QJsonValue> answer = ask(action, request);
-        if (!answer)
-            return failed(answer.error());
-        if (answer->isString()) {
-            const auto written = writeOut(QByteArray::fromBase64(answer->toString().toLatin1()));
-            return written ? ExitCode::Done : failed(written.error());
-        }
-        if (answer->isObject())
-            printJsonLine(answer->toObject());
-        for (const QJsonValueRef &item : answer->toArray())
-            printJsonLine(item.toObject());
-        return ExitCode::Done;
+        return printAnswer(ask(action, request));
     }
 
 private:

@@ -16,6 +16,7 @@
 
 namespace millrace {
 
+class As4Service;
 class BrokerService;
 class PublisherService;
 
@@ -47,6 +48,7 @@ struct EngineServices
     TestPeerService &testPeer;
     BrokerService &broker;
     PublisherService &publisher;
+    As4Service &as4;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;

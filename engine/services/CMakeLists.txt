@@ -15,6 +15,8 @@ millrace_add_module(millrace_services
         millrace_channel
         millrace_preview
         millrace_publisher
+        millrace_as4
+        millrace_as4_http
         millrace_connectors
         millrace_testing
         millrace_api
@@ -23,6 +25,7 @@ millrace_add_module(millrace_services
         PkgConfig::libcrypto
     SOURCES
         alert_manager.cpp
+        as4_configuration_store.cpp
         certificate_store.cpp
         change_notifier.cpp
         channel_compiler.cpp
@@ -45,6 +48,7 @@ millrace_add_module(millrace_services
         folder_tree.cpp
         global_scripts.cpp
         import_screen.cpp
+        local_as4_service.cpp
         local_broker_service.cpp
         local_channel_service.cpp
         local_configuration_service.cpp
@@ -81,6 +85,7 @@ millrace_add_module(millrace_services
         test_peer/test_listener.cpp
         test_peer/test_messages.cpp
         test_peer/test_sender.cpp
+        workspace_as4.cpp
         workspace_files.cpp
         workspace_keys.cpp
         workspace_mailer.cpp

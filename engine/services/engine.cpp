@@ -23,6 +23,7 @@
 #include "engine/services/embedded_broker.h"
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/local_as4_service.h"
 #include "engine/services/local_broker_service.h"
 #include "engine/services/local_channel_service.h"
 #include "engine/services/local_configuration_service.h"
@@ -48,6 +49,7 @@
 #include "engine/services/script_channels.h"
 #include "engine/services/status_reporter.h"
 #include "engine/services/test_repository.h"
+#include "engine/services/workspace_as4.h"
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
 #include "engine/services/workspace_mailer.h"
@@ -121,12 +123,16 @@ struct Engine::Components
           store(std::move(messageStore))
     {}
 
-    ScriptServices scriptServices()
+    QString serverId() const
     {
         const auto id = store->configuration().setting(u"core"_s, u"server.id"_s);
-        return {&scriptDataTypes, &scriptChannels, &scriptDatabases,
-                &scriptKeys,      &mailer,         id && *id ? QString(**id) : QString(),
-                &scriptPublisher};
+        return id && *id ? QString(**id) : QString();
+    }
+
+    ScriptServices scriptServices()
+    {
+        return {&scriptDataTypes, &scriptChannels, &scriptDatabases, &scriptKeys,
+                &mailer,          serverId(),      &scriptPublisher};
     }
 
     Result<void> load()
@@ -137,6 +143,8 @@ struct Engine::Components
         if (auto loaded = certificates.load(); !loaded)
             return loaded;
         if (auto loaded = documents.load(); !loaded)
+            return loaded;
+        if (auto loaded = as4Handler.load(); !loaded)
             return loaded;
         if (auto loaded = globalScripts.load(); !loaded)
             return loaded;
@@ -192,6 +200,9 @@ struct Engine::Components
     publisher::Publisher documents{*store, workspacePublisherOptions(certificates, [this] {
                                        return embeddedBroker.connectLocally();
                                    })};
+    // Refers to a later member, and is stopped before that is destroyed.
+    WorkspaceAs4 as4Handler{*store, certificates, router,
+                            [this] { return embeddedBroker.connectLocally(); }};
     const ConnectorRegistry connectors = builtinConnectors(
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
@@ -200,7 +211,8 @@ struct Engine::Components
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
-        });
+        },
+        as4Handler.access(serverId()));
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
@@ -219,7 +231,7 @@ struct Engine::Components
     StatusReporter status{repository, deployments, connections, connectors, *store};
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
-    // The only reference to a later member. Channels run scripts only while the deployer exists.
+    // Refers to a later member. Channels run scripts only while the deployer exists.
     WorkspaceScriptChannels scriptChannels{repository, status, deployer, *store};
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
@@ -272,12 +284,12 @@ struct Engine::Components
     LocalTestPeerService testPeerService{runner};
     LocalBrokerService brokerService{runner, embeddedBroker};
     LocalPublisherService publisherService{runner, documents};
+    LocalAs4Service as4Service{runner, as4Handler, reservedFiles};
     const EngineServices services{
-        channelService,       deploymentService, messageService,
-        configurationService, historyService,    folderService,
-        monitorService,       storageService,    previewService,
-        testService,          testPeerService,   brokerService,
-        publisherService,     options.dataDir,   store->key().derive("recovery")};
+        channelService,   deploymentService, messageService,  configurationService,
+        historyService,   folderService,     monitorService,  storageService,
+        previewService,   testService,       testPeerService, brokerService,
+        publisherService, as4Service,        options.dataDir, store->key().derive("recovery")};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()
@@ -337,6 +349,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
         components->folderService.start(options.folderPollInterval);
         components->notifier.start();
+        if (options.lifetime == EngineOptions::Lifetime::Session)
+            components->as4Handler.msh().start();
     } else {
         components->recordEventsWhileReadOnly(*database);
     }
@@ -373,6 +387,7 @@ Engine::~Engine()
     d->runner.shutDown();
     d->folderService.stop();
     deployment().undeployAll().waitForFinished();
+    d->as4Handler.msh().stop();
     d->documents.stop();
 }
 

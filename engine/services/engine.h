@@ -17,6 +17,8 @@ struct EngineOptions
     /// ReadOnly takes no lock and sends no notifications, so it can inspect a workspace that
     /// another engine is running. It writes nothing but audit events.
     enum class Access { Run, ReadOnly };
+    /// An engine that exits after one command starts no AS4 transfers, which it would interrupt.
+    enum class Lifetime { Session, OneCommand };
 
     QString dataDir;
     Access access = Access::Run;
@@ -38,6 +40,7 @@ struct EngineOptions
     /// keep the database locked. If it is unset or fails, the event is written
     /// directly. Called on a background thread.
     std::function<Result<void>(const ServerEvent &)> forwardEvent = {};
+    Lifetime lifetime = Lifetime::Session;
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.

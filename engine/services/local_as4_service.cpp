@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_as4_service.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/services/request_runner.h"
+#include "engine/services/reserved_files.h"
+#include "engine/services/workspace_as4.h"
+
+#include <QFileInfo>
+
+namespace millrace {
+
+namespace {
+
+const QString as4ChangeKey = u"AS4"_s;
+
+RequestRunner::Audit transferAudit(const QString &name, as4::TransferId id,
+                                   QMap<QString, QString> attributes = {})
+{
+    attributes.insert(u"transfer"_s, QString::number(id));
+    return {name, attributes};
+}
+
+template<typename T>
+QString as4ItemNames(const std::vector<T> &items)
+{
+    QStringList names;
+    for (const T &item : items)
+        names.append(item.name);
+    return names.join(u", "_s);
+}
+
+Result<void> writeMimeFile(const as4::Package &package, const QString &path,
+                           const std::stop_token &stop)
+{
+    if (QFileInfo::exists(path))
+        return Error{ErrorCode::Invalid, u"%1 already exists"_s.arg(path)};
+    AtomicFile file(path, FileAccess::OwnerOnly);
+    if (Result<void> opened = file.open(); !opened)
+        return opened;
+    Blob content("Content-Type: " + package.contentType + "\r\n\r\n");
+    content += package.body;
+    const Result<void> copied = content.copyTo([&](QByteArrayView bytes) -> Result<void> {
+        if (stop.stop_requested())
+            return Error{ErrorCode::Stopped, u"The export was canceled"_s};
+        return file.write(bytes);
+    });
+    return copied ? file.commit() : copied;
+}
+
+} // namespace
+
+QFuture<Result<as4::Configuration>> LocalAs4Service::configuration()
+{
+    return m_runner.run([this]() -> Result<as4::Configuration> {
+        as4::Configuration visible = *m_as4.configuration().current();
+        for (as4::Profile &profile : visible.profiles)
+            profile.pullPassword.reset();
+        return visible;
+    });
+}
+
+QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &policies,
+                                            const std::vector<as4::Profile> &profiles)
+{
+    const auto work = [this, policies, profiles]() -> Result<void> {
+        const auto before = m_as4.configuration().current();
+        for (const as4::Profile &old : before->profiles) {
+            const auto next = std::ranges::find(profiles, old.name, &as4::Profile::name);
+            if (next == profiles.end()
+                || (next->direction == old.direction && next->binding == old.binding))
+                continue;
+            if (Result<void> idle = checkIdle(old.name); !idle)
+                return Error{idle.error().code,
+                             idle.error().message + u", so its direction and binding are fixed"_s};
+        }
+        return m_as4.configuration().save(policies, profiles);
+    };
+    return m_runner.change(
+        as4ChangeKey,
+        {u"Save AS4 configuration"_s,
+         {{u"policies"_s, as4ItemNames(policies)}, {u"profiles"_s, as4ItemNames(profiles)}}},
+        work);
+}
+
+QFuture<Result<void>> LocalAs4Service::saveSettings(const as4::Settings &settings)
+{
+    return m_runner.change(as4ChangeKey, {u"Save AS4 settings"_s}, [this, settings] {
+        return m_as4.configuration().saveSettings(settings);
+    });
+}
+
+QFuture<Result<void>> LocalAs4Service::removePolicy(const QString &name)
+{
+    return m_runner.change(as4ChangeKey, {u"Remove AS4 policy"_s, {{u"name"_s, name}}},
+                           [this, name] { return m_as4.configuration().removePolicy(name); });
+}
+
+QFuture<Result<void>> LocalAs4Service::removeProfile(const QString &name)
+{
+    return m_runner.change(as4ChangeKey, {u"Remove AS4 profile"_s, {{u"name"_s, name}}},
+                           [this, name] {
+                               const Result<void> idle = checkIdle(name);
+                               return idle ? m_as4.configuration().removeProfile(name) : idle;
+                           });
+}
+
+QFuture<Result<std::vector<as4::Transfer>>> LocalAs4Service::transfers(
+    const as4::TransferQuery &query)
+{
+    return m_runner.run([this, query] { return m_as4.msh().transfers(query); });
+}
+
+QFuture<Result<as4::TransferDetail>> LocalAs4Service::transfer(as4::TransferId id)
+{
+    return m_runner.run([this, id] { return m_as4.msh().transfer(id); });
+}
+
+QFuture<Result<QByteArray>> LocalAs4Service::envelope(as4::TransferId id, qint64 eventId)
+{
+    return m_runner.runAudited(
+        transferAudit(u"View AS4 envelope"_s, id, {{u"event"_s, QString::number(eventId)}}),
+        [this, id, eventId] { return m_as4.msh().envelope(id, eventId); });
+}
+
+QFuture<Result<void>> LocalAs4Service::exportSourceMessage(as4::TransferId id, const QString &path)
+{
+    const auto work = [this, id, path](const std::stop_token &stop) -> Result<void> {
+        if (Result<void> allowed = m_reservedFiles.check(QFile::encodeName(path)); !allowed)
+            return allowed;
+        const Result<as4::Package> package = m_as4.msh().sourceMessage(id);
+        return package ? writeMimeFile(*package, path, stop) : package.error();
+    };
+    return m_runner.runCancelable(
+        transferAudit(u"Export AS4 source message"_s, id, {{u"file"_s, path}}), work);
+}
+
+QFuture<Result<void>> LocalAs4Service::resubmit(as4::TransferId id, as4::Resubmission how)
+{
+    const QString messageId = how == as4::Resubmission::NewMessageId ? u"new"_s : u"same"_s;
+    return m_runner.change(
+        as4ChangeKey, transferAudit(u"Resubmit AS4 transfer"_s, id, {{u"messageId"_s, messageId}}),
+        [this, id, how] { return m_as4.msh().resubmit(id, how); });
+}
+
+QFuture<Result<void>> LocalAs4Service::cancel(as4::TransferId id)
+{
+    return m_runner.change(as4ChangeKey, transferAudit(u"Cancel AS4 transfer"_s, id),
+                           [this, id] { return m_as4.msh().cancel(id); });
+}
+
+QFuture<Result<void>> LocalAs4Service::remove(as4::TransferId id)
+{
+    return m_runner.change(as4ChangeKey, transferAudit(u"Remove AS4 transfer"_s, id),
+                           [this, id] { return m_as4.msh().remove(id); });
+}
+
+QFuture<Result<void>> LocalAs4Service::retryNow()
+{
+    return m_runner.runAudited({u"Retry AS4 transfers"_s}, [this] {
+        m_as4.msh().retryNow();
+        return Result<void>();
+    });
+}
+
+Result<void> LocalAs4Service::checkIdle(const QString &profile) const
+{
+    if (!m_as4.msh().hasUnfinishedTransfers(profile))
+        return {};
+    return Error{ErrorCode::Busy, u"The profile \"%1\" has unfinished transfers"_s.arg(profile)};
+}
+
+} // namespace millrace
