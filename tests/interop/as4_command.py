@@ -1,0 +1,106 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: openssl
+"""Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
+import hashlib, json, os, random, sys, time
+
+from harness import check, expect, main, until
+from as4_partner import Partner, connect, sha256
+
+FRAGMENT = 64 << 10
+SPLIT = {"fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT, "applySecurityToSource": True, "joinTimeoutMin": 1},
+         "receipts": {"reply": "callback"}, "retry": {"count": 1000, "intervalSec": 1, "factor": 1}}
+
+
+def serve(sender, receiver, *others):
+    receiver.box.serve(receiver.receiving_channel([sender.name]))
+    sender.box.serve(sender.receiving_channel([receiver.name]), sender.sending_channel("files"), *others)
+
+
+def expect_delivered(sender, receiver, digests, seconds=90):
+    """Waits for the receipts, and checks that the files arrived once and in order and left nothing behind."""
+    until(lambda: sender.count_acknowledged() >= len(digests), "the receipts", seconds)
+    until(lambda: {path.name for path in receiver.inbox.glob("[0-9]*[0-9]")} == set(digests), "the files")
+    expect([each["connectors"][0]["sourceMap"]["originalFilename"] for each in receiver.box.engine.messages("in")], list(digests))
+    expect({name: sha256(receiver.inbox / name) for name in digests}, digests)
+    expect(len(sender.transfers()), len(digests))
+    for partner in sender, receiver:
+        until(lambda: not partner.spool_files(), f"an empty spool at {partner.name}", seconds)
+
+
+def drop(sender, digests, size):
+    name, content = f"{len(digests):05}", os.urandom(size)
+    digests[name] = hashlib.sha256(content).hexdigest()
+    sender.drop(name, content)
+
+
+@check
+def push_over_tls_with_notifications_and_commands(box):
+    sender, receiver = Partner.pair(box, tls=True)
+    connect(sender, receiver, SPLIT, "push", notificationTarget="channel://notes")
+    serve(sender, receiver, box.channel("notes"))
+    digests = {}
+    for size in 5 * FRAGMENT, 0, 100:
+        drop(sender, digests, size)
+    expect_delivered(sender, receiver, digests)
+    box.wait_for("notes", received=3)
+    first = sender.transfers()[0]
+    assert first["fragmentCount"] > 5, first
+    assert first["messageId"] in json.dumps(box.engine.messages("notes"))
+
+    exported = json.loads(sender.run("as4", "export"))
+    exported["profiles"][0] |= {"notificationTarget": "queue://notes", "pull": {"user": "u", "password": "secret"}}
+    exported["settings"]["SPLITJOIN_WRITE_SOURCE_MESSAGE_TO_STORAGE"] = True
+    sender.run("as4", "import", "-", stdin=json.dumps(exported).encode())
+    assert "secret" not in sender.run("as4", "export")
+    drop(sender, digests, 2 * FRAGMENT)
+    until(lambda: "queue://notes" in sender.run("broker", "status"), "the queue")
+    last = sender.transfers()[-1]
+    until(lambda: '"number"' in sender.run("broker", "browse", "queue://notes"), "the notification")
+
+    receiver.box.engine.stop()
+    drop(sender, digests, 1)
+    stuck = until(lambda: sender.transfers()[4:], "the transfer")[0]["id"]
+    assert "unfinished" in sender.run("as4", "remove-profile", "files", code=1)
+    box.engine.stop()
+    assert first["messageId"] in sender.run("as4", "receipt", first["id"])
+    sender.run("as4", "source", last["id"], box.folder / "source")
+    assert (box.folder / "source").read_bytes().lower().startswith(b"content-type: multipart/related")
+    for action, state in ("cancel", "FAILED"), ("resubmit", "SUBMITTED"), ("cancel", "FAILED"):
+        sender.run("as4", action, stuck)
+        expect(sender.lines("as4", "show", stuck)[0]["state"], state)
+    sender.run("as4", "remove", stuck)
+    assert "uses the policy" in sender.run("as4", "remove-policy", "policy", code=1)
+    sender.run("as4", "remove-profile", "files")
+    assert "receipts.reply" in sender.run("as4", "import", "-", code=1, stdin=b'{"policies": [{"name": "a", "fileSize": {"splitJoin": true}}]}')
+    assert "WAITING_FOR_PULL" in sender.run("as4", "transfers", "state=lost", code=1)
+
+
+def survive_kills(box, binding):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)
+    serve(sender, receiver)
+    digests = {}
+    for _ in range(box.options.kills):
+        for size in random.randrange(FRAGMENT, 12 * FRAGMENT), random.randrange(FRAGMENT):
+            drop(sender, digests, size)
+        time.sleep(random.uniform(0, 0.6))
+        victim = random.choice([sender, receiver]).box
+        victim.kill()
+        victim.serve()
+    drop(sender, digests, 3 * FRAGMENT)
+    expect_delivered(sender, receiver, digests, seconds=120 + 5 * box.options.kills)
+
+
+@check
+def push_survives_kills(box):
+    survive_kills(box, "push")
+
+
+@check
+def pull_survives_kills(box):
+    survive_kills(box, "pull")
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__, kills=3))
