@@ -92,6 +92,23 @@ Attack attackOn(TemplateTarget target)
     return {};
 }
 
+// Stands in for the AS4 message service handler, and delivers each request's body as a payload.
+As4Access plainAs4()
+{
+    const auto attached = std::make_shared<as4::Consumer>();
+    const auto handle = [attached](const as4::Request &request) {
+        if (const Result<QByteArray> body = readAll(request.body)) {
+            as4::Delivery delivery;
+            delivery.message.payloads.push_back({{}, u"text/plain"_s, {}, Blob(*body)});
+            (void)attached->deliver(delivery);
+        }
+        (void)request.respond({});
+    };
+    return {.attach = [attached](const as4::Consumer &consumer) { *attached = consumer; },
+            .detach = [](const ChannelId &) {},
+            .handle = handle};
+}
+
 // A channel around one connector. A source gets a destination that fails for the message "bad".
 class Subject
 {
@@ -273,7 +290,7 @@ private Q_SLOTS:
     void init()
     {
         QFETCH_GLOBAL(int, index);
-        const ConnectorType type = builtinConnectors().all()[size_t(index)];
+        const ConnectorType type = builtinConnectors({}, {}, {}, plainAs4()).all()[size_t(index)];
         QVERIFY2(Participant(type.transportName).isValid, "See conformance/README.md.");
         m_subject = std::make_unique<Subject>(type);
     }
