@@ -4043,6 +4043,14 @@
         <source>Each streamed attachment, and each text between them, becomes one payload.</source>
         <translation>Jeder gestreamte Anhang und jeder Text dazwischen wird ein Nutzdatenteil.</translation>
     </message>
+    <message>
+        <source>Stream as attachment</source>
+        <translation>Als Anhang streamen</translation>
+    </message>
+    <message>
+        <source>Stores each file unchanged as an attachment, without loading it into memory. The message contains only the attachment&apos;s token.</source>
+        <translation>Speichert jede Datei unverändert als Anhang, ohne sie in den Arbeitsspeicher zu laden. Die Nachricht enthält nur den Platzhalter des Anhangs.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>

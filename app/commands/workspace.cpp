@@ -134,7 +134,9 @@ ExitCode attachment(const CommandLine &line)
     if (!read)
         return failed(read.error());
     engine->flushEvents();
-    const auto written = writeOut(read->content);
+    const auto written = read->streamed
+        ? read->streamed->copyTo([](QByteArrayView bytes) { return writeOut(bytes.toByteArray()); })
+        : writeOut(read->content);
     return written ? ExitCode::Done : failed(written.error());
 }
 

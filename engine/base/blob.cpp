@@ -33,12 +33,13 @@ public:
         if (m_left == 0) {
             if (m_next == m_pieces.size())
                 return 0;
-            const Blob::Piece &piece = m_pieces[m_next++];
+            const Blob::Piece &piece = m_pieces[m_next];
             Result<std::unique_ptr<ByteSource>> opened = piece.data->open(piece.offset);
             if (!opened)
                 return opened.error();
             m_source = std::move(*opened);
             m_left = piece.size;
+            ++m_next; // Only now, so that reading on after an error skips nothing.
         }
         const Result<qsizetype> length = m_source->read(buffer, std::min<qint64>(size, m_left));
         if (!length)

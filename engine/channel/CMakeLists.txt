@@ -17,6 +17,7 @@ millrace_add_module(millrace_channel
         attachment/attachment_handler.cpp
         attachment/attachment_tokens.cpp
         attachment/script_attachments.cpp
+        attachment/streamed_content.cpp
         attempt_journal.cpp
         batch.cpp
         channel.cpp

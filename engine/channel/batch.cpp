@@ -104,13 +104,19 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
                      u"Binary data cannot be split into messages (Process Batch is on)"_s};
+    if (!envelope.attachments.empty())
+        return Error{ErrorCode::Invalid,
+                     u"A message with attachments cannot be split (Process Batch is on)"_s};
+    // Left in the envelope, it would make all messages but the first count as repeats.
+    const QString inputId = std::exchange(envelope.inputId, {});
     ByteOrderMarkFilter text(payload);
     BudgetedSplitter splitter(
         makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}, halted),
         parts.budget, halted);
     DispatchResult answer = answerOf({});
 
-    const Result<BatchPosition> first = skipAccepted(parts, splitter, options.inputId);
+    const Result<BatchPosition> first = skipAccepted(
+        parts, splitter, options.inputId.isEmpty() ? inputId : options.inputId);
     if (!first)
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
@@ -145,6 +151,16 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     if (!content)
         return content.error();
     return answer;
+}
+
+Result<DispatchResult> findEarlierDispatch(const CompiledChannel &parts, const QString &inputId)
+{
+    const auto stored = parts.store->openReader()->batchPosition(parts.config.id, inputId);
+    if (!stored)
+        return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
+    DispatchResult earlier;
+    earlier.messageId = *stored ? (*stored)->firstId.value_or(0) : 0;
+    return answerOf(earlier);
 }
 
 void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId)

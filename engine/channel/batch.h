@@ -26,6 +26,10 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch);
 
+/// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
+/// message is new. Fails with Io.
+Result<DispatchResult> findEarlierDispatch(const CompiledChannel &parts, const QString &inputId);
+
 /// Deletes the stored position of an input. Blocks; a failure is logged.
 void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId);
 

@@ -697,6 +697,13 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     if (!permit)
         return permit.error();
     auto visit = std::make_shared<ActiveDispatch>(*this);
+    if (!raw.inputId.isEmpty()) {
+        Result<DispatchResult> earlier = findEarlierDispatch(m_parts, raw.inputId);
+        if (!earlier || earlier->messageId != 0) {
+            permit->release(); // Must precede ~ActiveDispatch.
+            return earlier;
+        }
+    }
     Withdrawal withdrawal(m_parts, raw, haltToken());
     if (!withdrawal.isComplete()) {
         permit->release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.

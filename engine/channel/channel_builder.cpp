@@ -8,6 +8,7 @@
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/setting_variables.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 
@@ -130,6 +131,14 @@ private:
 
     void attachments()
     {
+        const ConnectorConfig &source = m_parts.config.source;
+        if (source.properties.flag(streamingKey, false) && !m_parts.storage.storeAttachments) {
+            m_report.error(
+                ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage},
+                describeConnector(source),
+                u"it streams its input as attachments, but the channel does not store "
+                "attachments. Turn on Store Attachments, and choose another storage mode than DISABLED."_s);
+        }
         auto handler = AttachmentHandler::create(m_parts.config.attachmentHandler,
                                                  *m_parts.scripts);
         if (handler)

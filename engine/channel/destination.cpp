@@ -20,15 +20,16 @@ bool refersToAttachments(const PropertyTree &setting)
         || std::ranges::any_of(setting.children, refersToAttachments);
 }
 
-Result<void> reattachInSetting(PropertyTree &setting, Reattacher &reattacher, Reattach mode)
+Result<void> reattachInSetting(PropertyTree &setting, Reattacher &reattacher, Reattach mode,
+                               Reattacher::Streamed streamed)
 {
     for (PropertyTree &child : setting.children) {
-        if (const Result<void> done = reattachInSetting(child, reattacher, mode); !done)
+        if (const Result<void> done = reattachInSetting(child, reattacher, mode, streamed); !done)
             return done;
     }
     if (!hasAttachmentTokens(setting.text))
         return {};
-    auto content = reattacher.replaceTokens(setting.text, mode);
+    auto content = reattacher.replaceTokens(setting.text, mode, streamed);
     if (!content)
         return content.error();
     setting.text = std::move(*content);
@@ -40,7 +41,8 @@ Result<void> reattachInSetting(PropertyTree &setting, Reattacher &reattacher, Re
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
                          Compiled compiled)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
-      m_properties(config.properties, type), m_compiled(std::move(compiled))
+      m_properties(config.properties, type), m_streamedKey(type.streamedKey),
+      m_compiled(std::move(compiled))
 {}
 
 Result<void> Destination::start(const CompiledChannel &parts)
@@ -142,20 +144,20 @@ bool Destination::waitForRetry(std::stop_token halted)
 }
 
 Result<std::optional<PropertyTree>> Destination::withAttachments(
-    const CompiledChannel &parts, const ConnectorMessage &message,
-    const PropertyTree &properties) const
+    Reattacher &reattacher, const PropertyTree &properties) const
 {
     std::optional<PropertyTree> replaced;
-    Reattacher reattacher(parts, message);
     for (const QByteArray &path : m_properties.contentKeys()) {
         const PropertyTree *setting = properties.find(path);
         if (!setting || !refersToAttachments(*setting))
             continue;
         if (!replaced)
             replaced = properties;
+        const bool streams = m_streamedKey && m_streamedKey(properties) == path;
         const Result<void> done = reattachInSetting(
             *replaced->find(path), reattacher,
-            m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
+            m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens,
+            streams ? Reattacher::Streamed::Token : Reattacher::Streamed::Base64);
         if (!done)
             return done.error();
     }

@@ -14,6 +14,7 @@
 
 namespace millrace {
 
+class Reattacher;
 struct CompiledChannel;
 
 /// One destination of a deployed channel. Owns the connector, filter, transformers, property
@@ -85,15 +86,16 @@ public:
 
     const OutgoingProperties &properties() const { return m_properties; }
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
-    /// tokens. Fails if an attachment cannot be read or merged.
-    Result<std::optional<PropertyTree>> withAttachments(const CompiledChannel &parts,
-                                                        const ConnectorMessage &message,
+    /// tokens. Those of streamed attachments stay in ConnectorType::streamedKey. Fails if an
+    /// attachment cannot be read or merged.
+    Result<std::optional<PropertyTree>> withAttachments(Reattacher &reattacher,
                                                         const PropertyTree &properties) const;
 
 private:
     const ConnectorConfig m_config;
     const DestinationSettings m_settings;
     const OutgoingProperties m_properties;
+    const std::function<QByteArray(const PropertyTree &)> m_streamedKey; ///< May be null.
     Compiled m_compiled;
 
     mutable std::mutex m_mutex;

@@ -271,7 +271,8 @@ Response DestinationProcessor::send(const PropertyTree &properties)
 
 Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
 {
-    const auto whole = m_destination.withAttachments(m_parts, m_message, properties);
+    Reattacher reattacher(m_parts, m_message);
+    const auto whole = m_destination.withAttachments(reattacher, properties);
     Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
     if (whole) {
         OutgoingMessage message = outgoing(*whole ? **whole : properties);
@@ -284,6 +285,9 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
             if (!content)
                 reattached = content.error();
             return content;
+        };
+        message.splitAtAttachments = [&reattacher](const QByteArray &text) {
+            return Result<std::vector<Attachment>>(reattacher.split(text));
         };
         Response sent = m_destination.connector().send(message, m_processing.stop);
         if (reattached)

@@ -37,6 +37,23 @@ void merge(ValueMap &into, const ValueMap &from)
         into.insert(it.key(), it.value());
 }
 
+bool isStreamed(const Attachment &attachment)
+{
+    return attachment.streamed.has_value();
+}
+
+// Tokens inside an attachment are never expanded.
+bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Attachment> &earlier)
+{
+    return std::ranges::any_of(earlier, [&extracted](const Attachment &attachment) {
+        const QByteArray token = localAttachmentToken(attachment.id);
+        return isStreamed(attachment)
+            && std::ranges::any_of(extracted, [&token](const Attachment &outer) {
+                   return outer.content.contains(token);
+               });
+    });
+}
+
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool,
@@ -156,6 +173,9 @@ Result<void> MessageProcessor::create(RawMessage raw)
         }
     }
 
+    if (!raw.inputId.isEmpty())
+        m_batchPosition = BatchPosition{.firstId = *id, .inputId = raw.inputId};
+
     // Stored with the message, so that a destination added later never receives it.
     std::vector<MetaDataId> destinations;
     for (const auto &destination : m_parts.destinations) {
@@ -171,6 +191,15 @@ Result<void> MessageProcessor::create(RawMessage raw)
         if (!others)
             return others.error();
         m_attachments = std::move(*others);
+    }
+    m_attachments.insert(m_attachments.end(), raw.attachments.begin(), raw.attachments.end());
+    // Busy, because the sender must keep the message until the channel has been changed.
+    if (!m_parts.storage.storeAttachments
+        && (!raw.attachments.empty() || std::ranges::any_of(m_attachments, isStreamed))) {
+        return Error{
+            ErrorCode::Busy,
+            u"Channel \"%1\" does not store attachments, so the content of the message "
+            "would be lost. Change its message storage settings."_s.arg(m_parts.config.name)};
     }
     // Decoders turn malformed bytes into U+FFFD. Malformed UTF-8 does so once a script reads it.
     if (raw.form == ContentForm::Text
@@ -262,6 +291,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
         }
         return extracted.error();
     }
+    if (hidesTokens(extracted->attachments, m_attachments))
+        extracted = AttachmentHandler::Extracted{raw.content, {}};
     m_source.raw = Content{std::move(extracted->content), m_parts.sourceInbound->name()};
     std::move(extracted->attachments.begin(), extracted->attachments.end(),
               std::back_inserter(m_attachments));

@@ -2,6 +2,7 @@
 #include "engine/connectors/connector_portability.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
 #include "engine/model/property_values.h"
@@ -79,6 +80,8 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
              u"OIE has no %1, and cannot open this channel."_s.arg(type.transportName));
         return problems;
     }
+    if (properties.flag(streamingKey, false))
+        warn(streamingKey, u"OIE has no streamed attachments. Turn this setting off."_s);
     for (const TlsPlugin &plugin : tlsPlugins()) {
         if (properties.flag(plugin.path + '/' + plugin.switchKey, false)) {
             warn(plugin.path + '/' + plugin.switchKey,

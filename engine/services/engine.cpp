@@ -207,7 +207,8 @@ struct Engine::Components
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
                          .knownHostsFile = QFile::encodeName(
-                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s))}),
+                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s)),
+                         .spool = &store->spool()}),
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
@@ -319,6 +320,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database);
             !written)
             return written.error();
+        (*store)->spool().removeLeftovers();
     }
 
     auto components = std::make_unique<Components>(options, std::move(lock), std::move(*store));

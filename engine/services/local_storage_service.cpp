@@ -45,7 +45,8 @@ QFuture<Result<BackupReport>> LocalStorageService::restore(const QString &backup
 QFuture<Result<CheckReport>> LocalStorageService::check()
 {
     return m_runner.job(u"Check"_s, {u"Check workspace"_s}, [this](const JobControl &control) {
-        return checkDatabase(m_store.database(), m_store.key(), untilCanceled(control));
+        return checkDatabase(m_store.database(), m_store.key(), m_store.spool(),
+                             untilCanceled(control));
     });
 }
 

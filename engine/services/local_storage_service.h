@@ -15,7 +15,7 @@ class LocalStorageService final : public StorageService
 {
 public:
     /// `runner` and `store` must outlive this object.
-    LocalStorageService(RequestRunner &runner, const SqlMessageStore &store, QString dataDir)
+    LocalStorageService(RequestRunner &runner, SqlMessageStore &store, QString dataDir)
         : m_runner(runner), m_store(store), m_dataDir(std::move(dataDir))
     {}
 
@@ -26,7 +26,7 @@ public:
 
 private:
     RequestRunner &m_runner;
-    const SqlMessageStore &m_store;
+    SqlMessageStore &m_store;
     const QString m_dataDir;
 };
 

@@ -2,6 +2,7 @@
 #include "engine/services/message_files.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/channel/attachment/streamed_content.h"
 #include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
@@ -177,7 +178,8 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
         return message.error();
     MessageDocument document;
     for (const AttachmentInfo &info : message->attachments) {
-        Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
+        Result<Attachment> attachment = loadIntoMemory(
+            reader.attachment(channelId, messageId, info.id));
         if (attachment) {
             document.attachments.push_back(std::move(*attachment));
             continue;

@@ -3,16 +3,31 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
+#include "engine/store/spool.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
 #include <algorithm>
+#include <filesystem>
 
 #include <sys/stat.h>
 
 namespace millrace {
+
+namespace {
+
+// Follows the symbolic links in the part of `path` that exists.
+QByteArray resolvedAsFolder(const QByteArray &path)
+{
+    std::error_code error;
+    const auto absolute = std::filesystem::absolute(path.toStdString(), error);
+    return QByteArray::fromStdString(std::filesystem::weakly_canonical(absolute, error).native())
+        + '/';
+}
+
+} // namespace
 
 ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
 {
@@ -26,11 +41,14 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     add(folder.filePath(KeyLocation::keyringMarkerName));
     if (!keyFile.isEmpty())
         add(keyFile);
+    const QString spool = QDir(folder.absolutePath()).filePath(QLatin1String(Spool::folderName));
+    m_spool = resolvedAsFolder(QFile::encodeName(spool));
+    m_sandbox.protect(spool);
 }
 
 Result<void> ReservedFiles::check(const QByteArray &path) const
 {
-    if (!contains(path))
+    if (!contains(path) && !resolvedAsFolder(path).startsWith(m_spool))
         return {};
     return Error{ErrorCode::Invalid,
                  u"%1 is one of the workspace's own files"_s.arg(QFile::decodeName(path))};

@@ -6,7 +6,7 @@
 
 namespace millrace {
 
-/// The workspace's database, key, lock and log, which exports and connectors must not touch.
+/// The workspace's database, key, lock, log and spool, which exports and connectors must not touch.
 /// Thread-safe.
 class ReservedFiles
 {
@@ -15,7 +15,7 @@ public:
     ReservedFiles(const QString &dataDir, const QString &keyFile);
 
     /// Fails with Invalid if `path` leads to one of the files, even through a symbolic or hard
-    /// link. An ordinary path costs one system call.
+    /// link, or into the spool.
     Result<void> check(const QByteArray &path) const;
 
 private:
@@ -24,6 +24,7 @@ private:
 
     QByteArrayList m_paths;
     QByteArrayList m_names; ///< Of the files and, for links, of their targets.
+    QByteArray m_spool; ///< Resolved, with a trailing slash.
     ScriptAccess m_sandbox;
 };
 

@@ -27,6 +27,8 @@ millrace_add_module(millrace_store
         schema.cpp
         search_queries.cpp
         spool.cpp
+        spool_copy.cpp
+        spooled_attachments.cpp
         sql_configuration_store.cpp
         sql_event_store.cpp
         sql_message_reader.cpp

@@ -6,12 +6,15 @@
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
 #include "engine/store/schema.h"
+#include "engine/store/spool.h"
+#include "engine/store/spool_copy.h"
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/workspace_database.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QHash>
 
 namespace millrace {
 
@@ -226,14 +229,26 @@ Result<void> copyKeyFiles(const QDir &from, const QDir &to)
 Result<QByteArray> manifestOf(const QDir &backup)
 {
     QByteArray manifest;
-    for (const QLatin1String name : {backupFileName, hostKeysName}) {
+    QStringList names{backupFileName};
+    if (backup.exists(hostKeysName))
+        names << hostKeysName;
+    names += spoolFiles(backup);
+    QHash<QByteArray, QByteArray> checksums; // A file may have thousands of links.
+    for (const QString &name : std::as_const(names)) {
         QFile file(backup.filePath(name));
-        if (name == hostKeysName && !file.exists())
-            continue;
-        QCryptographicHash hash(QCryptographicHash::Sha256);
-        if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file))
+        const auto failure = [&file] {
             return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
-        manifest += hash.result().toHex() + "  " + name.data() + '\n';
+        };
+        if (!file.open(QIODevice::ReadOnly))
+            return failure();
+        QByteArray &checksum = checksums[fileIdentity(file.fileName())];
+        if (checksum.isEmpty()) {
+            QCryptographicHash hash(QCryptographicHash::Sha256);
+            if (!hash.addData(&file))
+                return failure();
+            checksum = hash.result().toHex();
+        }
+        manifest += checksum + "  " + QFile::encodeName(name) + '\n';
     }
     return manifest;
 }
@@ -273,6 +288,7 @@ Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
     for (const QString &name :
          to.entryList({u"millrace*"_s, u"database"_s, QString(hostKeysName)}, QDir::Files))
         QFile::remove(to.filePath(name));
+    QDir(to.filePath(QLatin1String(Spool::folderName))).removeRecursively();
     return messages.error();
 }
 
@@ -283,10 +299,17 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
 {
     const QDir folder(backup);
     auto report = fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
+        // Taken first, so that all files that the snapshot refers to are still there.
+        Result<std::shared_ptr<void>> lock = lockSpool(QDir(workspace), proceed);
+        if (!lock)
+            return lock.error();
         const Result<qint64> messages = copyDatabaseToFile(
             database, folder.filePath(backupFileName), proceed);
         if (!messages)
             return messages;
+        if (const Result<void> copied = copySpool(QDir(workspace), folder, proceed); !copied)
+            return copied.error();
+        lock->reset();
         const Result<QByteArray> manifest = manifestOf(folder);
         if (!manifest)
             return manifest.error();
@@ -312,6 +335,8 @@ Result<BackupReport> restoreBackup(const QString &backup, const QString &workspa
         // Recorded first, so that an interrupted restore is reported as a missing database.
         if (const Result<void> saved = saveWorkspaceDatabase(workspace, *target); !saved)
             return saved.error();
+        if (const Result<void> copied = copySpool(folder, QDir(workspace), proceed); !copied)
+            return copied.error();
         const QString source = folder.filePath(backupFileName);
         return database.isEmpty() ? copyDatabaseToFile(source, *target, proceed)
                                   : copyDatabase(source, *target, proceed);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/spooled_attachments.h"
 
 #include <QVariant>
 
@@ -354,7 +355,8 @@ Result<void> BatchApplier::lockBefore(WriteBatch::RemovalCondition when, Message
     return (*sql)->post();
 }
 
-// Stores the attachment in segments numbered from 1. An empty attachment has one segment.
+// Stores the attachment in segments numbered from 1. An empty attachment has one segment. The
+// content of a streamed one is its SpoolReference by now.
 Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
 {
     const Result<SqlStatement *> remove = statement(Sql::RemoveAttachment);
@@ -371,8 +373,9 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
     const QByteArray &content = operation.attachment.content;
     const qsizetype segmentCount = std::max<qsizetype>(
         1, (content.size() + segmentSize - 1) / segmentSize);
-    for (int segment = 1; segment <= segmentCount; ++segment) {
-        const qsizetype start = (segment - 1) * segmentSize;
+    for (int index = 0; index < segmentCount; ++index) {
+        const int segment = operation.attachment.streamed ? SpoolReference::segment : index + 1;
+        const qsizetype start = index * segmentSize;
         const qsizetype size = std::min(segmentSize, content.size() - start);
         const auto row = RowIdentity::attachment(m_tables->channelId, operation.messageId,
                                                  operation.attachment.id, operation.attachment.type,

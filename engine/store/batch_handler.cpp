@@ -78,7 +78,9 @@ Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
             return isApplied.error();
         item.wasStoredEarlier = *isApplied;
     }
-    return item.wasStoredEarlier ? Result<void>() : applier.apply(item.batch);
+    if (item.wasStoredEarlier)
+        return {};
+    return item.lease ? applier.apply(item.batch) : item.lease.error();
 }
 
 Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
@@ -89,6 +91,11 @@ Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
         const auto &item = static_cast<const BatchWrite &>(*write);
         if (item.wasStoredEarlier)
             continue;
+        if (*item.lease) { // PostgreSQL reports only now whether the batch has failed.
+            if (const Result<void> flushed = connection.flush(); !flushed)
+                return flushed;
+            (*item.lease)->setCommitting();
+        }
         ChannelUpdate &update = m_uncommitted[item.channel->tables->local];
         if (!update.channel) {
             update.channel = item.channel;
@@ -115,7 +122,9 @@ void BatchHandler::afterCommit()
 
 void BatchHandler::completed(SqlWrite &write)
 {
-    const auto &item = static_cast<const BatchWrite &>(write);
+    auto &item = static_cast<BatchWrite &>(write);
+    if (item.lease && *item.lease)
+        std::exchange(*item.lease, nullptr)->setCommitted();
     if (item.needs == SqlWrite::Needs::Nothing && !item.batch.operations().empty()) {
         OpenChannel &channel = *item.channel;
         const std::lock_guard lock(channel.mutex);

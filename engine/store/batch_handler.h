@@ -3,6 +3,7 @@
 
 #include "engine/db/sql_write.h"
 #include "engine/store/batch_applier.h"
+#include "engine/store/spooled_attachments.h"
 
 #include <map>
 #include <mutex>
@@ -35,6 +36,9 @@ struct BatchWrite final : SqlWrite
     std::shared_ptr<OpenChannel> channel;
     WriteBatch batch;
     bool wasStoredEarlier = false; ///< By a commit whose outcome was unknown.
+    /// From SpooledAttachments::keep(). An error is reported in order, so that it fails the series.
+    Result<std::unique_ptr<SpooledAttachments::Lease>> lease =
+        std::unique_ptr<SpooledAttachments::Lease>();
 };
 
 /// Applies BatchWrite objects, and updates each channel's statistics and next message ID in the

@@ -13,9 +13,9 @@ namespace {
 class DatabaseChecker
 {
 public:
-    DatabaseChecker(SqlConnection &connection, const SecretKey &key,
+    DatabaseChecker(SqlConnection &connection, const SecretKey &key, const Spool &spool,
                     const CancellationCheck &proceed)
-        : m_connection(connection), m_codec(key), m_proceed(proceed)
+        : m_connection(connection), m_codec(key), m_spool(spool), m_proceed(proceed)
     {}
 
     Result<CheckReport> run()
@@ -166,7 +166,7 @@ private:
                     });
     }
 
-    static Result<void> checkMessage(const ChannelRows &channel, MessageId id)
+    Result<void> checkMessage(const ChannelRows &channel, MessageId id) const
     {
         const Result<Message> message = LoadQueries::load(channel, id);
         if (!message)
@@ -174,27 +174,44 @@ private:
         if (const QString damage = message->damage(); !damage.isEmpty())
             return Error{ErrorCode::Corrupt, damage};
         for (const AttachmentInfo &info : message->attachments) {
-            if (const auto attachment = LoadQueries::attachment(channel, id, info.id); !attachment)
-                return attachment.error();
+            Result<void> checked = checkAttachment(channel, id, info.id);
+            // The files vanish if the attachment is deleted or replaced while they are being read.
+            if (!checked && checked.error().code == ErrorCode::Corrupt && info.isStreamed)
+                checked = checkAttachment(channel, id, info.id);
+            if (!checked)
+                return checked;
         }
         return {};
     }
 
+    Result<void> checkAttachment(const ChannelRows &channel, MessageId messageId,
+                                 const QString &id) const
+    {
+        const Result<Attachment> attachment = LoadQueries::attachment(channel, messageId, id,
+                                                                      m_spool);
+        if (!attachment)
+            return attachment.error();
+        if (!attachment->streamed)
+            return {};
+        return attachment->streamed->copyTo([this](QByteArrayView) { return m_proceed(); });
+    }
+
     SqlConnection &m_connection;
     const ContentCodec m_codec;
+    const Spool &m_spool;
     const CancellationCheck &m_proceed;
     CheckReport m_report;
 };
 
 } // namespace
 
-Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key,
+Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key, const Spool &spool,
                                   const CancellationCheck &proceed)
 {
     const auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
     if (!connection)
         return connection.error();
-    return DatabaseChecker(**connection, key, proceed).run();
+    return DatabaseChecker(**connection, key, spool, proceed).run();
 }
 
 } // namespace millrace

@@ -4,6 +4,7 @@
 #include "engine/base/secret_key.h"
 #include "engine/model/storage_reports.h"
 #include "engine/store/cancellation_check.h"
+#include "engine/store/spool.h"
 
 namespace millrace {
 
@@ -12,7 +13,7 @@ namespace millrace {
 /// (Io, Busy) end the check.
 ///
 /// Blocks, changes nothing and can run on any thread while an engine uses the database.
-Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key,
+Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key, const Spool &spool,
                                   const CancellationCheck &proceed);
 
 } // namespace millrace

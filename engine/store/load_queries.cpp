@@ -6,12 +6,43 @@
 #include "engine/model/error_text.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/spooled_attachments.h"
 
 #include <algorithm>
 
 namespace millrace::LoadQueries {
 
 namespace {
+
+// The references of a message's streamed attachments, by ID.
+Result<std::map<QString, Result<SpoolReference>>> spoolReferences(const ChannelRows &channel,
+                                                                  MessageId messageId)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT id, type, content FROM d_ma%1 WHERE message_id = ? AND segment_id = ?"_s.arg(
+            channel.local),
+        {messageId, SpoolReference::segment});
+    if (!rows)
+        return rows.error();
+    std::map<QString, Result<SpoolReference>> references;
+    while (rows->next()) {
+        const QString id = rows->value(0).toString();
+        const Result<QByteArray> stored = channel.codec.decode(
+            rows->value(2).toByteArray(),
+            RowIdentity::attachment(channel.id, messageId, id, rows->value(1).toString(),
+                                    SpoolReference::segment, 1));
+        references.emplace(id,
+                           stored ? Result<SpoolReference>(SpoolReference::fromStored(*stored))
+                                  : stored.error());
+    }
+    return references;
+}
+
+Error damagedAttachment(const QString &id, const Error &cause)
+{
+    return {cause.code == ErrorCode::NotFound ? ErrorCode::Corrupt : cause.code,
+            u"The stored attachment %1 is damaged: %2"_s.arg(id, cause.message)};
+}
 
 using Summaries = std::map<MessageId, MessageSummary>;
 
@@ -376,22 +407,47 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
 Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel, MessageId messageId)
 {
     Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT id, max(type), sum(attachment_size) FROM d_ma%1 WHERE message_id = "
-        "? GROUP BY id ORDER BY id"_s.arg(channel.local),
+        u"SELECT id, max(type), sum(attachment_size), min(segment_id) FROM d_ma%1 "
+        "WHERE message_id = ? GROUP BY id ORDER BY id"_s.arg(channel.local),
         {messageId});
     if (!rows)
         return rows.error();
     std::vector<AttachmentInfo> attachments;
     while (rows->next())
-        attachments.push_back(
-            {rows->value(0).toString(), rows->value(1).toString(), rows->value(2).toLongLong()});
+        attachments.push_back({rows->value(0).toString(), rows->value(1).toString(),
+                               rows->value(2).toLongLong(),
+                               rows->value(3).toInt() == SpoolReference::segment});
+    if (std::ranges::none_of(attachments, &AttachmentInfo::isStreamed))
+        return attachments;
+    const auto references = spoolReferences(channel, messageId);
+    if (!references)
+        return references.error();
+    for (AttachmentInfo &info : attachments) { // Damage is reported when the content is read.
+        if (const auto found = references->find(info.id); found != references->end())
+            info.size = found->second ? found->second->size : 0;
+    }
     return attachments;
 }
 
-Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id)
+Result<QStringList> spoolNames(const ChannelRows &channel, MessageId messageId)
+{
+    const auto references = spoolReferences(channel, messageId);
+    if (!references)
+        return references.error();
+    QStringList names;
+    for (const auto &[id, reference] : *references) {
+        if (!reference)
+            return reference.error();
+        names << reference->name;
+    }
+    return names;
+}
+
+Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id,
+                              const Spool &spool)
 {
     Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT type, content FROM d_ma%1 WHERE message_id = ? AND id = ? ORDER BY segment_id"_s
+        u"SELECT type, content, segment_id FROM d_ma%1 WHERE message_id = ? AND id = ? ORDER BY segment_id"_s
             .arg(channel.local),
         {messageId, id});
     if (!rows)
@@ -402,20 +458,24 @@ Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, c
                          .arg(messageId)
                          .arg(id)};
     const int segmentCount = rows->at() + 1;
+    const bool isStreamed = rows->value(2).toInt() == SpoolReference::segment;
     Attachment attachment{id, rows->value(0).toString(), {}};
     for (int segment = 1; segment <= segmentCount; ++segment) {
         rows->seek(segment - 1);
         const Result<QByteArray> part = channel.codec.decode(
             rows->value(1).toByteArray(),
-            RowIdentity::attachment(channel.id, messageId, id, attachment.type, segment,
-                                    segmentCount));
+            RowIdentity::attachment(channel.id, messageId, id, attachment.type,
+                                    isStreamed ? SpoolReference::segment : segment, segmentCount));
         if (!part)
-            return Error{
-                part.error().code,
-                u"The stored attachment %1 is damaged: %2"_s.arg(id, part.error().message)};
+            return damagedAttachment(id, part.error());
         attachment.content += *part;
     }
-    return attachment;
+    if (!isStreamed)
+        return attachment;
+    const Result<Blob> content = spool.open(SpoolReference::fromStored(attachment.content).name);
+    if (!content)
+        return damagedAttachment(id, content.error());
+    return Attachment{id, attachment.type, {}, *content};
 }
 
 } // namespace millrace::LoadQueries

@@ -9,6 +9,7 @@
 
 #include "engine/store/channel_rows.h"
 #include "engine/store/message_store.h"
+#include "engine/store/spool.h"
 
 namespace millrace::LoadQueries {
 
@@ -26,6 +27,9 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
 Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel,
                                                     MessageId messageId);
 /// Returns an attachment with its content. Fails with NotFound if it does not exist.
-Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id);
+Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id,
+                              const Spool &spool);
+/// Returns the names in the spool that a message's attachments refer to.
+Result<QStringList> spoolNames(const ChannelRows &channel, MessageId messageId);
 
 } // namespace millrace::LoadQueries

@@ -197,8 +197,12 @@ Message MemoryMessageStore::decode(const Stored &stored)
         }
     }
     shareSourceContent(message);
-    for (const auto &[id, attachment] : stored.attachments)
-        message.attachments.push_back({id, attachment.type, attachment.content.size()});
+    for (const auto &[id, attachment] : stored.attachments) {
+        const std::optional<Blob> &streamed = attachment.streamed;
+        message.attachments.push_back({id, attachment.type,
+                                       streamed ? streamed->size() : attachment.content.size(),
+                                       streamed.has_value()});
+    }
     return message;
 }
 

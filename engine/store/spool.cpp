@@ -266,21 +266,21 @@ public:
 
     Result<void> write(QByteArrayView bytes) override
     {
-        while (!bytes.isEmpty()) {
+        while (m_state && !bytes.isEmpty()) {
             const qsizetype count = std::min<qint64>(bytes.size(),
                                                      spoolChunkBytes - m_chunk.size());
             m_chunk.append(bytes.first(count));
             bytes = bytes.sliced(count);
-            if (m_chunk.size() < spoolChunkBytes)
-                break;
-            if (const Result<void> written = writeChunk(); !written)
-                return written;
+            if (m_chunk.size() == spoolChunkBytes)
+                m_state = writeChunk();
         }
-        return {};
+        return m_state;
     }
 
     Result<Blob> finish() override
     {
+        if (!m_state)
+            return m_state.error();
         if (!m_data && m_chunk.size() < minLinkedBytes)
             return Blob(m_chunk);
         if (const Result<void> written = m_chunk.isEmpty() ? Result<void>() : writeChunk();
@@ -324,6 +324,7 @@ private:
     std::shared_ptr<DataFile> m_data;
     std::optional<SpoolDescriptor> m_file;
     QByteArray m_chunk;
+    Result<void> m_state; // A failed write has lost bytes, so it fails all later calls.
 };
 
 Result<void> checkSpoolName(const QString &name)
@@ -501,8 +502,9 @@ Result<Blob> Spool::open(const QString &name) const
     if (const Result<void> valid = checkSpoolName(name); !valid)
         return valid.error();
     const QString path = d->pathOf(name);
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
+    const SpoolDescriptor descriptor(path, O_RDONLY);
+    QFile file;
+    if (descriptor.get() < 0 || !file.open(descriptor.get(), QIODevice::ReadOnly))
         return spoolError(u"open"_s, path);
     const QByteArray stored = file.readAll();
     if (file.error() != QFileDevice::NoError) // Corrupt would make the owner give up the content.
@@ -548,6 +550,8 @@ void Spool::remove(const QString &name)
 
 QStringList Spool::list(const QString &folder) const
 {
+    if (!checkSpoolName(folder))
+        return {};
     QStringList names = QDir(d->pathOf(folder)).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
     for (QString &name : names)
         name = name.section(u'@', 0, 0);

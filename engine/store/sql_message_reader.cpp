@@ -78,7 +78,7 @@ Result<Attachment> SqlMessageReader::attachment(const ChannelId &channelId, Mess
     const Result<ChannelRows> channel = rowsOf(channelId);
     if (!channel)
         return channel.error();
-    return LoadQueries::attachment(*channel, messageId, id);
+    return LoadQueries::attachment(*channel, messageId, id, m_spool);
 }
 
 Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(

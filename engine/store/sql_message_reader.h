@@ -6,6 +6,8 @@
 
 namespace millrace {
 
+class Spool;
+
 /// Implements MessageReader on a read-only connection, which it opens on first use and replaces if
 /// it is lost. No transaction outlasts a call, so the write-ahead log can shrink.
 ///
@@ -14,9 +16,9 @@ namespace millrace {
 class SqlMessageReader final : public MessageReader
 {
 public:
-    /// `database` is a path or URI, as for SqlConnection::open().
-    SqlMessageReader(QString database, ContentCodec codec)
-        : m_database(std::move(database)), m_codec(std::move(codec))
+    /// `database` is a path or URI, as for SqlConnection::open(). `spool` must outlive the reader.
+    SqlMessageReader(QString database, ContentCodec codec, const Spool &spool)
+        : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool)
     {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
@@ -56,6 +58,7 @@ private:
 
     const QString m_database;
     const ContentCodec m_codec;
+    const Spool &m_spool;
     std::unique_ptr<SqlConnection> m_connection;
     QString m_serverId;
 };

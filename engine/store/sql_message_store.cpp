@@ -10,6 +10,7 @@
 #include "engine/store/disk_reserve.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
+#include "engine/store/spooled_attachments.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
 #include "engine/store/upgrade.h"
@@ -302,8 +303,12 @@ bool SqlMessageStore::needsUpgrade(const QString &database)
 SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                                  QByteArray serverId, ContentCodec codec)
     : m_options(std::move(options)), m_serverId(std::move(serverId)), m_codec(std::move(codec)),
-      m_spool(spoolFolderOf(m_options), m_codec.key()), m_writers(std::move(writers)),
-      m_configuration(*m_writers, m_codec), m_events(*m_writers, m_serverId)
+      m_spool(spoolFolderOf(m_options), m_codec.key()),
+      m_attachments(m_options.access == DatabaseAccess::ReadWrite
+                        ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
+                        : nullptr),
+      m_writers(std::move(writers)), m_configuration(*m_writers, m_codec),
+      m_events(*m_writers, m_serverId)
 {}
 
 QString SqlMessageStore::databaseVersion()
@@ -385,6 +390,7 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
             return forgotten.error();
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
+        m_attachments->reviewChannel(channelId);
         return committed;
     });
 }
@@ -423,6 +429,7 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
                 takeFromQueue(statistics, connector, row.current.queued);
         });
         m_writers->requestIdleWork();
+        m_attachments->reviewChannel(channelId);
         return {};
     });
 }
@@ -451,6 +458,8 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                     });
                 if (!done)
                     return done.error();
+                m_attachments->review(removal.channelId,
+                                      rest.first(std::min(messagesPerSlice, rest.size())));
                 if (rest.size() <= messagesPerSlice)
                     connection.purgeLog();
                 counts.messages += done->counts.messages;
@@ -500,8 +509,13 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
     std::shared_ptr<OpenChannel> channel = openedChannel(batch.channelId());
     if (!channel)
         return GroupWriter::failed(notOpen(batch.channelId()));
-    return m_writers->submit(
-        std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability, m_codec));
+    auto lease = m_attachments->keep(batch);
+    if (lease && *lease) // A power failure must not bring back a row whose files are gone.
+        durability = Durability::Durable;
+    auto write = std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability,
+                                              m_codec);
+    write->lease = std::move(lease);
+    return m_writers->submit(std::move(write));
 }
 
 Result<void> SqlMessageStore::wait(const CommitTicket &ticket)
@@ -583,7 +597,7 @@ void SqlMessageStore::changeStatistics(const ChannelId &channelId,
 
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
-    return std::make_unique<SqlMessageReader>(m_options.database, m_codec);
+    return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool);
 }
 
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const

@@ -12,6 +12,7 @@
 
 namespace millrace {
 
+class SpooledAttachments;
 struct OpenChannel;
 
 /// Specifies the database of a workspace.
@@ -68,6 +69,7 @@ public:
     Result<void> removeAllMessages(const ChannelId &channelId) override;
     Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override;
     Result<MessageId> nextMessageId(const ChannelId &channelId) override;
+    /// Blocks while it stores streamed attachments in the spool.
     CommitTicket submit(WriteBatch batch, Durability durability) override;
     Result<void> wait(const CommitTicket &ticket) override;
     ChannelStatistics statistics(const ChannelId &channelId) override;
@@ -86,6 +88,7 @@ private:
     const QByteArray m_serverId;
     const ContentCodec m_codec;
     Spool m_spool;
+    const std::shared_ptr<SpooledAttachments> m_attachments; // Null if read-only.
     mutable std::shared_mutex m_mutex; // Guards the two maps.
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;

@@ -2,6 +2,7 @@
 #include "engine/testing/stored_input.h"
 
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/attachment/streamed_content.h"
 #include "engine/model/credential_mask.h"
 #include "engine/model/credentials.h"
 #include "engine/model/multi_map.h"
@@ -70,6 +71,11 @@ Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
             return unusable(u"not stored with it"_s);
         if (!attachment)
             return attachment.error();
+        if (attachment->streamed) { // The channel saw only its token.
+            input.attachments.push_back(*attachment);
+            from = token->start + token->size;
+            continue;
+        }
         if (!attachment->content.isValidUtf8())
             return unusable(u"binary"_s);
         if (changesAttachments(channel.attachmentHandler))
@@ -97,6 +103,12 @@ Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &cha
     if (!input)
         return input.error();
     draft.test.input = input->content;
+    for (const Attachment &streamed : input->attachments) {
+        const Result<Attachment> loaded = loadIntoMemory(streamed);
+        if (!loaded)
+            return loaded.error();
+        draft.test.input.replace(localAttachmentToken(streamed.id), loaded->content);
+    }
     draft.test.sourceMap = input->sourceMap;
     maskQueryCredentials(draft.test.sourceMap);
     return draft;

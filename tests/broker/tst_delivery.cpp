@@ -402,7 +402,8 @@ private Q_SLOTS:
         b.sendAll(b.producer(q),
                   "a b c " + QByteArray(3 << 20, 'd') + ' ' + QByteArray(3 << 20, 'e'));
         const auto problems = [&] {
-            return checkDatabase(m_databases.current(), b.key(), [] { return Result<void>(); })
+            return checkDatabase(m_databases.current(), b.key(), Spool({}, b.key()),
+                                 [] { return Result<void>(); })
                 ->problems;
         };
         QCOMPARE(problems(), QStringList());

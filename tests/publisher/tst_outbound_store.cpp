@@ -272,6 +272,7 @@ private Q_SLOTS:
                 "UPDATE outbound_document SET document_id = 'x' WHERE number = 2");
         }));
         const Result<CheckReport> report = checkDatabase(m_database->database(), m_database->key(),
+                                                         m_database->spool(),
                                                          [] { return Result<void>(); });
         QVERIFY(report && report->problems.size() == 1);
         QVERIFY(report->problems.front().startsWith(u"Publisher, document x: "));

@@ -374,7 +374,8 @@ void TestMessageSearch::findsTheSameInARestoredBackup()
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, sampleColumns()));
-    const auto report = checkDatabase(m_store->database(), m_store->key(), proceed);
+    const auto report = checkDatabase(m_store->database(), m_store->key(), m_store->spool(),
+                                      proceed);
     QVERIFY_OK(report);
     QCOMPARE(report->problems, QStringList());
     QCOMPARE(report->messages, 6);

@@ -112,6 +112,7 @@ PipelineHarness::PipelineHarness(std::vector<ConnectorType> others, const QStrin
     if (!opened)
         qFatal("%s", qPrintable(opened.error().message));
     m_store = std::move(*opened);
+    m_connectors = ConnectorRegistry(m_connectors.all(), {.spool = &m_store->spool()});
     m_countingStore = std::make_unique<CommitCountingStore>(*m_store, m_commitCount);
 
     config.id = u"11111111-2222-3333-4444-555555555555"_s;

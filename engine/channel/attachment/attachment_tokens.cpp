@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_handler.h"
+#include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
@@ -90,9 +91,10 @@ bool hasAttachmentTokens(const QByteArray &text)
     return text.contains(dicomToken) || findAttachmentToken(text).has_value();
 }
 
-Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach what)
+Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach what,
+                                             Streamed streamed)
 {
-    auto replaced = replaceAttachments(text, what);
+    auto replaced = replaceAttachments(text, what, streamed);
     if (!replaced || !m_message || what == Reattach::AbsoluteTokens || !text.contains(dicomToken))
         return replaced;
     const auto dicom = wholeDicom();
@@ -101,6 +103,25 @@ Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach wh
     Budget::charge(replaced->count(dicomToken) * dicom->size());
     replaced->replace(dicomToken, *dicom);
     return replaced;
+}
+
+std::vector<Attachment> Reattacher::split(const QByteArray &text) const
+{
+    std::vector<Attachment> parts;
+    qsizetype done = 0;
+    for (auto token = m_streamed.empty() ? std::nullopt : findAttachmentToken(text); token;
+         token = findAttachmentToken(text, token->start + token->size)) {
+        const auto found = m_streamed.find(text.mid(token->start, token->size));
+        if (found == m_streamed.end())
+            continue;
+        if (token->start > done)
+            parts.push_back({{}, {}, text.mid(done, token->start - done)});
+        parts.push_back(found->second);
+        done = token->start + token->size;
+    }
+    if (done < text.size() || parts.empty())
+        parts.push_back({{}, {}, text.mid(done)});
+    return parts;
 }
 
 // Merges the extracted pixel data into the encoded header, or the raw one if there is none.
@@ -120,7 +141,9 @@ Result<QByteArray> Reattacher::wholeDicom()
     auto stored = reader().attachments(m_parts.config.id, m_messageId);
     if (!stored)
         return stored.error();
-    std::erase_if(*stored, [&dicom](const AttachmentInfo &info) { return info.type != dicom; });
+    std::erase_if(*stored, [&dicom](const AttachmentInfo &info) {
+        return info.type != dicom || info.isStreamed;
+    });
     const bool storesPixels = m_parts.storage.storeAttachments
         && m_parts.config.attachmentHandler.type == dicom;
     if (storesPixels && stored->empty() && lacksPixelData(header->data))
@@ -157,12 +180,13 @@ MessageReader &Reattacher::reader()
     return *m_reader;
 }
 
-Result<QByteArray> Reattacher::replaceAttachments(const QByteArray &text, Reattach what)
+Result<QByteArray> Reattacher::replaceAttachments(const QByteArray &text, Reattach what,
+                                                  Streamed streamed)
 {
     QByteArray replaced;
     qsizetype done = 0;
     while (const std::optional<AttachmentToken> token = findAttachmentToken(text, done)) {
-        Result<QByteArray> content = replacement(*token, what);
+        Result<QByteArray> content = replacement(*token, what, streamed);
         if (!content)
             return content.error();
         replaced += QByteArrayView(text).sliced(done, token->start - done);
@@ -176,7 +200,8 @@ Result<QByteArray> Reattacher::replaceAttachments(const QByteArray &text, Reatta
     return replaced;
 }
 
-Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattach what)
+Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattach what,
+                                           Streamed streamed)
 {
     const ChannelId &channelId = token.isLocal() ? m_parts.config.id : token.channelId;
     const MessageId messageId = token.isLocal() ? m_messageId : token.messageId;
@@ -186,6 +211,14 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
     if (token.isLocal() && !m_parts.storage.enabled)
         return QByteArray();
     Result<Attachment> attachment = reader().attachment(channelId, messageId, token.id);
+    if (attachment && attachment->streamed && streamed == Streamed::Token) {
+        const QByteArray left = token.isLocal()
+            ? localAttachmentToken(token.id)
+            : absoluteAttachmentToken(channelId, messageId, token.id);
+        m_streamed[left] = std::move(*attachment);
+        return left;
+    }
+    attachment = loadIntoMemory(std::move(attachment), m_parts.budget);
     Budget::check();
     if (attachment) {
         // A message can repeat a token, but the attachment counts as input only once.
@@ -221,15 +254,16 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
     }
     std::vector<Attachment> others;
     for (const AttachmentInfo &info : *stored) {
-        if (named.contains(info.id))
+        if (named.contains(info.id) && !info.isStreamed)
             continue;
         Result<Attachment> attachment = reader->attachment(parts.config.id, messageId, info.id);
         if (!attachment)
             return attachment.error();
         others.push_back(std::move(*attachment));
     }
-    Result<QByteArray> whole =
-        Reattacher(parts, messageId).replaceTokens(raw, Reattach::LocalContents);
+    Result<QByteArray> whole = Reattacher(parts, messageId)
+                                   .replaceTokens(raw, Reattach::LocalContents,
+                                                  Reattacher::Streamed::Token);
     if (!whole)
         return whole.error();
     raw = std::move(*whole);

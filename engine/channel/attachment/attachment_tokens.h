@@ -3,12 +3,14 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
 
 #include <QByteArray>
 #include <QSet>
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -30,8 +32,6 @@ struct AttachmentToken
     bool isLocal() const { return channelId.isEmpty(); }
 };
 
-/// Returns the token for attachment `id` of the current message.
-QByteArray localAttachmentToken(const QString &id);
 /// Returns a token that remains valid in other messages and channels.
 QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId,
                                    const QString &id);
@@ -56,14 +56,22 @@ public:
         : m_parts(parts), m_messageId(message.messageId), m_message(&message)
     {}
 
+    /// What becomes of the token of a streamed attachment.
+    enum class Streamed { Base64, Token };
+
     /// Returns `text` with its tokens replaced. A token is removed if the channel stores no
     /// attachments, or if its ID is unknown and not a UUID. Fails with Io, with Corrupt if an
-    /// attachment is damaged or lost, or with Invalid for malformed DICOM data.
-    Result<QByteArray> replaceTokens(const QByteArray &text, Reattach what);
+    /// attachment is damaged or lost, with Invalid for malformed DICOM data, or like
+    /// loadIntoMemory().
+    Result<QByteArray> replaceTokens(const QByteArray &text, Reattach what,
+                                     Streamed streamed = Streamed::Base64);
+    /// Splits `text` at the tokens that replaceTokens() has left; see
+    /// OutgoingMessage::splitAtAttachments.
+    std::vector<Attachment> split(const QByteArray &text) const;
 
 private:
-    Result<QByteArray> replaceAttachments(const QByteArray &text, Reattach what);
-    Result<QByteArray> replacement(const AttachmentToken &token, Reattach what);
+    Result<QByteArray> replaceAttachments(const QByteArray &text, Reattach what, Streamed streamed);
+    Result<QByteArray> replacement(const AttachmentToken &token, Reattach what, Streamed streamed);
     Result<QByteArray> wholeDicom();
     MessageReader &reader();
 
@@ -72,11 +80,12 @@ private:
     const ConnectorMessage *m_message = nullptr;
     std::unique_ptr<MessageReader> m_reader;
     QSet<QByteArray> m_loaded; ///< The absolute tokens of the attachments that have been read.
+    std::map<QByteArray, Attachment> m_streamed; ///< By the token that was left.
 };
 
 /// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the
-/// attachment handler can extract them again. Returns the attachments that no token refers to, or
-/// the store's error.
+/// attachment handler can extract them again. Returns the attachments that no token refers to and
+/// the streamed ones, whose tokens stay. Fails with the store's error.
 Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
                                                    MessageId messageId, QByteArray &raw);
 

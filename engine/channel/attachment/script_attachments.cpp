@@ -2,6 +2,7 @@
 #include "engine/channel/attachment/script_attachments.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
 
 namespace millrace {
@@ -45,7 +46,7 @@ Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageI
                      u"there are no attachments in the storage mode Disabled"_s};
     if (const auto settled = waitForAll(); !settled)
         return settled.error();
-    return reader().attachment(channelId, messageId, id);
+    return loadIntoMemory(reader().attachment(channelId, messageId, id), m_parts.budget);
 }
 
 Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId messageId,

@@ -2,6 +2,7 @@
 #include "engine/connectors/channel/channel_writer.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 
@@ -43,6 +44,7 @@ ConnectorType ChannelWriter::descriptor()
     type.summaryLabel = SpecText::tr("Channel");
     type.summaryKind = PropertyKind::Channel;
     type.payloadKey = "channelTemplate";
+    type.streamedKey = [](const PropertyTree &) { return QByteArray("channelTemplate"); };
     type.externalResources = externalResources;
     type.createDestination = create;
     type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
@@ -131,7 +133,21 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
         return response;
 
     RawMessage raw;
-    raw.content = message.value("channelTemplate");
+    auto parts = message.splitAtAttachments(message.value("channelTemplate"));
+    if (!parts)
+        return {};
+    QStringList ids;
+    for (Attachment &part : *parts) {
+        if (!part.streamed) {
+            raw.content += part.content;
+            continue;
+        }
+        if (ids.contains(part.id)) // They may be from different messages.
+            part.id = Attachment::newId();
+        ids << part.id;
+        raw.content += localAttachmentToken(part.id);
+        raw.attachments.push_back(std::move(part));
+    }
     raw.sourceMap = sourceMapFor(message);
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;

@@ -2,6 +2,7 @@
 #include "engine/connectors/file/file_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/file/connection_test.h"
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/file/remote_location.h"
@@ -208,6 +209,9 @@ void addFileConditions(ConnectorType &type)
                    });
     type.showWhile({"maxIdleTime"}, [](const PropertyTree &settings) {
         return settings.flag("keepConnectionOpen", true);
+    });
+    type.showWhile({"binary", "charsetEncoding"}, [](const PropertyTree &settings) {
+        return !settings.flag(streamingKey, false);
     });
     type.showWhile({"charsetEncoding"},
                    [](const PropertyTree &settings) { return !settings.flag("binary", false); });

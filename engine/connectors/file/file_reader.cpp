@@ -3,12 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/net/files/remote_file_system.h"
+#include "engine/store/spool.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -183,6 +185,11 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
             !filter)
             return filter.error();
     }
+    s.streams = properties.flag(streamingKey, false);
+    if (s.streams && SourceSettings::from(properties).processBatch)
+        return Error{ErrorCode::Invalid,
+                     u"%1 is true, but a streamed file cannot be split into messages "
+                     "(processBatch is true)"_s.arg(QLatin1String(streamingKey))};
     if (properties.flag("binary", false)) {
         if (SourceSettings::from(properties).processBatch)
             return Error{ErrorCode::Invalid,
@@ -250,6 +257,7 @@ ConnectorType FileReader::descriptor()
         u"pollComplete"_s,     u"s3BucketName"_s,   u"s3Key"_s,
         u"s3ETag"_s,           u"s3StorageClass"_s, u"s3Metadata"_s};
     type.createSource = create;
+    type.optionalElements.push_back({"streaming", streamingKey, {"true"}});
     addRemoteSchemes(type);
     return type;
 }
@@ -393,6 +401,14 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .choices = {{"date", SpecText::tr("Date")},
                      {"name", SpecText::tr("Name")},
                      {"size", SpecText::tr("Size")}}},
+        {.key = streamingKey,
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Stream as attachment"),
+         .help = SpecText::tr("Stores each file unchanged as an attachment, without loading it "
+                              "into memory. The message contains only the attachment's token."),
+         .rank = PropertyRank::Rare,
+         .group = PropertyGroup::Content},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -595,7 +611,8 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
         return {}; // The error action would move or delete it.
     }
     const bool isBatch = context().splitting() != Splitting::Off;
-    const QString inputId = isBatch ? m_files->fingerprint(file.path(), file.state) : QString();
+    const bool hasInputId = isBatch || m_settings.streams;
+    const QString inputId = hasInputId ? m_files->fingerprint(file.path(), file.state) : QString();
     const auto leftover = m_leftovers.extract(file.path());
     // A server that refused both the reading and the action may by now allow both.
     const bool wasRefused = leftover && m_remote
@@ -603,15 +620,17 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
     if (leftover && leftover.mapped().state == file.state && !wasRefused) {
         applyAction(file, *leftover.mapped().how, leftover.mapped().sourceMap);
     } else {
-        const auto how = isBatch ? takeBatch(file, sourceMap, inputId) : takeWhole(file, sourceMap);
+        const auto how = isBatch ? takeBatch(file, sourceMap, inputId)
+            : m_settings.streams ? takeStreamed(file, sourceMap, inputId)
+                                 : takeWhole(file, sourceMap);
         if (!how)
             return how.error();
         if (!*how)
             return {};
         applyAction(file, **how, sourceMap);
     }
-    // This comes last, so that a crash before the move does not repeat the batch.
-    if (isBatch && !m_leftovers.contains(file.path()))
+    // This comes last, so that a crash before the move does not repeat the messages.
+    if (hasInputId && !m_leftovers.contains(file.path()))
         context().forgetInput(inputId);
     return {};
 }
@@ -627,6 +646,50 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
     message.content = message.form == ContentForm::Binary ? std::move(*content)
                                                           : m_charset.toUtf8(*content);
     message.sourceMap = sourceMap;
+    return dispatch(file, std::move(message));
+}
+
+Result<const AfterProcessingAction *> FileReader::takeStreamed(const FoundFile &file,
+                                                               const ValueMap &sourceMap,
+                                                               const QString &inputId)
+{
+    Spool *const spool = context().limits().spool;
+    if (!spool)
+        return Error{ErrorCode::Io, u"files cannot be streamed without a workspace"_s};
+    const auto opened = m_files->open(file.path(), file.state);
+    if (!opened)
+        return unreadable(file, opened.error());
+    WatchedSource bytes(**opened);
+    const std::unique_ptr<Spool::Writer> writer = spool->newWriter(Spool::Use::Keep);
+    const std::stop_token halted = context().haltToken();
+    const Result<void> copied = copyBytes(bytes, [&](QByteArrayView part) -> Result<void> {
+        if (halted.stop_requested())
+            return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+        return writer->write(part);
+    });
+    if (bytes.error())
+        return unreadable(file, *bytes.error());
+    const Result<Blob> content = copied ? writer->finish() : copied.error();
+    if (!content) // Not the fault of the file, which stays where it is.
+        return content.error();
+    const Result<FileEntry> current = m_files->entryAt(file.path());
+    if (!current)
+        return unreadable(file, current.error());
+    if (current->state != file.state)
+        return unreadable(file, {ErrorCode::Busy, u"it was changed while it was read"_s});
+
+    const Attachment attachment{Attachment::newId(), u"application/octet-stream"_s, {}, *content};
+    RawMessage message;
+    message.content = localAttachmentToken(attachment.id);
+    message.attachments = {attachment};
+    message.sourceMap = sourceMap;
+    message.inputId = inputId;
+    return dispatch(file, std::move(message));
+}
+
+Result<const AfterProcessingAction *> FileReader::dispatch(const FoundFile &file,
+                                                           RawMessage message)
+{
     message.outputDurability = Durability::Durable;
     const Result<DispatchResult> result = context().dispatch(std::move(message));
     if (!result)

@@ -34,6 +34,7 @@ struct FileReaderSettings
     AfterProcessingAction errorReading;
     std::optional<AfterProcessingAction> errorResponse; ///< Unset means `afterProcessing`.
     ContentForm form = ContentForm::Text;
+    bool streams = false; ///< Whether a file becomes a streamed attachment.
 
     /// Parses `properties`. Fails with Invalid, naming the property.
     static Result<FileReaderSettings> from(const PropertyTree &properties);
@@ -85,6 +86,10 @@ private:
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
     Result<const AfterProcessingAction *> takeWhole(const FoundFile &file,
                                                     const ValueMap &sourceMap);
+    Result<const AfterProcessingAction *> takeStreamed(const FoundFile &file,
+                                                       const ValueMap &sourceMap,
+                                                       const QString &inputId);
+    Result<const AfterProcessingAction *> dispatch(const FoundFile &file, RawMessage message);
     Result<const AfterProcessingAction *> takeBatch(const FoundFile &file,
                                                     const ValueMap &sourceMap,
                                                     const QString &inputId);

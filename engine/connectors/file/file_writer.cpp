@@ -28,6 +28,70 @@
 
 namespace millrace {
 
+// The bytes of one message, some of which may be streamed.
+class FileWriter::Output
+{
+public:
+    Output(std::vector<Attachment> parts, std::stop_token stop)
+        : m_parts(std::move(parts)), m_stop(std::move(stop))
+    {}
+
+    // Adds to `written` what has reached the file, even after a failure.
+    Result<void> writeTo(const File &file, const QByteArray &path, qint64 &written) const
+    {
+        const auto write = [&](QByteArrayView bytes) -> Result<void> {
+            const qsizetype count = file.write(bytes);
+            written += count;
+            return count == bytes.size() ? Result<void>() : fileError("cannot write to", path);
+        };
+        qint64 flushed = 0;
+        const auto stream = [&](QByteArrayView bytes) -> Result<void> {
+            if (m_stop.stop_requested())
+                return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+            if (written - flushed >= writeBackBytes) { // Leaves less for the final sync.
+                ::sync_file_range(file.fd(), 0, 0, SYNC_FILE_RANGE_WRITE);
+                flushed = written;
+            }
+            return write(bytes);
+        };
+        for (const Attachment &part : m_parts) {
+            if (const Result<void> done = part.streamed ? part.streamed->copyTo(stream)
+                                                        : write(part.content);
+                !done)
+                return done;
+        }
+        return {};
+    }
+
+    // Fails with Invalid if the streamed parts have more than `maxBytes`.
+    Result<QByteArray> read(qint64 maxBytes) const
+    {
+        QByteArray whole;
+        qint64 left = maxBytes;
+        for (const Attachment &part : m_parts) {
+            left -= part.streamed ? part.streamed->size() : 0;
+            if (left < 0) {
+                return Error{
+                    ErrorCode::Invalid,
+                    u"streamed attachments of more than %1 bytes can be written only to local files"_s
+                        .arg(maxBytes)};
+            }
+            const Result<QByteArray> bytes = part.streamed ? part.streamed->read(maxBytes)
+                                                           : part.content;
+            if (!bytes)
+                return bytes;
+            whole += *bytes;
+        }
+        return whole;
+    }
+
+private:
+    static constexpr qint64 writeBackBytes = 8 << 20;
+
+    const std::vector<Attachment> m_parts;
+    const std::stop_token m_stop;
+};
+
 // A file that is open for appending. Thread-safe.
 class FileWriter::OpenFile
 {
@@ -56,14 +120,12 @@ public:
             && status.st_dev == m_device && status.st_ino == m_inode;
     }
 
-    Result<void> append(const QByteArray &content, Durability durability)
+    Result<void> append(const Output &content, Durability durability)
     {
         std::unique_lock lock(m_mutex);
-        const qsizetype written = m_file.write(content);
-        Result<void> outcome;
-        if (written != content.size())
-            outcome = fileError("cannot write to", m_path);
-        else if (durability == Durability::Relaxed)
+        qint64 written = 0;
+        Result<void> outcome = content.writeTo(m_file, m_path, written);
+        if (outcome && durability == Durability::Relaxed)
             return outcome;
         const off_t end = lseek(m_file.fd(), 0, SEEK_CUR);
         if (outcome) {
@@ -142,6 +204,7 @@ ConnectorType FileWriter::descriptor()
     type.summaryLabel = SpecText::tr("File");
     type.payloadKey = "template";
     type.expectsPayload = true;
+    type.streamedKey = [](const PropertyTree &) { return QByteArray("template"); };
     type.externalResources = externalResources;
     type.createDestination = create;
     addRemoteSchemes(type);
@@ -285,31 +348,38 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
                            folder.isEmpty() ? u"host (the folder) is empty"_s
                                             : u"outputPattern (the file name) is empty"_s);
 
-    QByteArray content = message.value("template");
-    if (message.properties->flag("binary", false)) {
-        const std::optional<QByteArray> decoded = bytesFromBase64(content);
-        if (!decoded)
+    auto parts = message.splitAtAttachments(message.value("template"));
+    if (!parts)
+        return {};
+    for (Attachment &part : *parts) {
+        if (part.streamed)
+            continue;
+        const std::optional<QByteArray> bytes = message.properties->flag("binary", false)
+            ? bytesFromBase64(part.content)
+            : context().encode(part.content, m_charset, message.message);
+        if (!bytes)
             return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
                                u"the template is not base64"_s);
-        content = *decoded;
-    } else {
-        content = context().encode(content, m_charset, message.message);
+        part.content = *bytes;
     }
+    const Output content(std::move(*parts), stop);
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
                                                            : folder + QLatin1Char('/') + name;
     const Result<void> written = m_urlPrefix.isEmpty() ? writeLocally(message, path, content)
                                                        : writeRemotely(message, content, stop);
-    if (!written)
-        return sendFailure(written.error().code == ErrorCode::Invalid ? MessageStatus::Error
-                                                                      : MessageStatus::Queued,
-                           transport, u"Error writing file"_s, written.error().message);
+    if (!written) {
+        const ErrorCode code = written.error().code;
+        const bool isFinal = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
+        return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, transport,
+                           u"Error writing file"_s, written.error().message);
+    }
     Response response;
     response.statusMessage = u"File successfully written: "_s + m_urlPrefix + path;
     return response;
 }
 
-Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const QByteArray &content,
+Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const Output &content,
                                        const std::stop_token &stop)
 {
     std::unique_lock lock(m_mutex);
@@ -317,11 +387,12 @@ Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const QBy
     lock.unlock();
     if (!remote)
         return Error{ErrorCode::Stopped, u"the connector is stopped"_s};
-    return remote->write(message, content, stop);
+    const Result<QByteArray> bytes = content.read(context().limits().maxFrameBytes);
+    return bytes ? remote->write(message, *bytes, stop) : bytes.error();
 }
 
 Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QString &path,
-                                      const QByteArray &content)
+                                      const Output &content)
 {
     Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
     if (allowed && message.properties->flag("temporary", false))
@@ -331,14 +402,14 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
     const PropertyTree &settings = *message.properties;
     const Result<void> written = write(QFile::encodeName(path), content, settings,
                                        message.durability);
-    if (written)
-        return {};
+    if (written || written.error().code == ErrorCode::Corrupt)
+        return written;
     const bool isFinal = isUnusableName(settings.trimmed("host"), settings.string("outputPattern"),
                                         u".tmp"_s);
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 
-Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content,
+Result<void> FileWriter::write(const QByteArray &path, const Output &content,
                                const PropertyTree &settings, Durability durability)
 {
     const bool isNew = settings.flag("errorOnExists", false);
@@ -356,10 +427,9 @@ Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content
                                                    isNew && !isTemporary ? O_EXCL : O_TRUNC);
     if (!file)
         return file.error();
-    Result<void> written;
-    if (file->write(content) != content.size())
-        written = fileError("cannot write to", target);
-    else if (durability == Durability::Durable)
+    qint64 size = 0;
+    Result<void> written = content.writeTo(*file, target, size);
+    if (written && durability == Durability::Durable)
         written = syncDescriptor(file->fd(), QFile::decodeName(target));
     if (!written) {
         // Do not leave a partial message behind.
@@ -376,7 +446,7 @@ Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content
     return written;
 }
 
-Result<void> FileWriter::append(const QByteArray &path, const QByteArray &content,
+Result<void> FileWriter::append(const QByteArray &path, const Output &content,
                                 Durability durability)
 {
     std::shared_ptr<OpenFile> file;

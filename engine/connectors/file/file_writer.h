@@ -12,7 +12,8 @@ namespace millrace {
 class RemoteWriter;
 
 /// The File Writer destination. Writes or appends each message to a file, creating missing
-/// folders. An I/O error fails the send as QUEUED, and an unusable name or invalid Base64 as ERROR.
+/// folders. An I/O error fails the send as QUEUED, and an unusable name, invalid Base64 or a
+/// damaged attachment as ERROR.
 ///
 /// If the message requires it, a local file and its folder are synced before send() returns.
 ///
@@ -37,16 +38,17 @@ private:
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
+    class Output;
     class OpenFile;
 
     /// Fails with Invalid if retrying cannot help.
     Result<void> writeLocally(const OutgoingMessage &message, const QString &path,
-                              const QByteArray &content);
-    Result<void> writeRemotely(const OutgoingMessage &message, const QByteArray &content,
+                              const Output &content);
+    Result<void> writeRemotely(const OutgoingMessage &message, const Output &content,
                                const std::stop_token &stop);
-    Result<void> write(const QByteArray &path, const QByteArray &content,
-                       const PropertyTree &settings, Durability durability);
-    Result<void> append(const QByteArray &path, const QByteArray &content, Durability durability);
+    Result<void> write(const QByteArray &path, const Output &content, const PropertyTree &settings,
+                       Durability durability);
+    Result<void> append(const QByteArray &path, const Output &content, Durability durability);
 
     const Charset m_charset;
     const QString m_urlPrefix; ///< Empty for local files.

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/attachment/streamed_content.h"
+
+namespace millrace {
+
+Result<Attachment> loadIntoMemory(Result<Attachment> attachment, const BudgetLimits &limits)
+{
+    if (!attachment || !attachment->streamed)
+        return attachment;
+    const Blob &content = *attachment->streamed;
+    if (content.size() > limits.memoryBytes) {
+        return Error{ErrorCode::Exhausted,
+                     u"The streamed attachment %1 has %2 bytes, but only %3 can be loaded into "
+                     "memory"_s.arg(attachment->id, QString::number(content.size()),
+                                    QString::number(limits.memoryBytes))};
+    }
+    const Result<QByteArray> bytes = content.read(limits.memoryBytes);
+    if (!bytes)
+        return bytes.error();
+    return Attachment{attachment->id, attachment->type, bytes->toBase64()};
+}
+
+} // namespace millrace
