@@ -54,6 +54,7 @@ millrace_use_precompiled_header(ui_tests
 add_subdirectory(app)
 add_subdirectory(ui)
 add_subdirectory(ui_broker)
+add_subdirectory(ui_as4)
 add_subdirectory(stories)
 
 millrace_add_test(format TIMEOUT 600 COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)

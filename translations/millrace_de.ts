@@ -5228,6 +5228,347 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::As4ConfigurationTab</name>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Copy…</source>
+        <translation>Kopieren…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>JSON files (*.json);;All files (*)</source>
+        <translation>JSON-Dateien (*.json);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Import AS4 configuration</source>
+        <translation>AS4-Konfiguration importieren</translation>
+    </message>
+    <message>
+        <source>Export all…</source>
+        <translation>Alle exportieren…</translation>
+    </message>
+    <message>
+        <source>Export AS4 configuration</source>
+        <translation>AS4-Konfiguration exportieren</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>%1 was not removed.</source>
+        <translation>%1 wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 was not imported.</source>
+        <translation>%1 wurde nicht importiert.</translation>
+    </message>
+    <message>
+        <source>The file is larger than %1.</source>
+        <translation>Die Datei ist größer als %1.</translation>
+    </message>
+    <message>
+        <source>Policies: %1. Profiles: %2.</source>
+        <translation>Richtlinien: %1. Profile: %2.</translation>
+    </message>
+    <message>
+        <source>This changes %1.</source>
+        <translation>Dies ändert %1.</translation>
+    </message>
+    <message>
+        <source>This changes the AS4 settings.</source>
+        <translation>Dies ändert die AS4-Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Import %1?</source>
+        <translation>%1 importieren?</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Es wurde nichts importiert.</translation>
+    </message>
+    <message>
+        <source>The policies and profiles were imported, but not the settings.</source>
+        <translation>Die Richtlinien und Profile wurden importiert, die Einstellungen aber nicht.</translation>
+    </message>
+    <message>
+        <source>The configuration was imported.</source>
+        <translation>Die Konfiguration wurde importiert.</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>The file has no passwords or certificates.</source>
+        <translation>Die Datei enthält weder Passwörter noch Zertifikate.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Dialogs</name>
+    <message>
+        <source>New conformance policy</source>
+        <translation>Neue Konformitätsrichtlinie</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>New exchange profile</source>
+        <translation>Neues Austauschprofil</translation>
+    </message>
+    <message>
+        <source>AS4 settings</source>
+        <translation>AS4-Einstellungen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Example</name>
+    <message>
+        <source>The AS4 example could not be started.</source>
+        <translation>Das AS4-Beispiel konnte nicht gestartet werden.</translation>
+    </message>
+    <message>
+        <source>The folder %1 can&apos;t be created.</source>
+        <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
+    </message>
+    <message>
+        <source>Starting the AS4 example…</source>
+        <translation>Das AS4-Beispiel wird gestartet…</translation>
+    </message>
+    <message>
+        <source>The file was not sent.</source>
+        <translation>Die Datei wurde nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Send a file</source>
+        <translation>Datei senden</translation>
+    </message>
+    <message>
+        <source>The AS4 example is running.</source>
+        <translation>Das AS4-Beispiel läuft.</translation>
+    </message>
+    <message>
+        <source>A hospital sends files to an archive.</source>
+        <translation>Ein Krankenhaus sendet Dateien an ein Archiv.</translation>
+    </message>
+    <message>
+        <source>Stop the archive</source>
+        <translation>Archiv anhalten</translation>
+    </message>
+    <message>
+        <source>The archive is stopped.</source>
+        <translation>Das Archiv ist angehalten.</translation>
+    </message>
+    <message>
+        <source>Send a file to watch the retries.</source>
+        <translation>Eine Datei senden, um die Wiederholungen zu beobachten.</translation>
+    </message>
+    <message>
+        <source>Start the archive</source>
+        <translation>Archiv starten</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Form</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>The name %1 is already in use.</source>
+        <translation>Der Name %1 ist bereits vergeben.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Page</name>
+    <message>
+        <source>Parts of the AS4 page</source>
+        <translation>Teile der AS4-Seite</translation>
+    </message>
+    <message>
+        <source>AS4 settings…</source>
+        <translation>AS4-Einstellungen…</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Übertragungen</translation>
+    </message>
+    <message>
+        <source>Conformance policies</source>
+        <translation>Konformitätsrichtlinien</translation>
+    </message>
+    <message>
+        <source>Exchange profiles</source>
+        <translation>Austauschprofile</translation>
+    </message>
+    <message>
+        <source>AS4</source>
+        <translation>AS4</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4SettingsForm</name>
+    <message>
+        <source>Store the source message of each split transfer</source>
+        <translation>Quellnachricht jeder aufgeteilten Übertragung speichern</translation>
+    </message>
+    <message>
+        <source>Spool quota (0 for no limit)</source>
+        <translation>Spool-Kontingent (0 für unbegrenzt)</translation>
+    </message>
+    <message>
+        <source>Purge interval (min)</source>
+        <translation>Bereinigungsintervall (min)</translation>
+    </message>
+    <message>
+        <source>Keep records and receipts (days)</source>
+        <translation>Einträge und Quittungen aufbewahren (Tage)</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Text</name>
+    <message>
+        <source>Outbound</source>
+        <translation>Ausgehend</translation>
+    </message>
+    <message>
+        <source>Inbound</source>
+        <translation>Eingehend</translation>
+    </message>
+    <message>
+        <source>Push</source>
+        <translation>Push</translation>
+    </message>
+    <message>
+        <source>Pull</source>
+        <translation>Pull</translation>
+    </message>
+    <message>
+        <source>Submitted</source>
+        <translation>Eingereicht</translation>
+    </message>
+    <message>
+        <source>Splitting</source>
+        <translation>Wird aufgeteilt</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>Sendet</translation>
+    </message>
+    <message>
+        <source>Waiting for pull</source>
+        <translation>Wartet auf Abholung</translation>
+    </message>
+    <message>
+        <source>Waiting for receipt</source>
+        <translation>Wartet auf Quittung</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>Quittiert</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Receiving</source>
+        <translation>Empfängt</translation>
+    </message>
+    <message>
+        <source>Joining</source>
+        <translation>Wird zusammengefügt</translation>
+    </message>
+    <message>
+        <source>Waiting for channel</source>
+        <translation>Wartet auf Kanal</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>Duplikat</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>Abgelaufen</translation>
+    </message>
+    <message>
+        <source>Rejected</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>Fehlt</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Bereit</translation>
+    </message>
+    <message>
+        <source>In transit</source>
+        <translation>Unterwegs</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>Synchronous</source>
+        <translation>Synchron</translation>
+    </message>
+    <message>
+        <source>Callback</source>
+        <translation>Callback</translation>
+    </message>
+    <message>
+        <source>Receipt due by %1</source>
+        <translation>Quittung fällig bis %1</translation>
+    </message>
+    <message>
+        <source>All fragments due by %1</source>
+        <translation>Alle Fragmente fällig bis %1</translation>
+    </message>
+    <message>
+        <source>Next attempt at %1</source>
+        <translation>Nächster Versuch: %1</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::AttachmentSettings</name>
     <message>
         <source>None</source>
@@ -9469,6 +9810,21 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     </message>
 </context>
 <context>
+    <name>millrace::ui::FragmentMap</name>
+    <message>
+        <source>Fragments</source>
+        <translation>Fragmente</translation>
+    </message>
+    <message>
+        <source>Fragment %1 of %2: %3</source>
+        <translation>Fragment %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>%1. In all: %2. Arrow keys move, Space finds the next unfinished fragment, and Enter shows its last event.</source>
+        <translation>%1. Insgesamt: %2. Die Pfeiltasten bewegen die Auswahl, die Leertaste sucht das nächste offene Fragment, und die Eingabetaste zeigt sein letztes Ereignis.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::GlobalScriptsPage</name>
     <message>
         <source>Global scripts</source>
@@ -11057,6 +11413,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>P&amp;revious pane</source>
         <translation>V&amp;origer Bereich</translation>
     </message>
+    <message>
+        <source>AS4 &amp;example</source>
+        <translation>AS4-Beis&amp;piel</translation>
+    </message>
+    <message>
+        <source>Send a large file between two local AS4 partners</source>
+        <translation>Eine große Datei zwischen zwei lokalen AS4-Partnern senden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MapsPage</name>
@@ -12252,6 +12616,228 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::PoliciesTab</name>
+    <message>
+        <source>Conformance policies</source>
+        <translation>Konformitätsrichtlinien</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>Receipts</source>
+        <translation>Quittungen</translation>
+    </message>
+    <message>
+        <source>Fragment size</source>
+        <translation>Fragmentgröße</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>There are no conformance policies. A policy holds the rules that you have agreed on with a partner: security, receipts and splitting.</source>
+        <translation>Es gibt keine Konformitätsrichtlinien. Eine Richtlinie enthält die mit einem Partner vereinbarten Regeln: Sicherheit, Quittungen und Aufteilung.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Signed</source>
+        <translation>Signiert</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Signed and encrypted</source>
+        <translation>Signiert und verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Not split</source>
+        <translation>Nicht aufgeteilt</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PolicyForm</name>
+    <message>
+        <source>General</source>
+        <translation>Allgemein</translation>
+    </message>
+    <message>
+        <source>Compress each payload with gzip</source>
+        <translation>Nutzdaten einzeln mit gzip komprimieren</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Notify of receipts</source>
+        <translation>Quittungen melden</translation>
+    </message>
+    <message>
+        <source>Notify when a message has been pulled</source>
+        <translation>Melden, wenn eine Nachricht abgeholt wurde</translation>
+    </message>
+    <message>
+        <source>Notify of errors</source>
+        <translation>Fehler melden</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>Sign with RSA-SHA256</source>
+        <translation>Mit RSA-SHA256 signieren</translation>
+    </message>
+    <message>
+        <source>Encrypt</source>
+        <translation>Verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Cipher</source>
+        <translation>Verschlüsselungsverfahren</translation>
+    </message>
+    <message>
+        <source>Certificate reference</source>
+        <translation>Zertifikatsverweis</translation>
+    </message>
+    <message>
+        <source>Binary security token</source>
+        <translation>Binäres Sicherheitstoken</translation>
+    </message>
+    <message>
+        <source>PKI path</source>
+        <translation>PKI-Pfad</translation>
+    </message>
+    <message>
+        <source>Issuer and serial number</source>
+        <translation>Aussteller und Seriennummer</translation>
+    </message>
+    <message>
+        <source>Subject key identifier</source>
+        <translation>Schlüsselkennung des Inhabers</translation>
+    </message>
+    <message>
+        <source>Require the partner to sign the fragment header</source>
+        <translation>Signatur des Partners über den Fragment-Header verlangen</translation>
+    </message>
+    <message>
+        <source>Receipts</source>
+        <translation>Quittungen</translation>
+    </message>
+    <message>
+        <source>Use receipts</source>
+        <translation>Quittungen verwenden</translation>
+    </message>
+    <message>
+        <source>Reply pattern</source>
+        <translation>Antwortmuster</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Quittieren</translation>
+    </message>
+    <message>
+        <source>The source message</source>
+        <translation>Die Quellnachricht</translation>
+    </message>
+    <message>
+        <source>Each fragment</source>
+        <translation>Jedes Fragment</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>Beides</translation>
+    </message>
+    <message>
+        <source>Receipt timeout (s)</source>
+        <translation>Frist für die Quittung (s)</translation>
+    </message>
+    <message>
+        <source>Sign receipts</source>
+        <translation>Quittungen signieren</translation>
+    </message>
+    <message>
+        <source>Include non-repudiation information</source>
+        <translation>Angaben zur Nichtabstreitbarkeit aufnehmen</translation>
+    </message>
+    <message>
+        <source>Reception awareness</source>
+        <translation>Empfangskontrolle</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>First retry interval (s)</source>
+        <translation>Erstes Wiederholungsintervall (s)</translation>
+    </message>
+    <message>
+        <source>Interval multiplier</source>
+        <translation>Faktor des Intervalls</translation>
+    </message>
+    <message>
+        <source>Duplicate detection window (h)</source>
+        <translation>Zeitraum der Duplikaterkennung (h)</translation>
+    </message>
+    <message>
+        <source>File Size Optimization</source>
+        <translation>Dateigrößenoptimierung</translation>
+    </message>
+    <message>
+        <source>Split and join</source>
+        <translation>Aufteilen und Zusammenfügen</translation>
+    </message>
+    <message>
+        <source>Fragment size</source>
+        <translation>Fragmentgröße</translation>
+    </message>
+    <message>
+        <source>Compress before splitting</source>
+        <translation>Vor dem Aufteilen komprimieren</translation>
+    </message>
+    <message>
+        <source>Apply security to the source message</source>
+        <translation>Sicherheit auf die Quellnachricht anwenden</translation>
+    </message>
+    <message>
+        <source>Routing properties</source>
+        <translation>Routing-Eigenschaften</translation>
+    </message>
+    <message>
+        <source>The message properties that each fragment repeats, separated by commas</source>
+        <translation>Die Nachrichteneigenschaften, die jedes Fragment wiederholt, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Join timeout (min)</source>
+        <translation>Frist zum Zusammenfügen (min)</translation>
+    </message>
+    <message>
+        <source>Maximum fragments</source>
+        <translation>Höchstzahl der Fragmente</translation>
+    </message>
+    <message>
+        <source>Maximum size of a received message</source>
+        <translation>Maximale Größe einer empfangenen Nachricht</translation>
+    </message>
+    <message>
+        <source>Split and join does not allow synchronous receipts, because the receipt can be made only after the fragments are joined. Under Receipts, choose Callback.</source>
+        <translation>Aufteilen und Zusammenfügen erlaubt keine synchronen Quittungen, weil die Quittung erst nach dem Zusammenfügen der Fragmente entsteht. Unter „Quittungen“ Callback wählen.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::PreviewBar</name>
     <message>
         <source>Files</source>
@@ -12680,6 +13266,200 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Check destinations of %1</source>
         <translation>Ziele von %1 prüfen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ProfileForm</name>
+    <message>
+        <source>Own party</source>
+        <translation>Eigene Partei</translation>
+    </message>
+    <message>
+        <source>Partner</source>
+        <translation>Partner</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Allgemein</translation>
+    </message>
+    <message>
+        <source>Conformance policy</source>
+        <translation>Konformitätsrichtlinie</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>Richtung</translation>
+    </message>
+    <message>
+        <source>Binding</source>
+        <translation>Binding</translation>
+    </message>
+    <message>
+        <source>Channel with the AS4 Listener</source>
+        <translation>Kanal mit dem AS4 Listener</translation>
+    </message>
+    <message>
+        <source>It receives this profile&apos;s messages, receipts and pull requests.</source>
+        <translation>Er empfängt die Nachrichten, Quittungen und Pull-Anfragen dieses Profils.</translation>
+    </message>
+    <message>
+        <source>Notification target</source>
+        <translation>Ziel für Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Optional: channel://name, queue://name or topic://name</source>
+        <translation>Optional: channel://Name, queue://Name oder topic://Name</translation>
+    </message>
+    <message>
+        <source>Party ID</source>
+        <translation>Partei-ID</translation>
+    </message>
+    <message>
+        <source>Party ID type</source>
+        <translation>Typ der Partei-ID</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Optional</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Also accept</source>
+        <translation>Auch akzeptieren</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>Service type</source>
+        <translation>Diensttyp</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Agreement</source>
+        <translation>Vereinbarung</translation>
+    </message>
+    <message>
+        <source>P-Mode ID</source>
+        <translation>P-Mode-ID</translation>
+    </message>
+    <message>
+        <source>Message partition channel</source>
+        <translation>Message Partition Channel</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Partner&apos;s URL</source>
+        <translation>URL des Partners</translation>
+    </message>
+    <message>
+        <source>The system&apos;s authorities</source>
+        <translation>Die Zertifizierungsstellen des Systems</translation>
+    </message>
+    <message>
+        <source>Trusted TLS certificate</source>
+        <translation>Vertrauenswürdiges TLS-Zertifikat</translation>
+    </message>
+    <message>
+        <source>TLS client certificate</source>
+        <translation>TLS-Clientzertifikat</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Proxy</translation>
+    </message>
+    <message>
+        <source>Optional: host:port</source>
+        <translation>Optional: Host:Port</translation>
+    </message>
+    <message>
+        <source>Timeout (s)</source>
+        <translation>Zeitlimit (s)</translation>
+    </message>
+    <message>
+        <source>Fragments sent in parallel</source>
+        <translation>Parallel gesendete Fragmente</translation>
+    </message>
+    <message>
+        <source>Pull user</source>
+        <translation>Pull-Benutzer</translation>
+    </message>
+    <message>
+        <source>Pull password</source>
+        <translation>Pull-Passwort</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Pull interval (s)</source>
+        <translation>Pull-Intervall (s)</translation>
+    </message>
+    <message>
+        <source>Ask for fragments by group and number</source>
+        <translation>Fragmente nach Gruppe und Nummer anfordern</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ProfilesTab</name>
+    <message>
+        <source>Exchange profiles</source>
+        <translation>Austauschprofile</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>Richtung</translation>
+    </message>
+    <message>
+        <source>Partner</source>
+        <translation>Partner</translation>
+    </message>
+    <message>
+        <source>Policy</source>
+        <translation>Richtlinie</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Partner&apos;s URL</source>
+        <translation>URL des Partners</translation>
+    </message>
+    <message>
+        <source>There are no exchange profiles. A profile describes one kind of message to or from one partner.</source>
+        <translation>Es gibt keine Austauschprofile. Ein Profil beschreibt eine Art von Nachrichten an einen Partner oder von ihm.</translation>
+    </message>
+    <message>
+        <source>Create a conformance policy first.</source>
+        <translation>Zuerst eine Konformitätsrichtlinie anlegen.</translation>
     </message>
 </context>
 <context>
@@ -14681,6 +15461,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Broker</source>
         <translation>Broker</translation>
     </message>
+    <message>
+        <source>AS4</source>
+        <translation>AS4</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StatePanel</name>
@@ -16148,6 +16932,244 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>now</source>
         <translation>jetzt</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TransferView</name>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Fragment</source>
+        <translation>Fragment</translation>
+    </message>
+    <message>
+        <source>SOAP</source>
+        <translation>SOAP</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>Detail</translation>
+    </message>
+    <message>
+        <source>SOAP envelope</source>
+        <translation>SOAP-Envelope</translation>
+    </message>
+    <message>
+        <source>Export source message…</source>
+        <translation>Quellnachricht exportieren…</translation>
+    </message>
+    <message>
+        <source>Save receipt…</source>
+        <translation>Quittung speichern…</translation>
+    </message>
+    <message>
+        <source>Show receipt</source>
+        <translation>Quittung anzeigen</translation>
+    </message>
+    <message>
+        <source>Channel message</source>
+        <translation>Kanalnachricht</translation>
+    </message>
+    <message>
+        <source>Export source message: none is stored. See the AS4 settings.</source>
+        <translation>Quellnachricht exportieren: Es ist keine gespeichert. Siehe AS4-Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Source SHA-256: %1</source>
+        <translation>SHA-256 der Quelle: %1</translation>
+    </message>
+    <message>
+        <source>Payload: %1, %2</source>
+        <translation>Nutzdaten: %1, %2</translation>
+    </message>
+    <message>
+        <source>Group: %1</source>
+        <translation>Gruppe: %1</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>Select an event or a fragment to see its envelope.</source>
+        <translation>Ein Ereignis oder Fragment auswählen, um seinen Envelope zu sehen.</translation>
+    </message>
+    <message>
+        <source>This event has no envelope.</source>
+        <translation>Dieses Ereignis hat keinen Envelope.</translation>
+    </message>
+    <message>
+        <source>Save receipt</source>
+        <translation>Quittung speichern</translation>
+    </message>
+    <message>
+        <source>The receipt was not saved.</source>
+        <translation>Die Quittung wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Export source message</source>
+        <translation>Quellnachricht exportieren</translation>
+    </message>
+    <message>
+        <source>Exporting to %1…</source>
+        <translation>Export nach %1 läuft…</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>The source message was not exported.</source>
+        <translation>Die Quellnachricht wurde nicht exportiert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TransfersTab</name>
+    <message>
+        <source>Direction</source>
+        <translation>Richtung</translation>
+    </message>
+    <message>
+        <source>Both directions</source>
+        <translation>Beide Richtungen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>All states</source>
+        <translation>Alle Zustände</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>All profiles</source>
+        <translation>Alle Profile</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Jetzt wiederholen</translation>
+    </message>
+    <message>
+        <source>The transfers were not retried.</source>
+        <translation>Die Übertragungen wurden nicht wiederholt.</translation>
+    </message>
+    <message>
+        <source>Retry now: makes all retries and pull requests due</source>
+        <translation>Jetzt wiederholen: macht alle Wiederholungen und Pull-Anfragen fällig</translation>
+    </message>
+    <message>
+        <source>Resubmit…</source>
+        <translation>Erneut einreichen…</translation>
+    </message>
+    <message>
+        <source>Cancel transfer</source>
+        <translation>Übertragung abbrechen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Übertragungen</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Fragments</source>
+        <translation>Fragmente</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Newer transfers</source>
+        <translation>Neuere Übertragungen</translation>
+    </message>
+    <message>
+        <source>Older transfers</source>
+        <translation>Ältere Übertragungen</translation>
+    </message>
+    <message>
+        <source>No transfers match the filters.</source>
+        <translation>Keine Übertragung passt zu den Filtern.</translation>
+    </message>
+    <message>
+        <source>There are no transfers. Create a conformance policy and an exchange profile, or open the AS4 example on the start page.</source>
+        <translation>Es gibt keine Übertragungen. Eine Konformitätsrichtlinie und ein Austauschprofil anlegen oder das AS4-Beispiel auf der Startseite öffnen.</translation>
+    </message>
+    <message>
+        <source>There are no transfers. They appear when an AS4 Sender submits a message or an AS4 Listener receives one.</source>
+        <translation>Es gibt keine Übertragungen. Sie erscheinen, wenn ein AS4 Sender eine Nachricht einreicht oder ein AS4 Listener eine empfängt.</translation>
+    </message>
+    <message>
+        <source>The transfer was not resubmitted.</source>
+        <translation>Die Übertragung wurde nicht erneut eingereicht.</translation>
+    </message>
+    <message>
+        <source>Resubmit %1?</source>
+        <translation>%1 erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>A partner that has the message already recognizes the same ID and only repeats its receipt. With a new ID, it may process the message twice.</source>
+        <translation>Ein Partner, der die Nachricht schon hat, erkennt dieselbe ID und wiederholt nur seine Quittung. Mit einer neuen ID verarbeitet er sie möglicherweise doppelt.</translation>
+    </message>
+    <message>
+        <source>Same message ID</source>
+        <translation>Dieselbe Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>New message ID</source>
+        <translation>Neue Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Cancel %1?</source>
+        <translation>%1 abbrechen?</translation>
+    </message>
+    <message>
+        <source>The transfer fails and can be resubmitted. Later messages may then arrive before it, and the partner may have it already.</source>
+        <translation>Die Übertragung schlägt fehl und kann erneut eingereicht werden. Spätere Nachrichten können dann vor ihr ankommen, und der Partner hat sie möglicherweise schon.</translation>
+    </message>
+    <message>
+        <source>The transfer was not canceled.</source>
+        <translation>Die Übertragung wurde nicht abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>The partner has not confirmed this message. Its payload is deleted, so it cannot be resubmitted.</source>
+        <translation>Der Partner hat diese Nachricht nicht bestätigt. Ihre Nutzdaten werden gelöscht, sodass sie nicht erneut eingereicht werden kann.</translation>
+    </message>
+    <message>
+        <source>The transfer was not removed.</source>
+        <translation>Die Übertragung wurde nicht entfernt.</translation>
     </message>
 </context>
 <context>

@@ -116,6 +116,9 @@ const std::vector<Module> modules = {
     uiModule("test_peer", "theme widgets core commands messages/viewer"),
     uiModule("admin", "theme widgets core settings messages/viewer"),
     uiModule("broker", "theme widgets core messages/viewer admin"),
+    uiModule("as4",
+             "theme widgets core review document commands settings messages/viewer "
+             "messages/browser admin"),
     uiModule("history", "theme widgets core document review settings"),
     uiModule("search", "theme widgets core document code problems"),
     uiModule("start", "theme widgets core commands"),

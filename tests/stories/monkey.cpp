@@ -253,7 +253,7 @@ void Monkey::goSomewhere()
                                    u"certificates"_s,    u"resources"_s,     u"alerts"_s,
                                    u"events"_s,          u"testPeer"_s,      u"history"_s,
                                    u"files"_s,           u"search"_s,        u"settings"_s,
-                                   u"scriptReference"_s, u"broker"_s};
+                                   u"scriptReference"_s, u"broker"_s,        u"as4"_s};
     static const QList<NavigationTarget> ofChannels{
         {u"messages"_s, {}, {}},
         {u"messages"_s, {}, {}},

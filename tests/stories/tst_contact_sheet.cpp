@@ -373,6 +373,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"alerts", {u"alerts"_s, {}, {}}},
         {"events", {u"events"_s, {}, {}}},
         {"broker", {u"broker"_s, {}, {u"destinations"_s}}},
+        {"as4", {u"as4"_s, {}, {u"transfers"_s}}},
         {"test-peer", {u"testPeer"_s, {}, {}}},
         {"trace", {u"trace"_s, channel, {u"1"_s}}},
         {"history", {u"history"_s, {}, {u"0"_s, channel}}},

@@ -555,11 +555,27 @@ QStringList tst_FrameLook::flaws() const
 void tst_FrameLook::pseudoLocale_data()
 {
     QTest::addColumn<QString>("screen");
-    for (const char *screen :
-         {"start",         "dashboard",        "messages",     "keys",      "globalScripts",
-          "codeTemplates", "configurationMap", "certificates", "resources", "alerts",
-          "events",        "testPeer",         "broker",       "history",   "files",
-          "search",        "settings",         "queues",       "maps",      "log"})
+    for (const char *screen : {"start",
+                               "dashboard",
+                               "messages",
+                               "keys",
+                               "globalScripts",
+                               "codeTemplates",
+                               "configurationMap",
+                               "certificates",
+                               "resources",
+                               "alerts",
+                               "events",
+                               "testPeer",
+                               "broker",
+                               "as4",
+                               "history",
+                               "files",
+                               "search",
+                               "settings",
+                               "queues",
+                               "maps",
+                               "log"})
         QTest::newRow(screen) << QString::fromLatin1(screen);
 }
 

@@ -8,37 +8,9 @@
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/base/literals.h"
-#include "engine/base/shared_promise.h"
+#include "tests/ui/call_log.h"
 
 namespace millrace::ui::test {
-
-template<typename T>
-using Answer = QFuture<Result<T>>;
-
-template<typename T>
-Answer<T> answer(T value)
-{
-    return readyFuture(Result<T>(std::move(value)));
-}
-
-/// The record that both fakes keep.
-struct CallLog
-{
-    QStringList calls;
-    std::optional<Error> refusal; ///< If set, changes fail with it.
-
-    Answer<void> note(const QString &call)
-    {
-        calls << call;
-        return readyFuture(refusal ? Result<void>(*refusal) : Result<void>());
-    }
-    template<typename T>
-    Answer<T> note(const QString &call, T value)
-    {
-        calls << call;
-        return readyFuture(refusal ? Result<T>(*refusal) : Result<T>(value));
-    }
-};
 
 class FakeBroker : public BrokerService, public CallLog
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Broker page against fake services.
 #include "tests/support/test_main.h"
+#include "tests/ui/admin_page_driver.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui_broker/fake_services.h"
 #include "ui/admin/form_dialog.h"
@@ -17,7 +18,6 @@
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTranslator>
-#include <QTreeWidget>
 
 namespace tst_broker_page {
 
@@ -32,7 +32,7 @@ const broker::DestinationName news{broker::DestinationKind::Topic, u"doc.Admissi
 const broker::DestinationName dead{broker::DestinationKind::Queue, broker::deadMessageQueue};
 constexpr Timestamp noon = 1'800'014'400'000;
 
-class tst_BrokerPage : public QObject
+class tst_BrokerPage : public QObject, AdminPageDriver
 {
     Q_OBJECT
 
@@ -345,14 +345,6 @@ private Q_SLOTS:
 
 private:
     void fill();
-    // Each answer takes one pass, and no chain of requests is this long.
-    static void settle()
-    {
-        for (int pass = 0; pass < 10; ++pass) {
-            QCoreApplication::processEvents();
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        }
-    }
     void open(const QString &tab = {})
     {
         m_page = std::make_unique<BrokerPage>(m_broker, m_publisher);
@@ -360,81 +352,11 @@ private:
         m_page->show();
         show(tab);
     }
-    void show(const QString &tab)
-    {
-        m_page->goTo({u"broker"_s, {}, {tab}});
-        settle();
-    }
-    void poll()
-    {
-        m_page->findChild<BrokerFeed *>()->poll();
-        settle();
-    }
-    template<typename T>
-    T *find(const char *name) const
-    {
-        return m_page->findChild<T *>(QLatin1String(name));
-    }
-    template<typename T>
-    T *field(const char *accessibleName) const
-    {
-        for (T *each : m_page->findChildren<T *>()) {
-            if (each->isVisible() && each->accessibleName() == QLatin1String(accessibleName))
-                return each;
-        }
-        qFatal("There is no field %s", accessibleName);
-    }
-    MessageBar *bar() const { return find<MessageBar>("brokerBar"); }
-    FormDialog *dialog() const { return m_page->findChild<FormDialog *>(); }
-    void run(const char *command)
-    {
-        m_page->findChild<QAction *>(u"broker."_s + QLatin1String(command))->trigger();
-        settle();
-    }
-    void submit()
-    {
-        find<QPushButton>("formSubmit")->click();
-        settle();
-    }
-    void choose(const char *text)
-    {
-        for (QAbstractButton *link : bar()->findChildren<QAbstractButton *>()) {
-            if (link->isVisible() && link->text() == QLatin1String(text))
-                link->click();
-        }
-        settle();
-    }
-    void select(const char *table, int row)
-    {
-        find<RowTable>(table)->selectRow(row);
-        settle();
-    }
-    QStringList column(const char *table, int index) const
-    {
-        const QAbstractItemModel *model = find<RowTable>(table)->model();
-        QStringList cells;
-        for (int row = 0; row < model->rowCount(); ++row)
-            cells << model->index(row, index).data().toString();
-        return cells;
-    }
-    // Returns the content and the properties on display.
-    QString shownText() const
-    {
-        QString text;
-        for (const ContentPane *pane : m_page->findChildren<ContentPane *>())
-            text += pane->isVisible() ? pane->text()->toPlainText() : QString();
-        for (QTreeWidget *tree : m_page->findChildren<QTreeWidget *>()) {
-            for (QTreeWidgetItemIterator row(tree); *row && tree->isVisible(); ++row)
-                text += (*row)->text(1);
-        }
-        return text;
-    }
 
     QTemporaryDir m_settings;
     std::unique_ptr<Theme> m_theme;
     FakeBroker m_broker;
     FakePublisher m_publisher;
-    std::unique_ptr<BrokerPage> m_page;
 };
 
 void tst_BrokerPage::fill()

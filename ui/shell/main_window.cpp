@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
+#include "ui/as4/as4_example.h"
 
 #include "engine/base/literals.h"
 #include "ui/commands/channel_template.h"
@@ -252,6 +253,12 @@ void MainWindow::makeCommands()
                     [this] { navigateTo(contextHelp(nullptr)); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
+    auto *as4Example = new As4Example(m_services, *m_notice, this);
+    connect(as4Example, &As4Example::navigationRequested, this, &MainWindow::navigateTo);
+    m_registry->add(
+        u"help.as4Example"_s,
+        {tr("AS4 &example"), {}, {}, tr("Send a large file between two local AS4 partners")},
+        [as4Example] { as4Example->open(); });
     m_registry->add(u"help.scriptReference"_s,
                     {tr("Script &reference"),
                      u"book"_s,

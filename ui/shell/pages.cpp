@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/alerts/alerts_page.h"
+#include "ui/as4/as4_page.h"
 #include "ui/broker/broker_page.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_text_page.h"
@@ -63,6 +64,8 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
     QObject::connect(&context.maker, &ChannelMaker::made, page, &StartPage::closeForm);
     QObject::connect(&context.maker, &ChannelMaker::editable, page, &StartPage::closeForm);
     CommandRegistry *registry = &context.registry;
+    QObject::connect(page, &StartPage::as4ExampleRequested, registry,
+                     [registry] { registry->run(u"help.as4Example"_s); });
     QObject::connect(page, &StartPage::importRequested, registry,
                      [registry] { registry->run(u"file.import"_s); });
     QObject::connect(page, &StartPage::workspaceRequested, registry,
@@ -218,6 +221,12 @@ Page *makeBroker(const NavigationTarget &, const PageContext &context, QWidget *
     return new BrokerPage(context.services.broker, context.services.publisher, parent);
 }
 
+Page *makeAs4(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    return new As4Page(context.services.as4, context.services.configuration, context.channels,
+                       parent);
+}
+
 Page *makeHistory(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     const EngineServices &services = context.services;
@@ -284,6 +293,7 @@ const std::vector<PageType> &pageTypes()
         {u"alerts"_s, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
         {u"events"_s, makeEvents, [] { return EventsPage::tr("Events"); }},
         {u"broker"_s, makeBroker, [] { return BrokerPage::tr("Broker"); }},
+        {u"as4"_s, makeAs4, [] { return As4Page::tr("AS4"); }},
         {u"testPeer"_s, makeTestPeer, [] { return TestPeerPage::tr("Test sender and listener"); }},
         {u"trace"_s, makeTrace},
         {u"history"_s, makeHistory, [] { return HistoryPage::tr("History"); }},

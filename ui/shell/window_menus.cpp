@@ -45,9 +45,9 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
             {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
              "window.nextPane", "window.previousPane"});
-    addMenu(
-        tr("&Help"),
-        {"help.context", "help.contents", "help.scriptReference", "-", "help.start", "help.about"});
+    addMenu(tr("&Help"),
+            {"help.context", "help.contents", "help.scriptReference", "-", "help.start",
+             "help.as4Example", "help.about"});
     makeToolBar();
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
     fillPageMenu();

@@ -167,20 +167,25 @@ QBoxLayout *StartPage::makeExampleButtons()
 {
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(scaled(8, this));
-    const auto add = [&](Example example, const QString &title, const QString &folder) {
+    const auto addButton = [&](const QString &name, const QString &title) {
         auto *button = new QPushButton(title, m_example);
-        button->setObjectName(u"example%1"_s.arg(int(example)));
+        button->setObjectName(name);
         button->setAccessibleName(tr("Example %1").arg(title));
         button->setAutoDefault(true);
         button->setCursor(Qt::ArrowCursor);
-        connect(button, &QPushButton::clicked, this,
-                [this, example, folder] { Q_EMIT exampleRequested(example, folder); });
         buttons->addWidget(button);
+        return button;
+    };
+    const auto add = [&](Example example, const QString &title, const QString &folder) {
+        connect(addButton(u"example%1"_s.arg(int(example)), title), &QPushButton::clicked, this,
+                [this, example, folder] { Q_EMIT exampleRequested(example, folder); });
     };
     add(Example::Admissions, tr("Admissions"), {});
     add(Example::Fhir, tr("HL7 to FHIR"), {});
     add(Example::Database, tr("HL7 into a database"), outputFolder());
     add(Example::Broker, tr("Broker"), outputFolder());
+    connect(addButton(u"exampleAs4"_s, tr("AS4")), &QPushButton::clicked, this,
+            &StartPage::as4ExampleRequested);
     buttons->addStretch();
     return buttons;
 }

@@ -40,6 +40,7 @@ public:
 Q_SIGNALS:
     /// `folder` is for the files that the example writes, or empty if it writes none.
     void exampleRequested(millrace::ui::Example example, const QString &folder);
+    void as4ExampleRequested();
     void channelRequested(int templateIndex, const millrace::ui::TemplateValues &values);
     void importRequested();
     void workspaceRequested();

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/literals.h"
+#include "ui/admin/admin_page.h"
+#include "ui/admin/feed.h"
+#include "ui/admin/form_dialog.h"
+#include "ui/admin/row_table.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QPushButton>
+#include <QTreeWidget>
+
+namespace millrace::ui::test {
+
+/// Operates an AdminPage whose services answer at once. UI thread only.
+class AdminPageDriver
+{
+protected:
+    QString type() const { return m_page->location().page; }
+    // Each answer takes one pass, and no chain of requests is this long.
+    static void settle()
+    {
+        for (int pass = 0; pass < 10; ++pass) {
+            QCoreApplication::processEvents();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        }
+    }
+    void show(const QString &tab)
+    {
+        m_page->goTo({type(), {}, {tab}});
+        settle();
+    }
+    void poll()
+    {
+        m_page->findChild<Feed *>()->poll();
+        settle();
+    }
+    template<typename T>
+    T *find(const char *name) const
+    {
+        return m_page->findChild<T *>(QLatin1String(name));
+    }
+    template<typename T>
+    T *field(const char *accessibleName) const
+    {
+        for (T *each : m_page->findChildren<T *>()) {
+            if (each->isVisible() && each->accessibleName() == QLatin1String(accessibleName))
+                return each;
+        }
+        qFatal("There is no field %s", accessibleName);
+    }
+    MessageBar *bar() const { return m_page->findChild<MessageBar *>(type() + u"Bar"_s); }
+    FormDialog *dialog() const { return m_page->findChild<FormDialog *>(); }
+    void run(const char *command)
+    {
+        m_page->findChild<QAction *>(type() + u'.' + QLatin1String(command))->trigger();
+        settle();
+    }
+    void submit()
+    {
+        find<QPushButton>("formSubmit")->click();
+        settle();
+    }
+    void choose(const char *text)
+    {
+        for (QAbstractButton *link : bar()->findChildren<QAbstractButton *>()) {
+            if (link->isVisible() && link->text() == QLatin1String(text))
+                link->click();
+        }
+        settle();
+    }
+    void select(const char *table, int row)
+    {
+        find<RowTable>(table)->selectRow(row);
+        settle();
+    }
+    QStringList column(const char *table, int index) const
+    {
+        const QAbstractItemModel *model = find<RowTable>(table)->model();
+        QStringList cells;
+        for (int row = 0; row < model->rowCount(); ++row)
+            cells << model->index(row, index).data().toString();
+        return cells;
+    }
+    // Returns the content and the properties on display.
+    QString shownText() const
+    {
+        QString text;
+        for (const ContentPane *pane : m_page->findChildren<ContentPane *>())
+            text += pane->isVisible() ? pane->text()->toPlainText() : QString();
+        for (QTreeWidget *tree : m_page->findChildren<QTreeWidget *>()) {
+            for (QTreeWidgetItemIterator row(tree); *row && tree->isVisible(); ++row)
+                text += (*row)->text(1);
+        }
+        return text;
+    }
+
+    std::unique_ptr<AdminPage> m_page;
+};
+
+} // namespace millrace::ui::test

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/as4/as4_page.h"
+
+#include "engine/base/literals.h"
+#include "ui/as4/configuration_tabs.h"
+#include "ui/as4/transfers_tab.h"
+
+#include <QAction>
+#include <QToolButton>
+
+namespace millrace::ui {
+
+As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
+                 const ChannelList &channels, QWidget *parent)
+    : AdminPage(u"as4"_s, tr("Parts of the AS4 page"), parent)
+{
+    auto *feed = new As4Feed(service, this);
+    const As4Context context{service, workspace, channels, *feed, bar(), maskAction()};
+    const QToolButton *settings = addButton(tabRow(), u"settings"_s, tr("AS4 settings…"),
+                                            u"settings"_s);
+    connect(settings->defaultAction(), &QAction::triggered, this, [this, context] {
+        // Not from the feed, which has only the defaults until its first read has succeeded.
+        whenReady(this, context.service.configuration(),
+                  [this, context](const Result<as4::Configuration> &configuration) {
+                      if (configuration)
+                          As4Dialogs::editSettings(context, configuration->settings, this);
+                      else
+                          bar().show(MessageBar::Kind::Error, configuration.error().message);
+                  });
+    });
+    auto *transfers = new TransfersTab(context, this);
+    connect(transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
+    addTab(u"transfers"_s, tr("Transfers"), transfers);
+    addTab(u"policies"_s, tr("Conformance policies"), new PoliciesTab(context, this));
+    addTab(u"profiles"_s, tr("Exchange profiles"), new ProfilesTab(context, this));
+    follow(feed);
+}
+
+QString As4Page::title() const
+{
+    return tr("AS4");
+}
+
+QString As4Page::iconName() const
+{
+    return u"globe"_s;
+}
+
+QString As4Page::helpKeyword() const
+{
+    return u"The AS4 page"_s;
+}
+
+} // namespace millrace::ui
+
+#include "moc_as4_page.cpp"

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/admin/admin_page.h"
+
+namespace millrace {
+class As4Service;
+class ConfigurationService;
+} // namespace millrace
+
+namespace millrace::ui {
+
+class ChannelList;
+
+/// The page "as4", which shows AS4 transfers and edits the configuration. Its subpath is the tab:
+/// transfers, policies or profiles. UI thread only.
+class As4Page : public AdminPage
+{
+    Q_OBJECT
+
+public:
+    /// The services and `channels` must outlive this object.
+    As4Page(As4Service &service, const ConfigurationService &workspace, const ChannelList &channels,
+            QWidget *parent = nullptr);
+
+    QString title() const override;
+    QString iconName() const override;
+    QString helpKeyword() const override;
+};
+
+} // namespace millrace::ui

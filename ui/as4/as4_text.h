@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/as4.h"
+
+#include <QCoreApplication>
+
+namespace millrace::ui {
+
+/// Words AS4 values for display. The functions are thread-safe and cannot fail.
+class As4Text
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::As4Text)
+
+public:
+    /// These return the labels of an enumeration, in its order.
+    static QStringList directions();
+    static QStringList bindings();
+    static QStringList transferStates();
+    static QStringList fragmentStates();
+    static QStringList replyPatterns();
+
+    /// Returns what Transfer::due stands for and when it is, or an empty string.
+    static QString due(const as4::Transfer &transfer);
+    /// Masks an error or the detail of an event, except for its ebMS code.
+    static QString maskedDetail(const QString &text);
+    /// Returns `envelope` with all text and attribute values masked, except those of the header
+    /// that describe the protocol. What follows an XML error is left out.
+    static QByteArray maskedEnvelope(const QByteArray &envelope);
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/admin/admin_tab.h"
+#include "ui/as4/as4_feed.h"
+#include "ui/core/navigation_target.h"
+
+class QComboBox;
+
+namespace millrace::ui {
+
+class LinkButton;
+class RowTable;
+class TransferView;
+struct StateRow;
+
+/// Lists the transfers above the details of the selected one. UI thread only.
+class TransfersTab : public AdminTab
+{
+    Q_OBJECT
+
+public:
+    TransfersTab(const As4Context &context, QWidget *parent);
+
+    void refresh() override;
+
+Q_SIGNALS:
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
+
+private:
+    QComboBox *addFilter(const QString &name, const QString &all, const QStringList &items);
+    QWidget *makeList();
+    void updateProfileFilter();
+    void applyQuery();
+    void showSelection();
+    StateRow rowOf(const as4::Transfer &transfer) const;
+    as4::Transfer selected() const;
+    void resubmit();
+    void cancel();
+    void remove();
+
+    const As4Context m_context;
+    QAction *m_resubmit = nullptr;
+    QAction *m_cancel = nullptr;
+    QAction *m_remove = nullptr;
+    QComboBox *m_direction = nullptr;
+    QComboBox *m_state = nullptr;
+    QComboBox *m_profile = nullptr;
+    RowTable *m_table = nullptr;
+    QWidget *m_pager = nullptr;
+    LinkButton *m_newer = nullptr;
+    LinkButton *m_older = nullptr;
+    TransferView *m_view = nullptr;
+    QList<as4::TransferId> m_pageStarts; ///< TransferQuery::before of each page after the first.
+};
+
+} // namespace millrace::ui
