@@ -21,7 +21,7 @@ def expect_delivered(sender, receiver, digests, seconds=90):
     """Waits for the receipts, and checks that the files arrived once and in order and left nothing behind."""
     until(lambda: sender.count_acknowledged() >= len(digests), "the receipts", seconds)
     until(lambda: {path.name for path in receiver.inbox.glob("[0-9]*[0-9]")} == set(digests), "the files")
-    expect([each["connectors"][0]["sourceMap"]["originalFilename"] for each in receiver.box.engine.messages("in")], list(digests))
+    expect([each["connectorMessages"][0]["maps"]["source"]["originalFilename"] for each in receiver.box.engine.messages("in")], list(digests))
     expect({name: sha256(receiver.inbox / name) for name in digests}, digests)
     expect(len(sender.transfers()), len(digests))
     for partner in sender, receiver:
