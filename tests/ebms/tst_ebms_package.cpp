@@ -339,6 +339,15 @@ private Q_SLOTS:
                       "<!DOCTYPE a [<!ENTITY % b SYSTEM '/etc/passwd'>%b;]><S:Envelope"),
             InvalidHeader);
         row("large envelope", addingHeader(QByteArray(1 << 20, ' ')), InvalidHeader);
+        row("many elements", addingHeader("<a/>"_ba.repeated(50'000)), InvalidHeader);
+        row("deep elements", addingHeader("<a>"_ba.repeated(200) + "</a>"_ba.repeated(200)),
+            InvalidHeader);
+        row("many prefixes",
+            replacing("</ds:CanonicalizationMethod>",
+                      "<InclusiveNamespaces xmlns='http://www.w3.org/2001/10/xml-exc-c14n#' "
+                      "PrefixList='"
+                          + "a "_ba.repeated(20) + "'/></ds:CanonicalizationMethod>"),
+            PolicyNoncompliance);
         row("long ID", replacing("id@test", QByteArray(256, 'a')), InvalidHeader);
         row("long group", replacing(">group<", '>' + QByteArray(256, 'a') + '<'),
             BadFragmentStructure);

@@ -43,7 +43,7 @@ QString uri(const char *base, const char *name)
 
 QString cidUrl(const QString &contentId)
 {
-    return "cid:"_L1 + QString::fromLatin1(QUrl::toPercentEncoding(contentId, "@=$!*"));
+    return "cid:"_L1 + QString::fromLatin1(QUrl::toPercentEncoding(contentId, "@=$!"));
 }
 
 QString contentIdOf(const QString &url)

@@ -269,6 +269,23 @@ Refusal findHeaderBlocks(Element header, Envelope &envelope)
     return {};
 }
 
+// Canonicalization runs before the sender is known, and its time grows with the product of these.
+bool isSimpleEnough(xmlNode *element, int scope, int &elementsLeft)
+{
+    constexpr int maxScope = 200; // Enclosing elements and their namespace declarations.
+    constexpr int maxAttributes = 100;
+    int attributes = 0;
+    for (const xmlAttr *attribute = element->properties; attribute; attribute = attribute->next)
+        ++attributes;
+    for (const xmlNs *space = element->nsDef; space; space = space->next)
+        ++scope;
+    if (scope >= maxScope || attributes > maxAttributes || --elementsLeft < 0)
+        return false;
+    return std::ranges::all_of(Element(element).children(), [&](Element child) {
+        return isSimpleEnough(child.node(), scope + 1, elementsLeft);
+    });
+}
+
 ErrorReport readSoapFault(Element fault)
 {
     const std::vector<Element> reasons = fault.child(ns::soap, "Reason").children();
@@ -308,6 +325,8 @@ Result<Envelope, Fault> Envelope::read(const QByteArray &xml, const QByteArray &
         || root.children().size() != (header ? 2 : 1)) {
         return Fault(EbmsCode::InvalidHeader, u"the XML is not a SOAP envelope"_s);
     }
+    if (int elementsLeft = 50'000; !isSimpleEnough(root.node(), 0, elementsLeft))
+        return Fault(EbmsCode::InvalidHeader, u"the envelope is too complex"_s);
     Result<IdIndex, Fault> ids = indexIds(root);
     if (!ids)
         return ids.error();

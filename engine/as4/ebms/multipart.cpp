@@ -32,13 +32,21 @@ void initializeGMime()
     std::call_once(once, g_mime_init);
 }
 
+// GMime remembers every charset name that it sees in an encoded word or parameter, for as long as
+// the process runs. AS4 needs neither.
+QByteArray withoutEncodedWords(QByteArray header)
+{
+    return header.replace("=?", "=_").replace('*', '_');
+}
+
 class ContentType
 {
 public:
     explicit ContentType(const QByteArray &text)
     {
         initializeGMime();
-        m_type.reset(g_mime_content_type_parse(nullptr, text.left(maxPartHeaderBytes).constData()));
+        const QByteArray value = withoutEncodedWords(text.left(maxPartHeaderBytes));
+        m_type.reset(g_mime_content_type_parse(nullptr, value.constData()));
     }
 
     bool isMultipart() const { return g_mime_content_type_is_type(m_type.get(), "multipart", "*"); }
@@ -123,7 +131,7 @@ Result<Part, Fault> readPart(const Blob &section, const Resources &resources)
     const qsizetype headerEnd = head->indexOf("\r\n\r\n");
     if (headerEnd < 0 || !head->first(lineEnd).trimmed().isEmpty())
         return badMime(u"the header of a MIME part is malformed or too long"_s);
-    const QByteArray text = head->first(headerEnd + 4).sliced(lineEnd + 2);
+    const QByteArray text = withoutEncodedWords(head->first(headerEnd + 4).sliced(lineEnd + 2));
     const GOwned<GMimeStream> input(
         g_mime_stream_mem_new_with_buffer(text.constData(), size_t(text.size())));
     const GOwned<GMimeParser> parser(g_mime_parser_new_with_stream(input.get()));
@@ -219,7 +227,7 @@ Result<Package> writeRelated(const Related &related)
     for (const Part &part : parts) {
         if (part.id.isEmpty() || std::ranges::count(parts, part.id, &Part::id) > 1
             || !std::ranges::all_of(
-                part.id, [](QChar c) { return isPrintableAscii(c) && !" <>"_L1.contains(c); })) {
+                part.id, [](QChar c) { return isPrintableAscii(c) && !" <>*?"_L1.contains(c); })) {
             return Error{ErrorCode::Invalid,
                          u"the content ID \"%1\" is malformed or not unique"_s.arg(part.id)};
         }

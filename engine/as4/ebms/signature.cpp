@@ -275,8 +275,13 @@ Refusal authenticate(Element signature, const IdIndex &ids, const Protection &pr
 {
     const Element signedInfo = signature.child(ns::ds, "SignedInfo");
     const Element canonicalization = signedInfo.child(ns::ds, "CanonicalizationMethod");
-    if (canonicalization.algorithm() != uri(ns::c14n))
+    constexpr qsizetype maxPrefixes = 20; // Each is looked up for every element.
+    const QString prefixes =
+        canonicalization.child(ns::c14n, "InclusiveNamespaces").attribute("PrefixList");
+    if (canonicalization.algorithm() != uri(ns::c14n) || canonicalization.children().size() > 1
+        || prefixes.count(u' ') >= maxPrefixes) {
         return notAllowed(u"canonicalization"_s);
+    }
     const QStringList methods{uri(moreAlgorithms, "rsa-sha256"), uri(moreAlgorithms, "rsa-sha384"),
                               uri(moreAlgorithms, "rsa-sha512")};
     if (!methods.contains(signedInfo.child(ns::ds, "SignatureMethod").algorithm()))
