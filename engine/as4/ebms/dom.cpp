@@ -22,16 +22,49 @@ QString takeText(xmlChar *text)
     return QString::fromUtf8(libxml::view(text));
 }
 
-bool hasDoctype(const QByteArray &xml)
+// Refuses what makes libxml2 slow, and what makes the canonical form huge: that can repeat a
+// namespace declaration for each name, and xmlsec's buffers overflow at 2 GiB.
+Result<void> checkMarkup(const QByteArray &xml)
 {
     using Token = XmlTokenizer::Token;
+    constexpr size_t maxAttributes = 100;
+    constexpr int maxDeclarationsInScope = 100;
+    constexpr qsizetype maxPrefixListBytes = 200;
+    constexpr qint64 maxRepeatedBytes = 64 << 20;
+    const Error tooComplex{ErrorCode::Invalid, u"the XML has too many attributes or namespaces"_s};
+    std::vector<int> scopes{0};
+    qint64 names = 0;
+    qint64 longestUri = 0;
     XmlTokenizer tokens(xml);
-    for (Token token = tokens.next(); token != Token::EndOfInput && token != Token::Error;
-         token = tokens.next()) {
+    for (Token token = tokens.next(); token != Token::EndOfInput; token = tokens.next()) {
         if (token == Token::Doctype)
-            return true;
+            return Error{ErrorCode::Invalid, u"the XML has a document type declaration"_s};
+        if (token == Token::Error) {
+            return Error{ErrorCode::Invalid,
+                         u"the XML is malformed in line %1"_s.arg(
+                             xml.first(tokens.begin()).count('\n') + 1)};
+        }
+        if (token == Token::EndTag && scopes.size() > 1)
+            scopes.pop_back();
+        if (token != Token::StartTag && token != Token::EmptyTag)
+            continue;
+        int declarations = scopes.back();
+        for (const auto &[name, value] : tokens.attributes()) {
+            if (name.startsWith("xmlns")) {
+                ++declarations;
+                longestUri = std::max<qint64>(longestUri, value.size());
+            } else if (name.endsWith("PrefixList") && value.size() > maxPrefixListBytes) {
+                return tooComplex;
+            }
+        }
+        names += 1 + std::ssize(tokens.attributes());
+        if (tokens.attributes().size() > maxAttributes || declarations > maxDeclarationsInScope
+            || names * longestUri > maxRepeatedBytes)
+            return tooComplex;
+        if (token == Token::StartTag)
+            scopes.push_back(declarations);
     }
-    return false;
+    return {};
 }
 
 } // namespace
@@ -76,9 +109,8 @@ Result<libxml::Ptr<xmlDoc>> parseXml(const QByteArray &xml, const QByteArray &ch
     const Result<QByteArray> text = xmlToUtf8(xml, u"the XML"_s, charset);
     if (!text)
         return text.error();
-    const Error hasDtd{ErrorCode::Invalid, u"the XML has a document type declaration"_s};
-    if (hasDoctype(*text))
-        return hasDtd;
+    if (const Result<void> safe = checkMarkup(*text); !safe)
+        return safe.error();
     const libxml::ErrorCapture errors;
     libxml::Ptr<xmlDoc> document = libxml::parse(*text, libxml::CData::AsText);
     // The parser's own message could quote content.
@@ -87,7 +119,7 @@ Result<libxml::Ptr<xmlDoc>> parseXml(const QByteArray &xml, const QByteArray &ch
         return Error{ErrorCode::Invalid, u"the XML is malformed in line %1"_s.arg(line)};
     }
     if (document->intSubset)
-        return hasDtd;
+        return Error{ErrorCode::Invalid, u"the XML has a document type declaration"_s};
     return document;
 }
 
@@ -141,7 +173,17 @@ QString Element::text() const
 QByteArray Element::toXml() const
 {
     const libxml::Ptr<xmlDoc> document(xmlNewDoc(nullptr));
-    xmlDocSetRootElement(document.get(), xmlDocCopyNode(m_node, document.get(), 1));
+    xmlNode *root = xmlDocCopyNode(m_node, document.get(), 1);
+    xmlDocSetRootElement(document.get(), root);
+    // A value such as that of xsi:type can use a prefix that no name does.
+    for (const xmlNode *outer = m_node->parent; outer && outer->type == XML_ELEMENT_NODE;
+         outer = outer->parent) {
+        for (const xmlNs *space = outer->nsDef; space; space = space->next) {
+            const bool isOfSoap = space == outer->ns || xmlStrEqual(space->href, xmlChars(ns::wsu));
+            if (space->prefix && !isOfSoap && !xmlSearchNs(document.get(), root, space->prefix))
+                xmlNewNs(root, space->href, space->prefix);
+        }
+    }
     xmlChar *text = nullptr;
     int size = 0;
     xmlDocDumpMemoryEnc(document.get(), &text, &size, "UTF-8");

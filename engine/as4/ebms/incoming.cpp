@@ -36,16 +36,18 @@ Refusal checkStructure(const Envelope &envelope, const std::vector<Part> &attach
 }
 
 // The type in the MIME header is not signed. It must not select a canonicalization that hides
-// changes, if the signed header says that the content is binary.
+// changes, other than the one that the signed header implies.
 void restrictContentForms(const Envelope &envelope, std::vector<Part> &attachments)
 {
     for (size_t i = 0; envelope.message.user && i < envelope.partInfos.size(); ++i) {
         const Payload &payload = envelope.message.user->payloads[i];
         const auto part = std::ranges::find(attachments, payload.contentId, &Part::id);
-        const bool isBinary = envelope.fragment
-            || (!payload.mimeType.isEmpty()
-                && contentFormOf(payload.mimeType) == ContentForm::Octets);
-        if (isBinary && part != attachments.end())
+        if (part == attachments.end())
+            continue;
+        const bool isRelabeled = !payload.mimeType.isEmpty()
+            && contentFormOf(payload.mimeType) != contentFormOf(part->type);
+        if (envelope.fragment || isRelabeled
+            || envelope.partInfos[i].compression == PayloadCompression::Gzip)
             part->type = octetsType;
     }
 }
