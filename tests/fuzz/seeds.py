@@ -4,7 +4,7 @@
 
     seeds.py NAME FOLDER
 """
-import pathlib, struct, sys, zlib
+import base64, gzip, pathlib, struct, sys, zlib
 
 CASES = pathlib.Path(__file__).resolve().parent.parent / "cases"
 MSH = b"MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\r"
@@ -61,6 +61,52 @@ def dicom():
         b"\5" + patient + pixels + marker(0xE0DD, 0),
         b"\6" + zlib.compress(patient)[2:-4],
         b"\6" + zlib.compress(long_head(0x7FE0, 0x10, b"OB", 90 << 20) + bytes(90 << 20))[2:-4],
+    ]
+
+
+def as4():
+    def envelope(message, header=b"", body=b""):
+        return (b"<S:Envelope xmlns:S='http://www.w3.org/2003/05/soap-envelope'><S:Header><Messaging xmlns='http://docs.oasis-open.org"
+                b"/ebxml-msg/ebms/v3.0/ns/core/200704/'>%s</Messaging>%s</S:Header><S:Body>%s</S:Body></S:Envelope>" % (message, header, body))
+
+    def info(name):
+        return b"<MessageInfo><Timestamp>2026-01-02T03:04:05Z</Timestamp><MessageId>%s</MessageId></MessageInfo>" % name
+
+    def user(name, part=b"<PartInfo href='cid:p'/>"):
+        party = b"<PartyId type='urn:example:id'>%s</PartyId><Role>%s</Role>"
+        return (b"<UserMessage mpc='urn:example:mpc'>" + info(name) + b"<PartyInfo><From>" + party % (b"supplier", b"Supplier")
+                + b"</From><To>" + party % (b"buyer", b"Buyer") + b"</To></PartyInfo><CollaborationInfo><Service>urn:example:orders"
+                b"</Service><Action>Deliver</Action><ConversationId>c</ConversationId></CollaborationInfo><PayloadInfo>"
+                + part + b"</PayloadInfo></UserMessage>")
+
+    def signal(content):
+        return envelope(b"<SignalMessage>" + info(b"s") + content + b"</SignalMessage>")
+
+    def related(root, content, boundary=b"b"):
+        delimiter = b"\r\n--" + boundary
+        return (delimiter[2:] + b"\r\n\r\n" + root + delimiter + b"\r\nContent-ID: <p>\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                + base64.b64encode(content) + delimiter + b"--")
+
+    def fragment(number, content, extra=b""):
+        return related(envelope(user(b"f%d" % number), (
+            b"<MessageFragment xmlns='http://docs.oasis-open.org/ebxml-msg/ns/v3.0/mf/2010/04/' href='cid:p'><GroupId>g</GroupId>"
+            b"<FragmentCount>2</FragmentCount><FragmentNum>%d</FragmentNum><MessageHeader><Boundary>s</Boundary></MessageHeader>"
+            b"%s</MessageFragment>" % (number, extra))), content)
+
+    source = related(envelope(user(b"m")), b"content", b"s")
+    zipped = gzip.compress(source, mtime=0)
+    compression = b"<CompressionAlgorithm>gzip</CompressionAlgorithm><CompressedMessageSize>%d</CompressedMessageSize>" % len(zipped)
+    compressed = b"<PartInfo href='cid:p'><PartProperties><Property name='CompressionType'>application/gzip</Property></PartProperties></PartInfo>"
+    return [
+        related(envelope(user(b"m")), b"content"), envelope(user(b"m", b"<PartInfo/>"), body=b"<a>b</a>"),
+        related(envelope(user(b"m", compressed)), gzip.compress(b"content", mtime=0)),
+        related(envelope(user(b"m", compressed)), gzip.compress(bytes(50 << 20), mtime=0)),
+        fragment(2, source[99:]) + b"\f" + fragment(1, source[:99]),
+        fragment(1, zipped[:99], compression) + b"\f" + fragment(2, zipped[99:], compression),
+        signal(b"<PullRequest mpc='urn:example:mpc'><ConversationId>c</ConversationId></PullRequest>"),
+        signal(b"<Receipt/><Error errorCode='EBMS:0051' severity='failure' refToMessageInError='m'/>"),
+        envelope(b"", numbered(b"<a Id='%x'/>", 7_000)), b"--b\r\n\r\n\r\n" * 9_000 + b"--b--",
+        b"!", b"!x", *(b"!" + struct.pack(">HB", offset, 1) + b"<a/>"[:3 + offset // 300 % 2] for offset in range(300, 7_000, 300)),
     ]
 
 
@@ -131,6 +177,7 @@ def listener():
 
 
 SEEDS = {
+    "as4": as4,
     "association": association,
     "channel": lambda: samples("*/channel.xml") + samples("old_channel_*/channel.xml") + hostile_xml() + [
         b"<channel version='4.5.2'><id>a</id><name>a</name><sourceConnector/><destinationConnectors>"
