@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: openssl curl
 """Measures a split, signed and encrypted AS4 transfer from file to file between two processes.
 
 Each must stay under 150 MB, and the transfer may take three times as long as the baseline: openssl

@@ -66,7 +66,7 @@ def push_over_tls_with_notifications_and_commands(box):
     assert first["messageId"] in sender.run("as4", "receipt", first["id"])
     sender.run("as4", "source", last["id"], box.folder / "source")
     assert (box.folder / "source").read_bytes().lower().startswith(b"content-type: multipart/related")
-    for action, state in ("cancel", "FAILED"), ("resubmit", "SUBMITTED"), ("cancel", "FAILED"):
+    for action, state in ("cancel", "FAILED"), ("resubmit", "SENDING"), ("cancel", "FAILED"):
         sender.run("as4", action, stuck)
         expect(sender.lines("as4", "show", stuck)[0]["state"], state)
     sender.run("as4", "remove", stuck)
