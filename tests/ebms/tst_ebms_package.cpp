@@ -342,6 +342,10 @@ private Q_SLOTS:
         row("many elements", addingHeader("<a/>"_ba.repeated(50'000)), InvalidHeader);
         row("deep elements", addingHeader("<a>"_ba.repeated(200) + "</a>"_ba.repeated(200)),
             InvalidHeader);
+        row("huge canonical form",
+            addingHeader("<a xmlns:p='urn:" + QByteArray(100'000, 'u') + "'>"
+                         + "<p:a/>"_ba.repeated(1000) + "</a>"),
+            InvalidHeader);
         row("many prefixes",
             replacing("</ds:CanonicalizationMethod>",
                       "<InclusiveNamespaces xmlns='http://www.w3.org/2001/10/xml-exc-c14n#' "
