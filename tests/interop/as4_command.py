@@ -3,6 +3,7 @@
 # packages: openssl
 """Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
 import hashlib, json, os, random, sys, time
+import xml.etree.ElementTree as ET
 
 from harness import check, expect, main, until
 from as4_partner import Partner, connect, sha256
@@ -14,14 +15,18 @@ SPLIT = {"fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT, "applySecurit
 
 def serve(sender, receiver, *others):
     receiver.box.serve(receiver.receiving_channel([sender.name]))
-    sender.box.serve(sender.receiving_channel([receiver.name]), sender.sending_channel("files"), *others)
+    table = ET.fromstring("<ebmsProperties><entry><string>n</string><list><string>${originalFilename}</string></list></entry></ebmsProperties>")
+    sending = sender.sending_channel("files", ebmsProperties=table, ebmsConversationId="c-${originalFilename}")
+    sender.box.serve(sender.receiving_channel([receiver.name]), sending, *others)
 
 
 def expect_delivered(sender, receiver, digests, seconds=90):
     """Waits for the receipts, and checks that the files arrived once and in order and left nothing behind."""
     until(lambda: sender.count_acknowledged() >= len(digests), "the receipts", seconds)
     until(lambda: {path.name for path in receiver.inbox.glob("[0-9]*[0-9]")} == set(digests), "the files")
-    expect([each["connectorMessages"][0]["maps"]["source"]["originalFilename"] for each in receiver.box.engine.messages("in")], list(digests))
+    maps = [each["connectorMessages"][0]["maps"]["source"] for each in receiver.box.engine.messages("in")]
+    expect([(each["originalFilename"], each["as4ConversationId"], each["as4Properties"]) for each in maps],
+           [(name, "c-" + name, {"n": name}) for name in digests])
     expect({name: sha256(receiver.inbox / name) for name in digests}, digests)
     expect(len(sender.transfers()), len(digests))
     for partner in sender, receiver:
