@@ -4082,6 +4082,10 @@
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
     </message>
+    <message>
+        <source>Saving %1 to %2…</source>
+        <translation>%1 wird in %2 gespeichert…</translation>
+    </message>
 </context>
 <context>
     <name>StageContent</name>

@@ -4,6 +4,7 @@
 #include "engine/model/code_template.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/message_details.h"
@@ -334,6 +335,14 @@ void tst_MessageDetails::attachments()
     QFile saved(folder.filePath(u"a1.xml"_s));
     QVERIFY(saved.open(QIODevice::ReadOnly));
     QCOMPARE(saved.readAll(), QByteArray("<a><b>x</b></a>"));
+    page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, {}, {}, Blob(QByteArray("streamed"))});
+    QCOMPARE(page->text()->toPlainText(), u"streamed"_s);
+    const Blob large(QByteArray((16 << 20) + 1, 'x'));
+    page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, {}, {}, large});
+    QVERIFY(page->notice().contains(u"no preview available"_s));
+    page->save(folder.filePath(u"large"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(QFile(folder.filePath(u"large"_s)).size(), large.size(),
+                              millrace::test::pollTimeoutMs);
     choose(1);
     QImage image(20, 10, QImage::Format_RGB32);
     image.fill(Qt::red);

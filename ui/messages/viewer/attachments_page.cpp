@@ -31,6 +31,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
+constexpr qint64 maxStreamedPreviewBytes = 16 << 20;
 
 } // namespace
 
@@ -157,12 +158,34 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
     m_unfolds = false;
     m_save->setEnabled(true);
     showChosen();
+    if (!m_shown->streamed || m_shown->streamed->size() > maxStreamedPreviewBytes)
+        return;
+    runInlineOrAsync(
+        this, m_shown->streamed->size(),
+        [whole = *attachment]() -> Result<Attachment> {
+            const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
+            if (!bytes)
+                return bytes.error();
+            return Attachment{whole.id, whole.type, *bytes};
+        },
+        [this, message, id](const Result<Attachment> &loaded) {
+            showContent(message, id, loaded);
+        });
 }
 
 void AttachmentsPage::showChosen()
 {
     const QByteArray &bytes = m_shown->content;
     ++m_generation;
+    const auto showNoPreview = [this](qint64 size) {
+        showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")
+                       .arg(m_shown->type, byteSize(size)));
+    };
+    if (const std::optional<Blob> &streamed = m_shown->streamed) {
+        if (streamed->size() > maxStreamedPreviewBytes)
+            showNoPreview(streamed->size());
+        return; // Otherwise it is being read.
+    }
     const bool isPdf = PdfFile::isPdf(bytes);
     const bool isPicture = !isPdf && m_pixmap.loadFromData(bytes);
     if (m_mask && (isPdf || isPicture)) {
@@ -180,8 +203,7 @@ void AttachmentsPage::showChosen()
     } else if (isReadableText(startOfText(bytes, maxTextSize))) {
         showText();
     } else {
-        showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")
-                       .arg(m_shown->type, byteSize(bytes.size())));
+        showNoPreview(bytes.size());
     }
 }
 
@@ -261,9 +283,12 @@ void AttachmentsPage::save(const QString &fileName)
     const QString path = fileName.isEmpty()
         ? QFileDialog::getSaveFileName(this, tr("Save the attachment as"), proposed)
         : fileName;
-    if (path.isEmpty())
+    if (path.isEmpty() || !m_shown)
         return;
-    saveContent(m_shown->content, path, *m_bar);
+    if (m_shown->streamed)
+        saveContent(*m_shown->streamed, path, *m_bar);
+    else
+        saveContent(m_shown->content, path, *m_bar);
 }
 
 } // namespace millrace::ui

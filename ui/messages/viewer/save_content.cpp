@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/save_content.h"
 
+#include "engine/base/blob.h"
+#include "engine/base/durable_file.h"
+#include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/messages/viewer/base64_fold.h"
 #include "ui/widgets/message_bar.h"
@@ -9,6 +12,7 @@
 #include <QCoreApplication>
 #include <QFileDialog>
 #include <QMimeDatabase>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -19,17 +23,46 @@ struct SaveContentTr
     Q_DECLARE_TR_FUNCTIONS(SaveContent)
 };
 
+void reportSaving(qint64 size, const QString &path, const QString &problem, MessageBar &bar)
+{
+    bar.setDismissable(true);
+    if (problem.isEmpty())
+        bar.show(MessageBar::Kind::Good,
+                 SaveContentTr::tr("Saved %1 to %2").arg(byteSize(size), path));
+    else
+        bar.show(MessageBar::Kind::Error, SaveContentTr::tr("Not saved."), problem);
+}
+
+void streamToFile(QPromise<QString> &promise, const Blob &content, const QString &path)
+{
+    AtomicFile file(path, FileAccess::OwnerOnly);
+    Result<void> state = file.open();
+    if (state) {
+        state = content.copyTo([&](QByteArrayView bytes) -> Result<void> {
+            return promise.isCanceled() ? Error{ErrorCode::Stopped, {}} : file.write(bytes);
+        });
+    }
+    if (state)
+        state = file.commit();
+    promise.addResult(state ? QString() : state.error().message);
+}
+
 } // namespace
 
 void saveContent(const QByteArray &bytes, const QString &path, MessageBar &bar)
 {
-    const QString problem = writeFile(path, bytes);
-    bar.setDismissable(true);
-    if (problem.isEmpty())
-        bar.show(MessageBar::Kind::Good,
-                 SaveContentTr::tr("Saved %1 to %2").arg(byteSize(bytes.size()), path));
-    else
-        bar.show(MessageBar::Kind::Error, SaveContentTr::tr("Not saved."), problem);
+    reportSaving(bytes.size(), path, writeFile(path, bytes), bar);
+}
+
+void saveContent(const Blob &content, const QString &path, MessageBar &bar)
+{
+    bar.show(MessageBar::Kind::Info,
+             SaveContentTr::tr("Saving %1 to %2…").arg(byteSize(content.size()), path));
+    QFuture<QString> saving = QtConcurrent::run(streamToFile, content, path);
+    QObject::connect(&bar, &QObject::destroyed, [saving]() mutable { saving.cancel(); });
+    whenReady(&bar, saving, [&bar, size = content.size(), path](const QString &problem) {
+        reportSaving(size, path, problem, bar);
+    });
 }
 
 void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::function<void()> &unfold)
