@@ -20,6 +20,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QTabWidget>
 #include <QTimer>
 #include <QTranslator>
 
@@ -198,6 +199,9 @@ private Q_SLOTS:
         QCOMPARE(problem("name"), QString());
         find<QCheckBox>("fileSize.splitJoin")->setChecked(true);
         QVERIFY(problem("fileSize.splitJoin").contains(u"synchronous receipts, because"_s));
+        m_page->findChild<QTabWidget *>()->setCurrentIndex(4);
+        settle();
+        QCOMPARE(cutTexts(*dialog()), QStringList());
         find<QLineEdit>("name")->setText(u"plain"_s);
         submit();
         QVERIFY(problem("name").contains(u"already in use"_s));
@@ -247,6 +251,10 @@ private Q_SLOTS:
         run("duplicateProfile");
         QVERIFY(find<QWidget>("pull.user")->isHidden() && find<QWidget>("channel")->isHidden());
         QCOMPARE(find<QComboBox>("own.certificates")->currentText(), u"ours"_s);
+        submit(); // The problem of the name moves the rows below it.
+        const QWidget *binding = find<QWidget>("binding");
+        QCOMPARE(binding->parentWidget()->childAt(binding->geometry().center()), binding);
+        QVERIFY(binding->y() > find<QWidget>("direction")->y());
         find<QLineEdit>("name")->setText(u"copy"_s);
         find<QComboBox>("binding")->setCurrentText(u"Pull"_s);
         QVERIFY(!find<QWidget>("pull.user")->isHidden());

@@ -10,7 +10,8 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDoubleSpinBox>
-#include <QFormLayout>
+#include <QGridLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMetaProperty>
 #include <QPlainTextEdit>
@@ -29,7 +30,7 @@ constexpr qint64 maxNumber = 999'999'999'999'999; // A double holds it exactly.
 } // namespace
 
 FormDialog::FormDialog(const QString &title, QWidget *parent)
-    : QDialog(parent), m_form(new QFormLayout), m_error(new ErrorLine(this))
+    : QDialog(parent), m_form(new QGridLayout), m_error(new ErrorLine(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);
@@ -42,10 +43,16 @@ FormDialog::FormDialog(const QString &title, QWidget *parent)
 
 void FormDialog::addRow(const QString &label, QWidget *field)
 {
-    if (!label.isEmpty())
-        field->setAccessibleName(label);
-    m_form->addRow(label, field);
-    m_forms[field] = m_form;
+    Row &row = m_rows[field] = {m_form, m_form->rowCount() + 1};
+    m_form->addWidget(field, row.index, 1);
+    m_form->setColumnStretch(1, 1);
+    if (label.isEmpty())
+        return;
+    field->setAccessibleName(label);
+    row.label = new QLabel(label, field->parentWidget());
+    row.label->setBuddy(field);
+    const bool isTall = field->sizePolicy().verticalPolicy() == QSizePolicy::Expanding;
+    m_form->addWidget(row.label, row.index, 0, isTall ? Qt::AlignTop : Qt::Alignment());
 }
 
 void FormDialog::addSection(const QString &title)
@@ -54,10 +61,14 @@ void FormDialog::addSection(const QString &title)
         m_sections = new QTabWidget(this);
         m_sections->setAccessibleName(tr("Sections"));
         m_sections->setUsesScrollButtons(false);
-        m_form->addRow(m_sections);
+        static_cast<QBoxLayout *>(layout())->addStrut(scaled(600, this));
+        m_form->addWidget(m_sections, 0, 0);
     }
     auto *section = new QWidget(m_sections);
-    m_form = new QFormLayout(section);
+    m_form = new QGridLayout;
+    auto *column = new QVBoxLayout(section);
+    column->addLayout(m_form);
+    column->addStretch();
     m_sections->addTab(section, title);
 }
 
@@ -212,15 +223,16 @@ void FormDialog::openWithButtons(const QString &action, const std::function<void
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
-    if (!m_conditions.empty())
-        adjustSize(); // With all rows, so that the buttons stay in place when some appear.
+    // Has room for all rows and a problem, so that the buttons stay in place when they appear.
+    if (m_validate)
+        resize(sizeHint() + QSize(0, 3 * fontMetrics().height()));
     review();
     open();
 }
 
 void FormDialog::showIf(QWidget *field, const std::function<bool()> &applies)
 {
-    m_conditions[field] = applies;
+    m_rows.at(field).applies = applies;
 }
 
 void FormDialog::setValidator(const std::function<std::vector<Problem>()> &validate)
@@ -231,15 +243,19 @@ void FormDialog::setValidator(const std::function<std::vector<Problem>()> &valid
 QWidget *FormDialog::shownField(const QString &name) const
 {
     QWidget *field = name.isEmpty() ? nullptr : findChild<QWidget *>(name);
-    const auto condition = m_conditions.find(field);
-    const bool applies = condition == m_conditions.end() || condition->second();
-    return m_forms.contains(field) && applies ? field : nullptr;
+    const auto row = m_rows.find(field);
+    return row != m_rows.end() && (!row->second.applies || row->second.applies()) ? field : nullptr;
 }
 
 void FormDialog::reviewExcept(const QWidget *beingTyped)
 {
-    for (const auto &[field, applies] : m_conditions)
-        m_forms.at(field)->setRowVisible(field, applies());
+    for (const auto &[field, row] : m_rows) {
+        if (!row.applies)
+            continue;
+        field->setVisible(row.applies());
+        if (row.label)
+            row.label->setVisible(row.applies());
+    }
     if (!m_validate)
         return;
     m_error->hide();
@@ -252,25 +268,24 @@ void FormDialog::reviewExcept(const QWidget *beingTyped)
         if (m_wasSubmitted || !value.isValid() || !value.read(field).toString().isEmpty())
             texts.emplace(field, problem.text);
     }
-    for (const auto &[field, line] : m_problemLines)
-        texts.emplace(field, QString());
-    for (const auto &[field, text] : texts)
-        showProblem(field, text);
+    for (const auto &[field, row] : m_rows)
+        showProblem(field, texts[field]);
+    if (isVisible()) // A window does not grow by itself for text that wraps.
+        resize(width(), std::max(height(), heightForWidth(width())));
 }
 
 void FormDialog::showProblem(QWidget *field, const QString &text)
 {
-    QFormLayout *form = m_forms.at(field);
-    ErrorLine *&line = m_problemLines[field];
-    if (!line) {
-        line = new ErrorLine(field->parentWidget());
-        line->setObjectName(field->objectName() + u".problem"_s);
-        int row = 0;
-        form->getWidgetPosition(field, &row, nullptr);
-        form->insertRow(row + 1, QString(), line);
+    Row &row = m_rows.at(field);
+    if (!row.problem) {
+        if (text.isEmpty())
+            return;
+        row.problem = new ErrorLine(field->parentWidget());
+        row.problem->setObjectName(field->objectName() + u".problem"_s);
+        row.form->addWidget(row.problem, row.index + 1, 1);
     }
-    line->setText(text);
-    form->setRowVisible(line, !text.isEmpty());
+    row.problem->setText(text);
+    row.problem->setVisible(!text.isEmpty());
     field->setProperty("invalid", !text.isEmpty());
     field->setAccessibleDescription(text);
     field->update();

@@ -10,7 +10,8 @@
 #include <map>
 #include <memory>
 
-class QFormLayout;
+class QGridLayout;
+class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
 class QTabWidget;
@@ -95,6 +96,15 @@ public:
     }
 
 private:
+    struct Row
+    {
+        QGridLayout *form = nullptr;
+        int index = 0; ///< In `form`. The next one is for `problem`.
+        QLabel *label = nullptr;
+        ErrorLine *problem = nullptr;
+        std::function<bool()> applies = {};
+    };
+
     QWidget *addSpinBox(const QString &label, qint64 value, qint64 minimum, qint64 maximum,
                         const std::function<void(qint64)> &set);
     QWidget *addCombo(const QString &label, const QStringList &items, int current,
@@ -108,11 +118,11 @@ private:
     bool checkBeforeSubmit();
 
     std::vector<std::shared_ptr<void>> m_values;
-    QFormLayout *m_form; ///< Receives new fields.
+    /// Receives new fields. It is not a QFormLayout, which misplaces rows beside hidden ones in Qt
+    /// 6.4.
+    QGridLayout *m_form;
     QTabWidget *m_sections = nullptr;
-    std::map<QWidget *, QFormLayout *> m_forms; ///< By field.
-    std::map<QWidget *, std::function<bool()>> m_conditions;
-    std::map<QWidget *, ErrorLine *> m_problemLines;
+    std::map<QWidget *, Row> m_rows; ///< By field.
     std::function<std::vector<Problem>()> m_validate;
     bool m_wasSubmitted = false;
     ErrorLine *m_error;

@@ -49,15 +49,20 @@ QStringList As4Text::replyPatterns()
     return {tr("Synchronous"), tr("Callback")};
 }
 
+QString As4Text::time(Timestamp when)
+{
+    return shortTime(when).section(u'.', 0, -2);
+}
+
 QString As4Text::due(const as4::Transfer &transfer)
 {
     if (transfer.due == 0)
         return {};
-    const QString time = shortTime(transfer.due).section(u'.', 0, -2); // Without milliseconds.
+    const QString when = time(transfer.due);
     switch (transfer.state) {
-    case as4::TransferState::WaitingForReceipt: return tr("Receipt due by %1").arg(time);
-    case as4::TransferState::Receiving: return tr("All fragments due by %1").arg(time);
-    default: return tr("Next attempt at %1").arg(time);
+    case as4::TransferState::WaitingForReceipt: return tr("Receipt due by %1").arg(when);
+    case as4::TransferState::Receiving: return tr("All fragments due by %1").arg(when);
+    default: return tr("Next attempt at %1").arg(when);
     }
 }
 

@@ -20,6 +20,8 @@ public:
     static QStringList fragmentStates();
     static QStringList replyPatterns();
 
+    /// Like shortTime(), without milliseconds.
+    static QString time(Timestamp when);
     /// Returns what Transfer::due stands for and when it is, or an empty string.
     static QString due(const as4::Transfer &transfer);
     /// Masks an error or the detail of an event, except for its ebMS code.

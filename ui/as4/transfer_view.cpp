@@ -47,7 +47,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     m_error->setObjectName(u"as4Error"_s);
     auto *splitter = new QSplitter(this);
     m_events = new RowTable(u"as4Events"_s, tr("Events"),
-                            {{tr("Time"), 104},
+                            {{tr("Time"), 116},
                              {tr("Event"), 178},
                              {tr("Fragment"), 70, RowTable::Column::Number},
                              {tr("SOAP"), 50},

@@ -6,7 +6,6 @@
 #include "ui/as4/as4_text.h"
 #include "ui/as4/transfer_delegates.h"
 #include "ui/as4/transfer_view.h"
-#include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/link_button.h"
@@ -80,7 +79,7 @@ QWidget *TransfersTab::makeList()
                             {tr("State"), 160},
                             {tr("Fragments"), 150},
                             {tr("Size"), 76, RowTable::Column::Number},
-                            {tr("Time"), 112},
+                            {tr("Time"), 116},
                             {tr("Error"), 80}},
                            list);
     m_table->setItemDelegateForColumn(transferStateColumn,
@@ -143,7 +142,8 @@ StateRow TransfersTab::rowOf(const as4::Transfer &transfer) const
             {As4Text::directions().at(int(transfer.direction)), transfer.profile,
              transfer.messageId, As4Text::transferStates().at(int(transfer.state)),
              u"%1 / %2"_s.arg(grouped(transfer.fragmentsDone), total),
-             transfer.size > 0 ? byteSize(transfer.size) : QString(), shortTime(transfer.created),
+             transfer.size > 0 ? byteSize(transfer.size) : QString(),
+             As4Text::time(transfer.created),
              m_context.mask.isChecked() ? As4Text::maskedDetail(transfer.error) : transfer.error}};
 }
 
