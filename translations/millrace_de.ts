@@ -13299,10 +13299,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Binding</translation>
     </message>
     <message>
-        <source>Channel with the AS4 Listener</source>
-        <translation>Kanal mit dem AS4 Listener</translation>
-    </message>
-    <message>
         <source>It receives this profile&apos;s messages, receipts and pull requests.</source>
         <translation>Er empfängt die Nachrichten, Quittungen und Pull-Anfragen dieses Profils.</translation>
     </message>
@@ -13425,6 +13421,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Ask for fragments by group and number</source>
         <translation>Fragmente nach Gruppe und Nummer anfordern</translation>
+    </message>
+    <message>
+        <source>Listening channel</source>
+        <translation>Empfangender Kanal</translation>
     </message>
 </context>
 <context>
@@ -17128,10 +17128,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es gibt keine Übertragungen. Eine Konformitätsrichtlinie und ein Austauschprofil anlegen oder das AS4-Beispiel auf der Startseite öffnen.</translation>
     </message>
     <message>
-        <source>There are no transfers. They appear when an AS4 Sender submits a message or an AS4 Listener receives one.</source>
-        <translation>Es gibt keine Übertragungen. Sie erscheinen, wenn ein AS4 Sender eine Nachricht einreicht oder ein AS4 Listener eine empfängt.</translation>
-    </message>
-    <message>
         <source>The transfer was not resubmitted.</source>
         <translation>Die Übertragung wurde nicht erneut eingereicht.</translation>
     </message>
@@ -17174,6 +17170,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The transfer was not removed.</source>
         <translation>Die Übertragung wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>There are no transfers. They appear when a channel sends or receives an AS4 message.</source>
+        <translation>Es gibt keine Übertragungen. Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt.</translation>
     </message>
 </context>
 <context>

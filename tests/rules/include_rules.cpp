@@ -117,7 +117,7 @@ const std::vector<Module> modules = {
     uiModule("admin", "theme widgets core settings messages/viewer"),
     uiModule("broker", "theme widgets core messages/viewer admin"),
     uiModule("as4",
-             "theme widgets core review document commands settings messages/viewer "
+             "theme widgets core review commands settings messages/viewer "
              "messages/browser admin"),
     uiModule("history", "theme widgets core document review settings"),
     uiModule("search", "theme widgets core document code problems"),

@@ -19,6 +19,7 @@
 #include <QDoubleSpinBox>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabWidget>
 #include <QTimer>
@@ -128,6 +129,26 @@ private Q_SLOTS:
         QVERIFY(!As4Text::maskedEnvelope("Lovelace").contains("Lov"));
     }
 
+    void followsTheTimelineUntilTheUserScrolls()
+    {
+        open();
+        QScrollBar *scroll = find<RowTable>("as4Events")->verticalScrollBar();
+        const auto addEvents = [this] {
+            std::vector<as4::Event> &events = m_service.details[0].events;
+            for (int count = 0; count < 50; ++count)
+                events.push_back({std::ssize(events) + 1, noon, u"FRAGMENT_SENT"_s});
+            poll();
+        };
+        addEvents();
+        m_service.details[0].transfer.error = u"Takes space from the timeline."_s;
+        addEvents();
+        QVERIFY(scroll->value() > 80);
+        QCOMPARE(scroll->value(), scroll->maximum());
+        scroll->triggerAction(QScrollBar::SliderToMinimum);
+        addEvents();
+        QCOMPARE(scroll->value(), 0);
+    }
+
     void savesTheExactReceiptAndExportsTheSource()
     {
         open();
@@ -201,7 +222,7 @@ private Q_SLOTS:
         QVERIFY(problem("fileSize.splitJoin").contains(u"synchronous receipts, because"_s));
         m_page->findChild<QTabWidget *>()->setCurrentIndex(4);
         settle();
-        QCOMPARE(cutTexts(*dialog()), QStringList());
+        QCOMPARE(cutTexts(*dialog()).join(u'\n'), QString());
         find<QLineEdit>("name")->setText(u"plain"_s);
         submit();
         QVERIFY(problem("name").contains(u"already in use"_s));

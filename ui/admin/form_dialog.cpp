@@ -10,6 +10,7 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDoubleSpinBox>
+#include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -26,6 +27,23 @@ namespace millrace::ui {
 namespace {
 
 constexpr qint64 maxNumber = 999'999'999'999'999; // A double holds it exactly.
+
+// Makes its window grow, which text that wraps does not do by itself.
+class WholeErrorLine : public ErrorLine
+{
+public:
+    using ErrorLine::ErrorLine;
+
+protected:
+    bool event(QEvent *event) override
+    {
+        if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+            // Later, because a resize within the one that precedes showing does not reach the text.
+            QMetaObject::invokeMethod(
+                this, [this] { setMinimumHeight(heightForWidth(width())); }, Qt::QueuedConnection);
+        return ErrorLine::event(event);
+    }
+};
 
 } // namespace
 
@@ -270,8 +288,6 @@ void FormDialog::reviewExcept(const QWidget *beingTyped)
     }
     for (const auto &[field, row] : m_rows)
         showProblem(field, texts[field]);
-    if (isVisible()) // A window does not grow by itself for text that wraps.
-        resize(width(), std::max(height(), heightForWidth(width())));
 }
 
 void FormDialog::showProblem(QWidget *field, const QString &text)
@@ -280,7 +296,7 @@ void FormDialog::showProblem(QWidget *field, const QString &text)
     if (!row.problem) {
         if (text.isEmpty())
             return;
-        row.problem = new ErrorLine(field->parentWidget());
+        row.problem = new WholeErrorLine(field->parentWidget());
         row.problem->setObjectName(field->objectName() + u".problem"_s);
         row.form->addWidget(row.problem, row.index + 1, 1);
     }
@@ -303,7 +319,8 @@ bool FormDialog::checkBeforeSubmit()
             m_sections->setCurrentWidget(field->parentWidget());
         field->setFocus(Qt::OtherFocusReason);
     } else {
-        showError(problems.front().text);
+        const auto &[name, text] = problems.front();
+        showError(name.isEmpty() ? text : u"%1: %2"_s.arg(name, text));
     }
     return false;
 }

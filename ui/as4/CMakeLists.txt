@@ -8,7 +8,6 @@ millrace_add_module(millrace_ui_as4 AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_document
         millrace_ui_review
         millrace_ui_commands
         millrace_ui_settings

@@ -273,8 +273,8 @@ private:
         for (const ChannelSnapshot &channel : m_context.channels.all())
             channels.push_back(
                 {channel.name == m_profile.channel ? channel.name : channel.id, channel.name});
-        QWidget *channel = m_dialog->addChoice(tr("Channel with the AS4 Listener"),
-                                               m_profile.channel, channels);
+        QWidget *channel = m_dialog->addChoice(tr("Listening channel"), m_profile.channel,
+                                               channels);
         channel->setToolTip(tr("It receives this profile's messages, receipts and pull requests."));
         placeOptional("channel", channel, &as4::Profile::channel, need(as4::needsChannel));
         place("notificationTarget",
@@ -310,7 +310,7 @@ private:
     void addMessage()
     {
         m_dialog->addSection(tr("Message"));
-        place("service", m_dialog->addText(tr("Service"), m_profile.service));
+        m_dialog->addText(tr("Service"), m_profile.service);
         place("serviceType",
               m_dialog->addText(tr("Service type"), m_profile.serviceType, tr("Optional")));
         place("action", m_dialog->addText(tr("Action"), m_profile.action));

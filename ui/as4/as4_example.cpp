@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/as4/as4_example.h"
 
-#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/write_file.h"
-#include "ui/document/channel_edits.h"
 #include "ui/review/deploy_review.h"
 #include "ui/widgets/message_bar.h"
 
@@ -29,67 +27,9 @@ const QString exampleOutboundProfile = u"Example: to archive"_s;
 constexpr int firstExamplePort = 8440;
 constexpr char listenerPortPath[] = "listenerConnectorProperties/port";
 
-// Returns a channel from a Channel Reader to a File Writer in `folder`.
-PropertyTree exampleSkeleton(const ChannelId &id, const QString &name, const char *description,
-                             const QString &folder = {})
+QByteArray exampleFile(const QString &name, int port, const QString &folder)
 {
-    PropertyTree channel = *authoring::readElement(fillTemplate(
-        {.title = {}, .resource = u":/templates/reader_to_file.xml"_s, .defaultName = {}},
-        {name, 0, folder}));
-    channel.set("id", id.toUtf8());
-    channel.set("description", description);
-    return channel;
-}
-
-// Returns the connector's new properties.
-PropertyTree &useConnector(PropertyTree &channel, MetaDataId id, const QString &transportName)
-{
-    const std::vector<ConnectorTypeInfo> &types = authoring::connectorTypes();
-    const auto type = std::ranges::find(types, transportName, &ConnectorTypeInfo::transportName);
-    Q_ASSERT(type != types.end());
-    PropertyTree &connector = *connectorElement(channel, id);
-    connector.set("transportName", transportName.toUtf8());
-    return *connector.child("properties") = defaultProperties(*type);
-}
-
-QByteArray exampleSenderChannel(const QString &outbox)
-{
-    PropertyTree channel = exampleSkeleton(exampleSenderId, u"AS4 hospital: send"_s,
-                                           "Sends each file in its folder to the archive, and "
-                                           "deletes it. The file can have any size.");
-    PropertyTree &reader = useConnector(channel, 0, u"File Reader"_s);
-    reader.set("host", outbox.toUtf8());
-    reader.set("pollConnectorProperties/pollingFrequency", "500");
-    reader.set("afterProcessingAction", "DELETE");
-    reader.set("streaming/enabled", "true");
-    connectorElement(channel, 1)->set("name", "Archive");
-    PropertyTree &sender = useConnector(channel, 1, u"AS4 Sender"_s);
-    sender.set("exchangeProfile", exampleOutboundProfile.toUtf8());
-    sender.set("payloadFileName", "${originalFilename}");
-    return writeProperties(channel);
-}
-
-QByteArray exampleReceiptsChannel(int port)
-{
-    PropertyTree channel = exampleSkeleton(
-        exampleReceiptsId, u"AS4 hospital: receipts"_s,
-        "The address to which the archive sends its receipts. They appear on the AS4 page.");
-    useConnector(channel, 0, u"AS4 Listener"_s).set(listenerPortPath, QByteArray::number(port));
-    connectorElement(channel, 1)->set("name", "Discard");
-    useConnector(channel, 1, u"Channel Writer"_s);
-    return writeProperties(channel);
-}
-
-QByteArray exampleReceiverChannel(int port, const QString &inbox)
-{
-    PropertyTree channel = exampleSkeleton(
-        exampleReceiverId, u"AS4 archive: receive"_s,
-        "Writes each joined message to a file. Stop this channel to watch the hospital retry.",
-        inbox);
-    useConnector(channel, 0, u"AS4 Listener"_s).set(listenerPortPath, QByteArray::number(port));
-    connectorElement(channel, 1)
-        ->set("properties/outputPattern", "${message.messageId}-${originalFilename}");
-    return writeProperties(channel);
+    return fillTemplate({{}, u":/examples/as4_%1.xml"_s.arg(name), {}}, {{}, port, folder});
 }
 
 as4::Policy examplePolicy()
@@ -187,8 +127,8 @@ void As4Example::open()
             });
     }
     addListener(exampleReceiverId,
-                [inbox](int port) { return exampleReceiverChannel(port, inbox); });
-    addListener(exampleReceiptsId, exampleReceiptsChannel);
+                [inbox](int port) { return exampleFile(u"receive"_s, port, inbox); });
+    addListener(exampleReceiptsId, [](int port) { return exampleFile(u"receipts"_s, port, {}); });
     m_steps.push_back([this] {
         whenReady(this, m_services.as4.configuration(),
                   [this](const Result<as4::Configuration> &existing) {
@@ -201,7 +141,7 @@ void As4Example::open()
     const bool isNew = !m_services.channels.channelConfig(exampleSenderId);
     if (isNew)
         m_steps.push_back([this, outbox] {
-            proceedAfter(m_services.channels.importXml(exampleSenderChannel(outbox)));
+            proceedAfter(m_services.channels.importXml(exampleFile(u"send"_s, 0, outbox)));
         });
     m_steps.push_back([this, isNew] {
         m_steps.clear(); // The user can cancel a review, and then nothing follows.

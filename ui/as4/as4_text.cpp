@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/as4/as4_text.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
 
 #include <QRegularExpression>
-#include <QXmlStreamReader>
 
 namespace millrace::ui {
 
@@ -85,38 +85,28 @@ QByteArray As4Text::maskedEnvelope(const QByteArray &envelope)
     static const QStringList shownAttributes =
         u"mustUnderstand role Id id Algorithm Type type name MimeType ValueType EncodingType mpc "
         u"pmode errorCode severity category origin refToMessageInError"_s.split(u' ');
-    QXmlStreamReader reader(envelope);
-    reader.setNamespaceProcessing(false);
-    const auto localName = [](QStringView name) {
-        return name.sliced(name.indexOf(u':') + 1).toString();
+    const auto localName = [](const QByteArray &name) {
+        return QString::fromUtf8(name.sliced(name.indexOf(':') + 1));
     };
-    QString xml;
-    QStringList path;
-    while (!reader.atEnd()) {
-        const QXmlStreamReader::TokenType token = reader.readNext();
-        if (token == QXmlStreamReader::StartElement)
-            path << localName(reader.qualifiedName());
-        const bool isInHeader = path.value(1) == u"Header";
-        if (token == QXmlStreamReader::StartElement) {
-            xml += u'<' + reader.qualifiedName().toString();
-            for (const QXmlStreamAttribute &attribute : reader.attributes()) {
-                const QString name = attribute.qualifiedName().toString();
-                const QString value = attribute.value().toString();
-                const bool isShown = name.section(u':', 0, 0) == u"xmlns"
-                    || (isInHeader && shownAttributes.contains(localName(name)));
-                xml += u" %1=\"%2\""_s.arg(name, isShown ? value.toHtmlEscaped() : masked(value));
-            }
-            xml += u'>';
-        } else if (token == QXmlStreamReader::EndElement) {
-            xml += u"</%1>"_s.arg(reader.qualifiedName());
-            path.removeLast();
-        } else if (token == QXmlStreamReader::Characters) {
-            const QString text = reader.text().toString();
-            xml += isInHeader && shownElements.contains(path.last()) ? text.toHtmlEscaped()
-                                                                     : masked(text);
+    const auto hide = [](QByteArray &text) { text = masked(QString::fromUtf8(text)).toUtf8(); };
+    const std::function<void(PropertyTree &, int, bool)> visit = [&](PropertyTree &element,
+                                                                     int depth, bool isInHeader) {
+        isInHeader = isInHeader || (depth == 1 && localName(element.name) == u"Header");
+        for (auto &[name, value] : element.attributes) {
+            const bool isNamespace = name == "xmlns" || name.startsWith("xmlns:");
+            if (!isNamespace && !(isInHeader && shownAttributes.contains(localName(name))))
+                hide(value);
         }
-    }
-    return xml.toUtf8();
+        if (!isInHeader || !shownElements.contains(localName(element.name)))
+            hide(element.text);
+        for (PropertyTree &child : element.children)
+            visit(child, depth + 1, isInHeader);
+    };
+    Result<PropertyTree> root = authoring::readElement(envelope);
+    if (!root)
+        return masked(QString::fromUtf8(envelope)).toUtf8();
+    visit(*root, 0, false);
+    return writeProperties(*root);
 }
 
 } // namespace millrace::ui

@@ -27,7 +27,7 @@ public:
     /// Masks an error or the detail of an event, except for its ebMS code.
     static QString maskedDetail(const QString &text);
     /// Returns `envelope` with all text and attribute values masked, except those of the header
-    /// that describe the protocol. What follows an XML error is left out.
+    /// that describe the protocol. Malformed XML is masked entirely.
     static QByteArray maskedEnvelope(const QByteArray &envelope);
 };
 

@@ -74,6 +74,13 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     connect(m_fragments, &FragmentMap::legendChanged, this, &TransferView::showFacts);
     connect(m_fragments, &FragmentMap::activated, this, &TransferView::selectLastEventOf);
     connect(m_events, &RowTable::keysChanged, this, &TransferView::loadEnvelope);
+    QScrollBar *bar = m_events->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this,
+            [this, bar] { m_followsEvents = bar->sliderPosition() == bar->maximum(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar] {
+        if (m_followsEvents && m_events->selectedKeys().isEmpty())
+            bar->setValue(bar->maximum());
+    });
     connect(&context.mask, &QAction::toggled, this, [this] {
         showFacts();
         showEvents();
@@ -121,8 +128,11 @@ void TransferView::refresh()
     const as4::TransferDetail old = std::exchange(m_detail,
                                                   detail ? *detail : as4::TransferDetail());
     const bool isSame = old.transfer.id == m_detail.transfer.id;
-    if (!isSame)
+    if (!isSame) {
         m_events->setRows({});
+        m_events->doItemsLayout(); // Resets the range of the scroll bar.
+        m_followsEvents = true;
+    }
     if (!isSame
         || !std::ranges::equal(old.events, m_detail.events, {}, &as4::Event::id, &as4::Event::id))
         showEvents();
@@ -175,11 +185,7 @@ void TransferView::showEvents()
               each.hasEnvelope ? tr("Yes") : QString(),
               m_context.mask.isChecked() ? As4Text::maskedDetail(each.detail) : each.detail}});
     }
-    const QScrollBar *bar = m_events->verticalScrollBar();
-    const bool follows = bar->value() == bar->maximum() && m_events->selectedKeys().isEmpty();
     m_events->setRows(std::move(rows));
-    if (follows)
-        m_events->scrollToBottom();
 }
 
 void TransferView::selectEvent(qint64 id)

@@ -56,6 +56,7 @@ private:
     ContentPreview *m_preview = nullptr;
     std::optional<QByteArray> m_envelope;
     int m_envelopeRequest = 0;
+    bool m_followsEvents = true; ///< Whether the user has left the timeline at its end.
 };
 
 } // namespace millrace::ui

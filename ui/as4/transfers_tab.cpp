@@ -14,6 +14,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
+#include <QHeaderView>
 #include <QSplitter>
 
 #include <algorithm>
@@ -22,6 +23,7 @@ namespace millrace::ui {
 
 namespace {
 
+constexpr int transferIdColumn = 2;
 constexpr int transferStateColumn = 3;
 constexpr int transferProgressColumn = 4;
 
@@ -74,14 +76,17 @@ QWidget *TransfersTab::makeList()
     auto *list = new QWidget(this);
     m_table = new RowTable(u"as4Transfers"_s, tr("Transfers"),
                            {{tr("Direction"), 84},
-                            {tr("Profile"), 140},
-                            {tr("Message ID"), 170},
+                            {tr("Profile"), 160},
+                            {tr("Message ID"), 150},
                             {tr("State"), 160},
                             {tr("Fragments"), 150},
                             {tr("Size"), 76, RowTable::Column::Number},
                             {tr("Time"), 116},
                             {tr("Error"), 80}},
                            list);
+    // The message ID and the error share the space that is left.
+    m_table->horizontalHeader()->setMinimumSectionSize(scaled(76, this));
+    m_table->horizontalHeader()->setSectionResizeMode(transferIdColumn, QHeaderView::Stretch);
     m_table->setItemDelegateForColumn(transferStateColumn,
                                       new TransferStateDelegate(m_context.feed, this));
     m_table->setItemDelegateForColumn(transferProgressColumn,
@@ -160,8 +165,8 @@ void TransfersTab::refresh()
         m_table->setPlaceholder(tr("There are no transfers. Create a conformance policy and an "
                                    "exchange profile, or open the AS4 example on the start page."));
     else
-        m_table->setPlaceholder(tr("There are no transfers. They appear when an AS4 Sender submits "
-                                   "a message or an AS4 Listener receives one."));
+        m_table->setPlaceholder(tr("There are no transfers. They appear when a channel sends or "
+                                   "receives an AS4 message."));
     m_table->setRows(std::move(rows));
     m_table->viewport()->update(); // The delegates show more than the rows hold.
     m_newer->setVisible(!m_pageStarts.isEmpty());

@@ -23,6 +23,9 @@ public:
     TransfersTab(const As4Context &context, QWidget *parent);
 
     void refresh() override;
+    /// Returns the least size, because the window would scroll the page to fit any larger one
+    /// below a question.
+    QSize sizeHint() const override { return minimumSizeHint(); }
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
