@@ -21,6 +21,9 @@ public:
     {
         if (mode == Mode::Unsigned)
             dropSecurity();
+        // Generating these would count toward the time limit of an input.
+        certificateOf(sender.profile().own.id);
+        certificateOf(sender.profile().partner.id);
         receiver.policy().security.encrypts = false;
         receiver.policy().duplicateWindowHours = 1;
         receiver.policy().fileSize.maxMessageSize = 1 << 20;
