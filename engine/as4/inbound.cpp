@@ -74,7 +74,9 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
 
     const TransferTable::Lock lock = m_table.lock();
     if (!message) {
-        recordRefusal(incoming, agreement, message.error());
+        // A pulled message that was damaged on its way can be pulled again.
+        recordRefusal(incoming, agreement, message.error(),
+                      verified ? reportingOf(agreement) : Reporting::Response);
         return message.error();
     }
     if (!message->fragment)
@@ -85,7 +87,7 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
 
 // The record has no keys, so it can affect neither a group nor the detection of duplicates.
 void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement,
-                            const Fault &fault)
+                            const Fault &fault, Reporting reporting)
 {
     std::deque<Timestamp> &refusals = m_refusals[agreement.profile.name];
     const Timestamp now = m_options.now();
@@ -97,7 +99,7 @@ void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement
     Change change{m_table.newRecord(Direction::Inbound, agreement.profile.name)};
     change.record.messageId = incoming.header().user->id;
     change.note("REQUEST_RECEIVED").envelope = incoming.envelope().left(maxRefusedEnvelopeBytes);
-    reject(change, agreement, fault, reportingOf(agreement));
+    reject(change, agreement, fault, reporting);
     change.record.expires = now + refusalRetention;
     (void)m_table.commit(std::move(change)); // The sender is told in any case.
 }

@@ -20,8 +20,8 @@ public:
         bool isNew = false; ///< Otherwise it had been received before.
         Package response = {}; ///< For a pushed message. It may be empty.
     };
-    /// Returns once the message is on disk. A fault in a pulled message is also pushed to the
-    /// partner.
+    /// Returns once the message is on disk. A fault in an authentic pulled message is also pushed
+    /// to the partner.
     Result<Accepted, Fault> accept(Incoming &incoming, const Agreement &agreement);
 
     /// Whether an error is for the outbox, or goes back in the HTTP response.
@@ -46,7 +46,8 @@ private:
                                            const Agreement &agreement);
     Result<bool, Fault> addFragment(Change &change, const Message &message, const QString &identity,
                                     const Agreement &agreement);
-    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault);
+    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault,
+                       Reporting reporting);
 
     const MshOptions &m_options;
     TransferTable &m_table;

@@ -289,6 +289,12 @@ TransferTable::Active *Outbound::unchanged(const Record &record)
 Result<Packed> Outbound::packForSending(const Record &record, qint64 number,
                                         const Agreement &agreement, const std::stop_token &stop)
 {
+    // The profile's keys and URL would otherwise give one partner's message to another.
+    const Party &partner = agreement.profile.partner;
+    if (record.header.to.id != partner.id || record.header.to.type != partner.type)
+        return Error{ErrorCode::Invalid,
+                     u"The message is for %1, but the profile's partner is now %2"_s.arg(
+                         record.header.to.id, partner.id)};
     const Result<Protection> protection = agreement.protection(m_options,
                                                                Agreement::Purpose::UserMessage);
     if (!protection)

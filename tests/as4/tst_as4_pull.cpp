@@ -150,6 +150,37 @@ private Q_SLOTS:
         QCOMPARE(answer(request), u"EBMS:0101");
     }
 
+    void pullsADamagedFragmentAgain()
+    {
+        Partners p(Binding::Pull);
+        int responses = 0;
+        p.receiver.post = [&](const Package &package) {
+            Result<Reply> reply = p.sender.handle(package);
+            if (++responses == 2) {
+                QByteArray body = required(reply->package.body.read(1 << 20));
+                body[body.size() - 300] ^= 1;
+                reply->package.body = Blob(body);
+            }
+            return reply;
+        };
+        p.submit(large);
+        p.submit("next");
+        p.settle();
+        QCOMPARE(p.receiver.notifications, QStringList{u"SECURITY_FAILED"_s});
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
+    }
+
+    void doesNotGiveAMessageToTheProfilesNewPartner()
+    {
+        Partners p(Binding::Pull);
+        p.submit("for the buyer");
+        p.sender.profile().partner.id = u"stranger"_s;
+        p.sender.profile().partnerCertificates = {u"stranger"_s};
+        QCOMPARE(p.outcomeOf(p.sender.handle(pullRequest(p, {}, u"stranger"_s))), u"503");
+        QCOMPARE(p.sender.transfer().state, State::Failed);
+    }
+
     void requiresThePassword()
     {
         Partners p(Binding::Pull);
