@@ -501,9 +501,19 @@ void Monkey::look()
             continue;
         const int screen = scaled(narrowScreen, window);
         const int needed = window->layout() ? window->minimumSizeHint().width() : 0;
-        if (needed > screen)
+        if (needed > screen) {
+            // Children follow their parents, so this ends at the innermost cause.
+            const QWidget *cause = window;
+            for (const QWidget *child : window->findChildren<QWidget *>()) {
+                if (cause->isAncestorOf(child)
+                    && child->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored
+                    && std::max(child->minimumSizeHint().width(), child->minimumWidth())
+                        > needed / 2)
+                    cause = child;
+            }
             find(u"Needs %1 of a screen of %2 px: %3"_s.arg(needed).arg(screen).arg(
-                describe(window)));
+                describe(cause)));
+        }
         // A torn-off page keeps the size it had, also where it had that at a larger scale.
         if (window->objectName() != QLatin1String("pageWindow")
             && window->width() > std::max(windowSize.width(), screen))

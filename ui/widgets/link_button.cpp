@@ -26,7 +26,10 @@ LinkButton::LinkButton(const QString &text, QWidget *parent) : QAbstractButton(p
 
 QSize LinkButton::sizeHint() const
 {
-    return {fontMetrics().horizontalAdvance(text()) + 2 * scaled(sideMargin, this),
+    // The text can contain a name of any length, which must not widen the window.
+    constexpr int maxTextWidth = 480;
+    return {std::min(fontMetrics().horizontalAdvance(text()), scaled(maxTextWidth, this))
+                + 2 * scaled(sideMargin, this),
             fontMetrics().height() + scaled(4, this)};
 }
 
@@ -38,7 +41,8 @@ void LinkButton::paintEvent(QPaintEvent *)
     textFont.setUnderline(underMouse() && isEnabled());
     painter.setFont(textFont);
     painter.setPen(tokens[isEnabled() ? Token::Accent : Token::Disabled]);
-    painter.drawText(rect(), Qt::AlignCenter, text());
+    painter.drawText(rect(), Qt::AlignCenter,
+                     fontMetrics().elidedText(text(), Qt::ElideRight, width()));
     if (hasFocus())
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
 }
