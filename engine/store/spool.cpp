@@ -82,8 +82,8 @@ private:
 class SpoolFolder
 {
 public:
-    SpoolFolder(QString folder, const SecretKey &workspaceKey)
-        : root(std::move(folder)), key(workspaceKey.derive("spool"))
+    SpoolFolder(QString folder, const SecretKey &workspaceKey, Spool::DiskGauge gauge)
+        : root(std::move(folder)), key(workspaceKey.derive("spool")), m_gauge(std::move(gauge))
     {}
 
     QString pathOf(const QString &name) const { return root + u'/' + name; }
@@ -111,6 +111,18 @@ public:
                 && seen.insert(status.st_ino).second)
                 m_used += status.st_size;
         }
+    }
+
+    // Anybody can upload to an AS4 Listener, and must not be able to pause the other channels.
+    // Their sources pause below one margin and resume at two.
+    Result<void> checkFreeSpace() const
+    {
+        const std::optional<DiskSpace> disk = m_gauge ? m_gauge() : std::nullopt;
+        if (disk && disk->usable() < 3 * disk->margin)
+            return Error{ErrorCode::Exhausted,
+                         u"less than %1 MB is free on the disk of the spool"_s.arg(
+                             3 * disk->margin >> 20)};
+        return {};
     }
 
     Result<void> append(const SpoolDescriptor &file, const QString &path, QByteArrayView bytes)
@@ -156,6 +168,7 @@ public:
     const SecretKey key;
 
 private:
+    const Spool::DiskGauge m_gauge;
     std::mutex m_mutex;
     qint64 m_quota = 0;
     qint64 m_used = 0; // Meaningful only while there is a quota.
@@ -296,6 +309,8 @@ public:
 private:
     Result<void> writeChunk()
     {
+        if (const Result<void> hasSpace = m_folder->checkFreeSpace(); !hasSpace)
+            return hasSpace;
         if (!m_data) {
             const Result<QString> path = m_folder->newTemporaryPath();
             if (!path)
@@ -444,8 +459,8 @@ struct Spool::Data : SpoolFolder
     }
 };
 
-Spool::Spool(const QString &folder, const SecretKey &key)
-    : d(std::make_shared<Data>(QDir(folder).absolutePath(), key))
+Spool::Spool(const QString &folder, const SecretKey &key, DiskGauge gauge)
+    : d(std::make_shared<Data>(QDir(folder).absolutePath(), key, std::move(gauge)))
 {}
 
 Spool::~Spool() = default;

@@ -3,8 +3,11 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/secret_key.h"
+#include "engine/store/disk_reserve.h"
 
 #include <QStringList>
+
+#include <functional>
 
 namespace millrace {
 
@@ -14,7 +17,7 @@ namespace millrace {
 /// Content is first written as a temporary blob. keep() then gives any blob a name, and shares the
 /// spool's own files by hard links where it can, so slices and concatenations cost no copy.
 ///
-/// Thread-safe. Methods fail with Exhausted if the disk is full or the quota is used up, and
+/// Thread-safe. Methods fail with Exhausted if the disk is nearly full or the quota is used up, and
 /// otherwise with Io. Reading a blob fails with Corrupt if it is damaged or has been removed.
 class Spool
 {
@@ -36,8 +39,12 @@ public:
         virtual Result<Blob> finish() = 0;
     };
 
-    /// Creates `folder` only when it is first needed.
-    Spool(const QString &folder, const SecretKey &key);
+    /// Measures the spool's disk, like DiskReserve::measure(). Must be thread-safe.
+    using DiskGauge = std::function<std::optional<DiskSpace>()>;
+
+    /// Creates `folder` only when it is first needed. With a `gauge`, content is refused well before
+    /// the disk is so full that the engine pauses its sources.
+    Spool(const QString &folder, const SecretKey &key, DiskGauge gauge = {});
     ~Spool();
 
     /// Deletes the temporary files of an earlier run. Only the workspace's engine may call it, and

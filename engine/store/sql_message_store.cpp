@@ -243,11 +243,9 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
     }
 }
 
-QString spoolFolderOf(const SqlStoreOptions &options)
+QString workspaceFolderOf(const SqlStoreOptions &options)
 {
-    const QString &folder = options.key.folder;
-    return QDir(folder.isEmpty() ? QFileInfo(options.database).path() : folder)
-        .filePath(QLatin1String(Spool::folderName));
+    return options.key.folder.isEmpty() ? QFileInfo(options.database).path() : options.key.folder;
 }
 
 } // namespace
@@ -303,7 +301,9 @@ bool SqlMessageStore::needsUpgrade(const QString &database)
 SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                                  QByteArray serverId, ContentCodec codec)
     : m_options(std::move(options)), m_serverId(std::move(serverId)), m_codec(std::move(codec)),
-      m_spool(spoolFolderOf(m_options), m_codec.key()),
+      m_spool(QDir(workspaceFolderOf(m_options)).filePath(QLatin1String(Spool::folderName)),
+              m_codec.key(),
+              std::bind_front(&DiskReserve::measure, DiskReserve(workspaceFolderOf(m_options)))),
       m_attachments(m_options.access == DatabaseAccess::ReadWrite
                         ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
                         : nullptr),

@@ -117,6 +117,23 @@ private Q_SLOTS:
         QVERIFY(!writer->finish()); // It would lack a part.
     }
 
+    void leavesSpaceForTheDatabase()
+    {
+        const QTemporaryDir folder;
+        const auto gauge = [&folder] {
+            DiskSpace disk{.free = 10 * chunk, .margin = 2 * chunk, .hasReserve = true};
+            for (const QString &file : filesIn(folder.path()))
+                disk.free -= QFileInfo(file).size();
+            return disk;
+        };
+        Spool spool(folder.path(), SecretKey::generate(), gauge);
+        auto writer = spool.newWriter(Spool::Use::Discard);
+        QCOMPARE(writer->write(sampleBytes(10 * chunk)).error().code, ErrorCode::Exhausted);
+        QVERIFY(gauge().free > 2 * gauge().margin);
+        writer.reset();
+        QVERIFY(spool.keep(u"a"_s, Blob(sampleBytes(3 * chunk))));
+    }
+
     void detectsDamage()
     {
         Fixture f;
