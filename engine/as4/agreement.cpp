@@ -19,7 +19,7 @@ std::optional<Agreement> withPolicy(const Configuration &configuration, const Pr
     if (policy == configuration.policies.end())
         return std::nullopt;
     Agreement agreement{profile, *policy};
-    if (profile.mpc == u"http://docs.oasis-open.org/ebxml-msg/ebms/v3.0/ns/core/200704/defaultMPC")
+    if (profile.mpc == defaultMpc)
         agreement.profile.mpc.clear();
     return agreement;
 }

@@ -15,6 +15,10 @@
 
 namespace millrace::as4 {
 
+/// The message partition channel of a message that names none; ebMS 3.0 Core, section 3.4.
+inline constexpr QLatin1String defaultMpc(
+    "http://docs.oasis-open.org/ebxml-msg/ebms/v3.0/ns/core/200704/defaultMPC");
+
 /// How a signature or an encrypted key names its certificate (WS-Security X.509 Token Profile).
 enum class TokenForm { BinaryToken, PkiPath, IssuerSerial, KeyIdentifier };
 enum class Cipher { Aes128Gcm, Aes256Gcm };

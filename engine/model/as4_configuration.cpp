@@ -344,9 +344,7 @@ bool usesPrivateKey(Direction direction, Binding binding, const Policy &policy)
 
 QString effectiveMpc(const Profile &profile)
 {
-    return profile.mpc.isEmpty()
-        ? u"http://docs.oasis-open.org/ebxml-msg/ebms/v3.0/ns/core/200704/defaultMPC"_s
-        : profile.mpc;
+    return profile.mpc.isEmpty() ? QString(defaultMpc) : profile.mpc;
 }
 
 bool matchSameMessage(const Profile &a, const Profile &b)

@@ -12,8 +12,6 @@ namespace millrace::as4::ebms {
 inline constexpr qint64 maxEnvelopeBytes = 1 << 20;
 inline constexpr qsizetype maxIdLength = 255;
 inline constexpr size_t maxPayloads = 250;
-inline constexpr auto defaultMpc =
-    "http://docs.oasis-open.org/ebxml-msg/ebms/v3.0/ns/core/200704/defaultMPC"_L1;
 inline constexpr auto gzipType = "application/gzip"_L1;
 inline constexpr auto octetsType = "application/octet-stream"_L1;
 
