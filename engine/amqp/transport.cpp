@@ -78,11 +78,11 @@ void Transport::read()
     if (!hasInput())
         receive();
     while (!m_checked.isEmpty() || takeFrame()) {
-        const pn_rwbytes_t room = pn_connection_driver_read_buffer(&m_driver);
-        const size_t count = std::min(room.size, size_t(m_checked.size()));
+        const pn_rwbytes_t space = pn_connection_driver_read_buffer(&m_driver);
+        const size_t count = std::min(space.size, size_t(m_checked.size()));
         if (count == 0)
             return;
-        std::memcpy(room.start, m_checked.data(), count);
+        std::memcpy(space.start, m_checked.data(), count);
         m_checked = m_checked.sliced(qsizetype(count));
         pn_connection_driver_read_done(&m_driver, count);
     }

@@ -9,7 +9,7 @@ namespace millrace::as4 {
 
 namespace {
 
-// Tells a damaged payload from a damaged database, which the channel reports alike.
+// Distinguishes a damaged payload from a damaged database, which the channel reports alike.
 bool isDamaged(const Result<UserMessage> &message)
 {
     return !message || std::ranges::any_of(message->payloads, [](const Payload &payload) {

@@ -101,7 +101,7 @@ void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement
     change.note("REQUEST_RECEIVED").envelope = incoming.envelope().left(maxRefusedEnvelopeBytes);
     reject(change, agreement, fault, reporting);
     change.record.expires = now + refusalRetention;
-    (void)m_table.commit(std::move(change)); // The sender is told in any case.
+    (void)m_table.commit(std::move(change)); // The sender gets the error anyway.
 }
 
 Result<Inbound::Accepted, Fault> Inbound::acceptWhole(const UserMessage &message,
@@ -278,7 +278,7 @@ void Inbound::reject(Change &change, const Agreement &agreement, const Fault &fa
     Record &record = change.record;
     const bool hasExpired = fault.ebms == EbmsCode::ReceiveIntervalExceeded;
     if (reporting == Reporting::Push && !agreement.profile.url.isEmpty()) {
-        // A fragment's ID also tells the sender which of its attempts is meant.
+        // A fragment's ID also shows the sender which of its attempts is meant.
         const QString reference = record.group ? record.group->user->id : record.messageId;
         if (const Result<QByteArray> envelope = writeEnvelope(
                 {.signal = errorSignal(fault, reference, m_options.now())}))

@@ -26,7 +26,7 @@ public:
     void runDueWork();
 
     /// Stores a message for sending. Fails with Invalid for an unknown or inbound profile or a bad
-    /// value, and with Exhausted if the spool has no room.
+    /// value, and with Exhausted if the spool has no space.
     Result<TransferId> submit(const Submission &submission);
 
     /// Begins to serve the profiles that name the consumer's channel.

@@ -33,7 +33,7 @@ public:
                                   const std::stop_token &stop);
     /// Returns the message ID of a fragment or of the unsplit message.
     static QString messageIdOf(const Record &record, qint64 number);
-    /// Returns the transfer unless it has ended or started anew since it was `record`. Needs the
+    /// Returns the transfer unless it has ended or restarted since it was `record`. Needs the
     /// lock.
     TransferTable::Active *unchanged(const Record &record);
 

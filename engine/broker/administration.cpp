@@ -91,13 +91,13 @@ void select(Selection &selection, Subscription &subscription, const Entries &ent
     }
 }
 
-Result<void> buryAll(Components &parts, Change &change, const Selection &selection,
-                     Disposal disposal)
+Result<void> deadLetterAll(Components &parts, Change &change, const Selection &selection,
+                           Disposal disposal)
 {
-    Result<void> state = parts.ledger.checkRoomForDead(selection, disposal);
+    Result<void> state = parts.ledger.checkSpaceForDead(selection, disposal);
     const Death death{u"PURGED"_s, u"An administrator removed it"_s, {}, disposal};
     for (auto each = selection.begin(); state && each != selection.end(); ++each)
-        state = parts.ledger.bury(change, *each->first, each->second, death);
+        state = parts.ledger.deadLetter(change, *each->first, each->second, death);
     return state;
 }
 
@@ -108,8 +108,8 @@ void purgeSelection(Components &parts, const Selection &selection, Disposal disp
     change.done = [done, count = std::ssize(selection)](const Result<void> &result) {
         done(result ? Result<qint64>(count) : result.error());
     };
-    if (const Result<void> buried = buryAll(parts, change, selection, disposal); !buried)
-        return Ledger::abandon(std::move(change), buried.error());
+    if (const Result<void> moved = deadLetterAll(parts, change, selection, disposal); !moved)
+        return Ledger::abandon(std::move(change), moved.error());
     parts.ledger.submit(std::move(change));
 }
 
@@ -184,13 +184,13 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
     const Result<QByteArray> original = withoutDeadProperties(*encoded);
     if (!original)
         return original.error();
-    // Making room could bury other messages, and so push dead ones out.
+    // Making space could dead-letter other messages, and so push dead ones out.
     const DestinationSettings &settings = (*destination)->settings;
     if ((settings.maxNumMsgs != unlimited && (*destination)->messages >= settings.maxNumMsgs)
         || (settings.maxTotalMsgBytes != unlimited
             && (*destination)->bytes + original->size() > settings.maxTotalMsgBytes))
         return Error{ErrorCode::Exhausted,
-                     u"%1 has no room for message %2"_s.arg(name->address()).arg(sequence)};
+                     u"%1 has no space for message %2"_s.arg(name->address()).arg(sequence)};
     parts.ledger.remove(change, dead, *place);
     parts.ledger.add(change, **destination, {*original, message->header}, {target});
     return {};
@@ -295,8 +295,8 @@ void Administration::removeDestination(const DestinationName &name, Disposal dis
         }
         return selection;
     };
-    if (const Result<void> room = m_parts.ledger.checkRoomForDead(everything(), disposal); !room)
-        return done(room);
+    if (const Result<void> space = m_parts.ledger.checkSpaceForDead(everything(), disposal); !space)
+        return done(space);
 
     const Error reason{ErrorCode::NotFound, u"%1 has been removed"_s.arg(name.address())};
     m_parts.intake.evict(*destination, reason);
@@ -305,7 +305,7 @@ void Administration::removeDestination(const DestinationName &name, Disposal dis
             m_parts.dispatcher.evict(*subscription, reason);
     }
     Change change{Change::OnFailure::Retry};
-    Result<void> state = buryAll(m_parts, change, everything(), disposal);
+    Result<void> state = deadLetterAll(m_parts, change, everything(), disposal);
     for (Subscription *subscription : m_parts.catalog.subscriptionsOf(*destination)) {
         if (state && subscription->destination == name)
             state = m_parts.dispatcher.removeSubscription(change, *subscription, disposal);

@@ -17,7 +17,7 @@ public:
 
     /// Keeps the content until each call has been matched by unpin().
     void pin(Sequence sequence, const QByteArray &encoded);
-    /// After the last one, the content is kept only if there is room.
+    /// After the last one, the content is kept only if there is space.
     void unpin(Sequence sequence);
     /// Drops the content of a message that has been removed, unless it is pinned.
     void forget(Sequence sequence);

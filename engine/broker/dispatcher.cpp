@@ -140,7 +140,7 @@ void Dispatcher::detach(ConsumerId id, Broker::Departure departure)
         (void)removeSubscription(change, subscription, Disposal::Discard); // It reads nothing.
         return m_ledger.submit(std::move(change));
     }
-    // The others were only prefetched. Blaming them too would bury a whole window at once.
+    // The others were only prefetched. Blaming them too would dead-letter a whole window at once.
     Blame blame = departure == Broker::Departure::Lost ? Blame::Failed : Blame::FlagOnly;
     for (const auto &[tag, place] : consumer.unsettled)
         giveBack(change, subscription.id, place, std::exchange(blame, Blame::FlagOnly));
@@ -211,8 +211,8 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
         for (const auto &[place, entry] : *entries)
             backlog.emplace_back(&subscription, place);
     }
-    if (const Result<void> room = m_ledger.checkRoomForDead(backlog, disposal); !room)
-        return room;
+    if (const Result<void> space = m_ledger.checkSpaceForDead(backlog, disposal); !space)
+        return space;
     if (subscription.isDurable && !backlog.empty() && disposal == Disposal::DeadMessageQueue) {
         Log::warning("broker",
                      u"The messages of a removed or redefined subscription are now dead"_s,
@@ -222,9 +222,9 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
     for (const auto &[owner, place] : backlog) {
         if (!subscription.isDurable)
             m_ledger.remove(change, subscription, place);
-        else if (const Result<void> buried = m_ledger.bury(change, subscription, place, death);
-                 !buried)
-            return buried;
+        else if (const Result<void> moved = m_ledger.deadLetter(change, subscription, place, death);
+                 !moved)
+            return moved;
     }
     if (subscription.isDurable)
         change.store.operations.emplace_back(StoreChange::DeleteSubscription{subscription.id});
@@ -348,7 +348,7 @@ std::optional<Dispatcher::Attempt> Dispatcher::offer(Consumer &consumer, Entries
     const Timestamp now = m_ledger.now();
     const bool browses = consumer.mode == Mode::Browse;
     if (state.hasExpired(now)) {
-        buryNow(subscription, place, Death::expired());
+        deadLetterNow(subscription, place, Death::expired());
         return std::nullopt;
     }
     const Destination &destination = *m_catalog.destination(state.destination);
@@ -378,8 +378,8 @@ std::optional<Dispatcher::Attempt> Dispatcher::offer(Consumer &consumer, Entries
     const Result<QByteArray> outgoing = message ? amqp::withHeader(*encoded, message->header)
                                                 : message.error();
     if (!outgoing) {
-        buryNow(subscription, place,
-                {u"ERROR"_s, u"The broker could not read it"_s, outgoing.error().message});
+        deadLetterNow(subscription, place,
+                      {u"ERROR"_s, u"The broker could not read it"_s, outgoing.error().message});
         return std::nullopt;
     }
     if (!browses && state.isStored && !mayDeliver(subscription, sequence))
@@ -428,10 +428,10 @@ bool Dispatcher::mayDeliver(Subscription &subscription, Sequence sequence)
     return sequence <= subscription.deliverableThrough;
 }
 
-void Dispatcher::buryNow(Subscription &subscription, Place place, const Death &death)
+void Dispatcher::deadLetterNow(Subscription &subscription, Place place, const Death &death)
 {
     Change change{Change::OnFailure::Retry};
-    if (m_ledger.bury(change, subscription, place, death)) // Otherwise it stays where it is.
+    if (m_ledger.deadLetter(change, subscription, place, death)) // Otherwise it stays where it is.
         m_ledger.submit(std::move(change));
 }
 
@@ -490,7 +490,7 @@ void Dispatcher::apply(Change &change, const Settled &settled)
     }
     if (death) {
         ++entry.deliveryCount;
-        if (m_ledger.bury(change, *subscription, settled.place, *death))
+        if (m_ledger.deadLetter(change, *subscription, settled.place, *death))
             return;
     }
     giveBack(change, settled.subscription, settled.place,
@@ -509,7 +509,7 @@ void Dispatcher::giveBack(Change &change, SubscriptionId id, Place place, Blame 
         ++entry.deliveryCount;
     if (blame == Blame::Failed) {
         if (settings.maxRedeliveries != unlimited && entry.deliveryCount > settings.maxRedeliveries
-            && m_ledger.bury(
+            && m_ledger.deadLetter(
                 change, *subscription, place,
                 {u"UNDELIVERABLE"_s, u"It failed %1 times"_s.arg(entry.deliveryCount)}))
             return;

@@ -32,8 +32,8 @@ public:
     void closeAll(ConnectionId connection, Broker::Departure departure);
     /// Closes the consumers of `subscription` and notifies their links.
     void evict(const Subscription &subscription, const Error &reason);
-    /// Buries the messages of a subscription without consumers, and erases it. `change` must be
-    /// one that is retried. Fails with Io or Exhausted.
+    /// Dead-letters the messages of a subscription without consumers, and erases it. `change` must
+    /// be one that is retried. Fails with Io or Exhausted.
     Result<void> removeSubscription(Change &change, Subscription &subscription, Disposal disposal);
     std::optional<ConnectionId> connectionOf(ConsumerId id) const;
     std::vector<ConsumerStatus> status();
@@ -49,7 +49,7 @@ public:
     void apply(Change &change, const Settled &settled);
     /// Whether a returned message moves toward its limit of redeliveries.
     enum class Blame { Failed, FlagOnly, None };
-    /// Returns a delivered message to its place, or buries it after too many failures.
+    /// Returns a delivered message to its place, or dead-letters it after too many failures.
     void giveBack(Change &change, SubscriptionId id, Place place, Blame blame);
     /// Records step 10 for what `settled` acknowledged.
     void confirmed(const Settled &settled);
@@ -87,7 +87,7 @@ private:
     Attempt deliverNext(Consumer &consumer);
     std::optional<Attempt> offer(Consumer &consumer, Entries::iterator entry);
     bool mayDeliver(Subscription &subscription, Sequence sequence);
-    void buryNow(Subscription &subscription, Place place, const Death &death);
+    void deadLetterNow(Subscription &subscription, Place place, const Death &death);
 
     Catalog &m_catalog;
     Ledger &m_ledger;

@@ -127,7 +127,7 @@ int Intake::countOf(ConnectionId connection) const
                                   [](const auto &each) { return each.second.options.connection; }));
 }
 
-bool Intake::hasRoom(const Producer &producer, int percent) const
+bool Intake::hasSpace(const Producer &producer, int percent) const
 {
     const Destination *target = producer.target;
     return isBelow(m_ledger.memoryBytes(), m_ledger.limits().maxMemoryBytes, percent)
@@ -139,7 +139,7 @@ bool Intake::acceptsMore(ProducerId id)
     const auto producer = m_producers.find(id);
     if (producer == m_producers.end())
         return false;
-    if (!hasRoom(producer->second, 100))
+    if (!hasSpace(producer->second, 100))
         m_waiting.insert(id);
     return !m_waiting.contains(id);
 }
@@ -148,7 +148,7 @@ void Intake::resume()
 {
     for (auto id = m_waiting.begin(); id != m_waiting.end();) {
         const Producer &producer = m_producers.at(*id);
-        if (!hasRoom(producer, resumePercent)) {
+        if (!hasSpace(producer, resumePercent)) {
             ++id;
             continue;
         }
@@ -207,10 +207,10 @@ Result<Sequence> Intake::place(Change &change, const Submission &submission)
             || !target->filter.matches(message);
     });
     if (!targets.empty()) {
-        if (const Result<void> room = m_ledger.makeRoom(change, destination,
-                                                        submission.encoded.size());
-            !room)
-            return room.error();
+        if (const Result<void> space = m_ledger.makeSpace(change, destination,
+                                                          submission.encoded.size());
+            !space)
+            return space.error();
     }
     // The time to live takes precedence, because it does not depend on the producer's clock.
     const Timestamp expiry = message.header.timeToLive > 0 ? now + message.header.timeToLive

@@ -38,7 +38,7 @@ public:
     int countOf(ConnectionId connection) const;
 
     bool acceptsMore(ProducerId id);
-    /// Resumes the producers that have waited for room.
+    /// Resumes the producers that have waited for space.
     void resume();
 
     void send(ProducerId id, const QByteArray &encoded, Completion done);
@@ -65,7 +65,7 @@ private:
         int nextSlot = 0;
     };
 
-    bool hasRoom(const Producer &producer, int percent) const;
+    bool hasSpace(const Producer &producer, int percent) const;
     Result<void> accept(Change &change, ProducerId id, const QByteArray &encoded,
                         Sequence &sequence);
 

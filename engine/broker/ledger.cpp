@@ -162,7 +162,7 @@ void Ledger::save(Change &change, Subscription &subscription)
     });
 }
 
-Result<void> Ledger::makeRoom(Change &change, Destination &destination, qint64 size)
+Result<void> Ledger::makeSpace(Change &change, Destination &destination, qint64 size)
 {
     const DestinationSettings &settings = destination.settings;
     if (exceeds(size, settings.maxBytesPerMsg))
@@ -219,8 +219,8 @@ Result<void> Ledger::evict(Change &change, Destination &destination, qint64 size
     }
     const Death death{byAge ? u"OLDEST"_s : u"LOW_PRIORITY"_s, u"The destination was full"_s};
     for (const auto &[subscription, place] : victims) {
-        if (const Result<void> buried = bury(change, *subscription, place, death); !buried)
-            return buried;
+        if (const Result<void> moved = deadLetter(change, *subscription, place, death); !moved)
+            return moved;
     }
     return {};
 }
@@ -375,8 +375,8 @@ void Ledger::restore(SubscriptionId id, Place place, Entry entry, const QByteArr
     ++subscription->returns; // The next tick delivers it. Doing so now could repeat the failure.
 }
 
-Result<void> Ledger::bury(Change &change, Subscription &subscription, Place place,
-                          const Death &death)
+Result<void> Ledger::deadLetter(Change &change, Subscription &subscription, Place place,
+                                const Death &death)
 {
     const Entries &entries = subscription.delivered.contains(place) ? subscription.delivered
                                                                     : subscription.ready;
@@ -464,14 +464,15 @@ void Ledger::addDeadCopy(Change &change, QByteArray encoded, QVariantMap propert
         const auto oversized = std::ranges::find_if(
             queue.ready, [limit](const auto &entry) { return entry.second.size > limit; });
         if (oversized != queue.ready.end())
-            (void)bury(change, queue, oversized->first, {u"OLDEST"_s}); // Discarding cannot fail.
+            (void)deadLetter(change, queue, oversized->first,
+                             {u"OLDEST"_s}); // Discarding cannot fail.
     }
     // If nothing can be removed, exceeding the limit is better than losing the message.
     (void)evict(change, dead, encoded.size());
     add(change, dead, {encoded, header}, m_catalog.subscriptionsOf(dead));
 }
 
-Result<void> Ledger::checkRoomForDead(const Selection &selection, Disposal disposal)
+Result<void> Ledger::checkSpaceForDead(const Selection &selection, Disposal disposal)
 {
     if (disposal == Disposal::Discard || selection.empty())
         return {};
@@ -490,7 +491,7 @@ Result<void> Ledger::checkRoomForDead(const Selection &selection, Disposal dispo
         || exceeds(bytes, dead.settings.maxTotalMsgBytes))
         return Error{
             ErrorCode::Exhausted,
-            u"The dead message queue has no room for %1 more messages. Raise its limits, or discard them."_s
+            u"The dead message queue has no space for %1 more messages. Raise its limits, or discard them."_s
                 .arg(selection.size())};
     return {};
 }
@@ -516,7 +517,7 @@ void Ledger::expire()
         subscription.earliestExpiry = earliest;
         Change change{Change::OnFailure::Retry};
         for (const Place place : expired) {
-            if (!bury(change, subscription, place, Death::expired()))
+            if (!deadLetter(change, subscription, place, Death::expired()))
                 subscription.earliestExpiry = time;
         }
         submit(std::move(change));

@@ -89,7 +89,7 @@ public:
 
     /// Checks the limits for a new message, and removes others if that is the limit behavior. Fails
     /// with Exhausted, and has then changed nothing.
-    Result<void> makeRoom(Change &change, Destination &destination, qint64 size);
+    Result<void> makeSpace(Change &change, Destination &destination, qint64 size);
     /// Numbers a message and adds it to each of `targets`.
     Sequence add(Change &change, Destination &destination, const Arrival &arrival,
                  const std::vector<Subscription *> &targets);
@@ -97,10 +97,11 @@ public:
     void remove(Change &change, Subscription &subscription, Place place);
     /// Like remove(), and puts a copy into the dead message queue if one is wanted. Fails with Io
     /// or Exhausted, and has then changed nothing.
-    Result<void> bury(Change &change, Subscription &subscription, Place place, const Death &death);
+    Result<void> deadLetter(Change &change, Subscription &subscription, Place place,
+                            const Death &death);
     /// Fails with Exhausted if keeping all of `selection` would push out other dead messages.
-    Result<void> checkRoomForDead(const Selection &selection, Disposal disposal);
-    /// Buries the ready messages whose time has passed, or some of them if there are many.
+    Result<void> checkSpaceForDead(const Selection &selection, Disposal disposal);
+    /// Dead-letters the ready messages whose time has passed, or some of them if there are many.
     void expire();
 
     /// Queues the change for flush(). One that needs no commit is completed at once.

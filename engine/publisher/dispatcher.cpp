@@ -105,11 +105,11 @@ Result<Receipt> Dispatcher::publish(Document document, const Cancellation &cance
     const auto isDirect = [this] {
         return m_state == DispatcherState::Idle || m_state == DispatcherState::Direct;
     };
-    const auto needsRoom = [&] {
+    const auto needsSpace = [&] {
         return (m_hasBacklog || !isDirect()) && indirectRoute(document) == Route::Store;
     };
-    if (const Result<void> room = waitForRoom(lock, needsRoom, cancellation); !room)
-        return room.error();
+    if (const Result<void> space = waitForSpace(lock, needsSpace, cancellation); !space)
+        return space.error();
     document.number = m_store.takeNumber();
     const auto direct = std::make_shared<Direct>(Direct{document});
     if (isDirect()) {
@@ -155,8 +155,8 @@ Result<Receipt> Dispatcher::resubmit(Document document, qint64 entryId,
                                      const Cancellation &cancellation)
 {
     Lock lock(m_mutex);
-    if (const Result<void> room = waitForRoom(lock, [] { return true; }, cancellation); !room)
-        return room.error();
+    if (const Result<void> space = waitForSpace(lock, [] { return true; }, cancellation); !space)
+        return space.error();
     if (m_state == DispatcherState::Direct)
         setState(DispatcherState::Draining);
     document.number = m_store.takeNumber();
@@ -167,11 +167,11 @@ Result<Receipt> Dispatcher::resubmit(Document document, qint64 entryId,
                           .clearedEntry = entryId});
 }
 
-Result<void> Dispatcher::waitForRoom(Lock &lock, const std::function<bool()> &needsRoom,
-                                     const Cancellation &cancellation)
+Result<void> Dispatcher::waitForSpace(Lock &lock, const std::function<bool()> &needsSpace,
+                                      const Cancellation &cancellation)
 {
     const auto mayProceed = [&] {
-        return !needsRoom()
+        return !needsSpace()
             || (m_backlog.documents < m_connection.storeCapacity
                 && m_backlog.bytes < m_options.maxStoredBytes);
     };

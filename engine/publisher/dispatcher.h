@@ -25,7 +25,7 @@ struct PublisherOptions
     /// Waits before a retry. It must return when the token is triggered.
     std::function<void(std::chrono::milliseconds, std::stop_token)> pause = sleepUnlessStopped;
     std::function<Timestamp()> now = QDateTime::currentMSecsSinceEpoch;
-    /// How long a publisher waits for room in a full outbound store.
+    /// How long a publisher waits for space in a full outbound store.
     std::chrono::milliseconds blockTimeout = std::chrono::seconds(30);
     qint64 maxStoredBytes = qint64(8) << 30; ///< For each connection.
     AuditRetention retention = {};
@@ -78,8 +78,8 @@ private:
     };
 
     // These run on a publisher's thread, with m_mutex locked.
-    Result<void> waitForRoom(Lock &lock, const std::function<bool()> &needsRoom,
-                             const Cancellation &cancellation);
+    Result<void> waitForSpace(Lock &lock, const std::function<bool()> &needsSpace,
+                              const Cancellation &cancellation);
     Result<Receipt> storeReserved(Lock &lock, StoreChanges changes);
 
     // These require that m_mutex is locked.

@@ -119,9 +119,9 @@ public:
     {
         const std::optional<DiskSpace> disk = m_gauge ? m_gauge() : std::nullopt;
         if (disk && disk->usable() < 3 * disk->margin)
-            return Error{ErrorCode::Exhausted,
-                         u"less than %1 MB is free on the disk of the spool"_s.arg(
-                             3 * disk->margin >> 20)};
+            return Error{
+                ErrorCode::Exhausted,
+                u"less than %1 MB is free on the disk of the spool"_s.arg(3 * disk->margin >> 20)};
         return {};
     }
 

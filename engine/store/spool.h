@@ -42,8 +42,8 @@ public:
     /// Measures the spool's disk, like DiskReserve::measure(). Must be thread-safe.
     using DiskGauge = std::function<std::optional<DiskSpace>()>;
 
-    /// Creates `folder` only when it is first needed. With a `gauge`, content is refused well before
-    /// the disk is so full that the engine pauses its sources.
+    /// Creates `folder` only when it is first needed. With a `gauge`, content is refused well
+    /// before the disk is so full that the engine pauses its sources.
     Spool(const QString &folder, const SecretKey &key, DiskGauge gauge = {});
     ~Spool();
 

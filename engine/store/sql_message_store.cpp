@@ -204,7 +204,7 @@ bool wouldCheckpointGrowFile(SqlConnection &connection)
 }
 
 // A deletion is logged before it frees anything. Returns whether the disk was nearly full.
-bool makeRoomToDelete(SqlConnection &connection)
+bool makeSpaceToDelete(SqlConnection &connection)
 {
     if (SqlConnection::isAddress(connection.name()))
         return false;
@@ -219,10 +219,10 @@ bool makeRoomToDelete(SqlConnection &connection)
 template<typename Remove>
 auto removeWhatFits(SqlConnection &connection, size_t &count, const Remove &removeSome)
 {
-    makeRoomToDelete(connection);
+    makeSpaceToDelete(connection);
     for (;; count /= 2) {
         auto removed = removeSome(count);
-        if (removed || !makeRoomToDelete(connection) || count == 1)
+        if (removed || !makeSpaceToDelete(connection) || count == 1)
             return removed;
     }
 }
@@ -369,7 +369,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
 Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 {
     return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
-        makeRoomToDelete(connection);
+        makeSpaceToDelete(connection);
         const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (channel) // its batches fail from here on
             channel->tables = nullptr;
@@ -398,7 +398,7 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 {
     return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
-        makeRoomToDelete(connection);
+        makeSpaceToDelete(connection);
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;

@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(b.consumer(q).texts(), "0");
     }
 
-    void buriesWhatCannotBeDelivered()
+    void deadLettersWhatCannotBeDelivered()
     {
         BrokerFixture &b = *m_broker;
         QVERIFY_OK(b.configure(
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(b.consumer(q).texts(), "b* c*");
     }
 
-    void buriesExpiredMessages()
+    void deadLettersExpiredMessages()
     {
         BrokerFixture &b = *m_broker;
         auto &producer = b.producer(q);

@@ -272,7 +272,7 @@ void Connection::writeOutput()
             for (const auto &[link, endpoint] : m_endpoints)
                 hasProduced |= endpoint->produceOutput();
         }
-        // The links may have room for more messages now.
+        // The links may have space for more messages now.
         m_state.needsService |= hasProduced;
         m_transport.write();
         m_isOutputBlocked = pn_transport_pending(m_transport.transport()) > 0;

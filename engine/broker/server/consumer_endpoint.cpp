@@ -96,24 +96,24 @@ bool ConsumerEndpoint::produceOutput()
     pn_delivery_t *current = pn_link_current(link());
     if (pn_link_queued(link()) > 0 || (current && pn_delivery_pending(current) > 0))
         return false;
-    qsizetype room = outputStepBytes;
-    while (isActive() && room > 0 && !m_unsent.empty() && pn_link_credit(link()) > 0) {
+    qsizetype space = outputStepBytes;
+    while (isActive() && space > 0 && !m_unsent.empty() && pn_link_credit(link()) > 0) {
         Unsent &message = m_unsent.front();
         const qsizetype rest = message.encoded.size() - message.written;
-        if (rest > room && room < outputStepBytes)
+        if (rest > space && space < outputStepBytes)
             break;
         if (message.written == 0) {
             const QByteArray tag = idToBytes(message.tag);
             pn_delivery(link(), pn_dtag(tag.constData(), size_t(tag.size())));
         }
-        const qsizetype count = std::min(rest, room);
+        const qsizetype count = std::min(rest, space);
         pn_link_send(link(), message.encoded.constData() + message.written, size_t(count));
         message.written += count;
-        room -= count;
+        space -= count;
         if (count == rest)
             finishTransfer();
     }
-    return room < outputStepBytes;
+    return space < outputStepBytes;
 }
 
 void ConsumerEndpoint::finishTransfer()

@@ -74,9 +74,9 @@ pn_delivery_t *IncomingEndpoint::takeDelivery(Ticket ticket)
 void IncomingEndpoint::updateCredit()
 {
     const int credit = std::clamp(pn_link_credit(link()), 0, incomingWindow);
-    const int room = incomingWindow - credit - int(m_unanswered.size());
-    if (room >= minCreditStep && acceptsMore())
-        pn_link_flow(link(), room);
+    const int space = incomingWindow - credit - int(m_unanswered.size());
+    if (space >= minCreditStep && acceptsMore())
+        pn_link_flow(link(), space);
 }
 
 void IncomingEndpoint::readFrames(pn_delivery_t *delivery)
