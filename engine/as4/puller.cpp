@@ -77,11 +77,15 @@ void Puller::run(const Agreement &agreement, const PullRequest &request,
     Progress &progress = m_progress[profile];
     progress.isBusy = false;
     m_table.wake();
-    const QString problem = pulled ? QString() : pulled.error().message;
-    if (std::exchange(progress.problem, problem) != problem && !pulled && !stop.stop_requested()) {
+    const QString problem = pulled ? pulled->refusal : pulled.error().message;
+    if (std::exchange(progress.problem, problem) != problem && !problem.isEmpty()
+        && !stop.stop_requested()) {
         Log::warning("as4", u"A pull request has failed"_s,
                      {{"profile", profile}, Log::confidential("reason", problem)});
     }
+    const bool isRefused = pulled && !pulled->refusal.isEmpty();
+    if (pulled && !std::exchange(progress.isRefused, isRefused) && isRefused)
+        recordRefusal(agreement, problem);
     if (pulled && pulled->isEmpty && progress.group.id != 0) {
         progress.group = nextIncompleteGroup(profile, progress.group.id);
         progress.due = 0;
@@ -94,6 +98,16 @@ void Puller::run(const Agreement &agreement, const PullRequest &request,
     }
 }
 
+// Waiting does not end a refusal, so the user must see it among the transfers.
+void Puller::recordRefusal(const Agreement &agreement, const QString &reason)
+{
+    Change change{m_table.newRecord(Direction::Inbound, agreement.profile.name)};
+    change.noteError("PULL_REQUEST_REFUSED", reason);
+    change.notify(agreement, &Policy::Notify::errors);
+    change.finish(TransferState::Rejected, agreement, m_options);
+    (void)m_table.commit(std::move(change)); // The log has it too.
+}
+
 Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullRequest &request,
                                     const std::stop_token &stop)
 {
@@ -104,6 +118,8 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         : packed.error();
     if (!answer)
         return answer.error();
+    if (answer->kind == Answer::Kind::Refused)
+        return Pulled{.refusal = answer->problem};
     if (!answer->problem.isEmpty())
         return Error{ErrorCode::Io, answer->problem};
     if (!answer->message || !answer->message->header().user)

@@ -29,6 +29,7 @@ private:
         Timestamp due = 0;
         bool isBusy = false;
         bool isRoundOver = true;
+        bool isRefused = false; ///< The partner refused the last request that reached it.
         /// The group that is being pulled. If its ID is 0, the request is not selective.
         Transfer group = {};
         QString problem = {};
@@ -37,11 +38,13 @@ private:
     {
         bool isEmpty = false;
         Inbound::Accepted accepted = {};
+        QString refusal = {}; ///< The partner's reason, if it refused the request.
     };
 
     Transfer nextIncompleteGroup(const QString &profile, TransferId after);
     PullRequest requestFor(const Profile &profile, const Transfer &group);
     void run(const Agreement &agreement, const PullRequest &request, const std::stop_token &stop);
+    void recordRefusal(const Agreement &agreement, const QString &reason);
     Result<Pulled> pull(const Agreement &agreement, const PullRequest &request,
                         const std::stop_token &stop);
 

@@ -190,7 +190,11 @@ private Q_SLOTS:
         p.receiver.profile().pullPassword = u"wrong"_s;
         p.submit("a");
         p.settle();
+        p.settle(60);
         QVERIFY(p.receiver.delivered.isEmpty());
+        QCOMPARE(p.receiver.transfer().state, State::Rejected);
+        QVERIFY(p.receiver.transfer().error.startsWith(u"EBMS:0101"));
+        QVERIFY(!p.receiver.msh->transfer(2)); // A repeated refusal is recorded once.
         p.receiver.profile().pullPassword = u"right"_s;
         p.settle(60);
         QCOMPARE(p.receiver.delivered, QByteArrayList{"a"});
