@@ -5298,8 +5298,8 @@
         <translation>Dies ändert %1.</translation>
     </message>
     <message>
-        <source>This changes the AS4 settings.</source>
-        <translation>Dies ändert die AS4-Einstellungen.</translation>
+        <source>This changes the AS4 settings (%1).</source>
+        <translation>Dies ändert die AS4-Einstellungen (%1).</translation>
     </message>
     <message>
         <source>Import %1?</source>

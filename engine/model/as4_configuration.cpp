@@ -203,8 +203,11 @@ struct FieldChecker
     void field(QStringView, const std::optional<QString> &) {}
     void number(QStringView path, qint64 value, qint64 lowest, qint64 highest)
     {
+        const bool isSize = path.endsWith(u"Size");
         require(value >= lowest && value <= highest, path,
-                u"A number from %1 to %2 is required"_s.arg(lowest).arg(highest));
+                u"A number %1from %2 to %3 is required"_s.arg(isSize ? u"of bytes "_s : QString())
+                    .arg(lowest)
+                    .arg(highest));
     }
     template<typename T>
     void choice(QStringView, T, QStringView)

@@ -11,6 +11,8 @@
 #include <QAction>
 #include <QFile>
 #include <QFileDialog>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 
@@ -30,6 +32,22 @@ QStringList replacedNames(const std::vector<Item> &existing, const std::vector<I
             names << item.name;
     }
     return names;
+}
+
+// Returns the settings that differ, as in "retentionDays: 100".
+QStringList changedSettings(const as4::Settings &current, const as4::Settings &imported)
+{
+    const auto members = [](const as4::Settings &settings) {
+        return QJsonDocument::fromJson(as4::toJson({.settings = settings}))[u"settings"].toObject();
+    };
+    const QJsonObject before = members(current);
+    const QJsonObject after = members(imported);
+    QStringList changes;
+    for (auto member = after.begin(); member != after.end(); ++member) {
+        if (member.value() != before[member.key()])
+            changes << member.key() + u": "_s + member.value().toVariant().toString();
+    }
+    return changes;
 }
 
 } // namespace
@@ -120,8 +138,9 @@ void As4ConfigurationTab::askImport(const QString &path, const as4::Configuratio
         + replacedNames(current.profiles, imported->profiles);
     if (!replaced.isEmpty())
         effects << tr("This changes %1.").arg(replaced.join(u", "_s));
-    if (imported->settings != current.settings)
-        effects << tr("This changes the AS4 settings.");
+    if (const QStringList changes = changedSettings(current.settings, imported->settings);
+        !changes.isEmpty())
+        effects << tr("This changes the AS4 settings (%1).").arg(changes.join(u", "_s));
     confirm(tr("Import %1?").arg(QFileInfo(path).fileName()), effects.join(u' '), tr("Import"),
             [this, configuration = *imported] { save(configuration); });
 }
@@ -206,7 +225,7 @@ ProfilesTab::ProfilesTab(const As4Context &shared, QWidget *parent)
                           {{tr("Name"), 160},
                            {tr("Direction"), 130},
                            {tr("Partner"), 150},
-                           {tr("Policy"), 130},
+                           {tr("Policy"), 190},
                            {tr("Channel"), 190},
                            {tr("Partner's URL"), 100}},
                           tr("There are no exchange profiles. A profile describes one kind of "
