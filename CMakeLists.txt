@@ -8,6 +8,8 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+# All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
+add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_BENCH "Build the benchmarks" OFF)

@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 
 #include <algorithm>
-#include <map>
 #include <mutex>
+#include <set>
 
 #include <pthread.h>
 #include <sys/syscall.h>
@@ -15,43 +15,43 @@ namespace millrace {
 
 namespace {
 
-// Process-wide, like the operating system's own thread list.
+// Process-wide, like the operating system's own thread list. Also guards the names in it.
 std::mutex registryMutex;
-std::map<long, QString> &registry()
+std::set<const QString *> &registry()
 {
     // Never destroyed, because a SideThread can still be running at exit.
-    static auto *const names = new std::map<long, QString>;
+    static auto *const names = new std::set<const QString *>;
     return *names;
 }
 
 thread_local QString currentName;
 
-void setCurrent(const QString &name)
+// Returns the previous name.
+QString setCurrent(QString name)
 {
-    currentName = name;
-    const long id = syscall(SYS_gettid);
     {
         const std::lock_guard lock(registryMutex);
-        if (name.isEmpty())
-            registry().erase(id);
+        currentName.swap(name);
+        if (currentName.isEmpty() == name.isEmpty())
+            return name;
+        if (currentName.isEmpty())
+            registry().erase(&currentName);
         else
-            registry()[id] = name;
+            registry().insert(&currentName);
     }
     // Renaming the main thread would change the process name that `ps` and `killall` use.
-    if (id != getpid())
-        pthread_setname_np(pthread_self(), name.left(15).toLatin1().constData());
+    if (syscall(SYS_gettid) != getpid())
+        pthread_setname_np(pthread_self(), currentName.left(15).toLatin1().constData());
+    return name;
 }
 
 } // namespace
 
-ThreadName::ThreadName(QString name) : m_previous(currentName)
-{
-    setCurrent(name);
-}
+ThreadName::ThreadName(QString name) : m_previous(setCurrent(std::move(name))) {}
 
 ThreadName::~ThreadName()
 {
-    setCurrent(m_previous);
+    setCurrent(std::move(m_previous));
 }
 
 QString ThreadName::current()
@@ -67,8 +67,8 @@ std::vector<QString> ThreadName::all()
     std::vector<QString> names;
     {
         const std::lock_guard lock(registryMutex);
-        for (const auto &[id, name] : registry())
-            names.push_back(name);
+        for (const QString *name : registry())
+            names.push_back(*name);
     }
     std::sort(names.begin(), names.end());
     return names;

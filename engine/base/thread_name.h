@@ -8,7 +8,8 @@
 namespace millrace {
 
 /// Names the current thread and restores its previous name on destruction. Linux keeps only 15
-/// characters, so the full name is stored here for the log and the thread list.
+/// characters, so the full name is stored here for the log and the thread list. Linux sees only the
+/// outermost name, since changing it takes a system call.
 ///
 /// Instances may nest and must be destroyed on the thread that created them. Code that borrows a
 /// thread uses `"new name < " + ThreadName::current()`. Cannot fail.

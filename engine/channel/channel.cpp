@@ -19,6 +19,7 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <iterator>
 
 namespace millrace {
 
@@ -65,6 +66,20 @@ private:
     bool m_isComplete = true;
     bool m_isOverwritten = false;
 };
+
+using DeliveryCommits = std::vector<std::pair<MessageId, PendingCommits>>;
+
+void awaitDeliveries(const CompiledChannel &parts, DeliveryCommits deliveries)
+{
+    for (auto &[messageId, commits] : deliveries) {
+        if (auto settled = commits.waitForAll(); !settled) {
+            Log::error("channel", u"A delivered response could not be stored"_s,
+                       {{"channel", parts.config.name},
+                        {"message", QString::number(messageId)},
+                        Log::reason(settled.error())});
+        }
+    }
+}
 
 } // namespace
 
@@ -518,22 +533,12 @@ void Channel::waitUntilEmpty()
     m_left.wait(lock, [this] { return m_activeDispatches == 0; });
 }
 
-// Delivery commits overlap with the next message. Commits are ordered, so this rarely blocks.
 void Channel::waitForDeliveryCommits()
 {
-    std::vector<std::pair<MessageId, PendingCommits>> late;
-    {
-        const std::lock_guard lock(m_mutex);
-        late.swap(m_deliveryCommits);
-    }
-    for (auto &[messageId, commits] : late) {
-        if (auto settled = commits.waitForAll(); !settled) {
-            Log::error("channel", u"A delivered response could not be stored"_s,
-                       {{"channel", m_parts.config.name},
-                        {"message", QString::number(messageId)},
-                        Log::reason(settled.error())});
-        }
-    }
+    std::unique_lock lock(m_mutex);
+    DeliveryCommits late = std::exchange(m_deliveryCommits, {});
+    lock.unlock();
+    awaitDeliveries(m_parts, std::move(late));
 }
 
 void Channel::invalidateQueues()
@@ -714,6 +719,11 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     const auto enqueue = [this](ConnectorMessage received) {
         m_sourceQueue->add(std::move(received));
     };
+    // Delivery commits overlap with the next message. Its own commits follow them, so that waiting
+    // for these afterwards rarely blocks.
+    std::unique_lock lock(m_mutex);
+    DeliveryCommits earlierDeliveries = std::exchange(m_deliveryCommits, {});
+    lock.unlock();
     const auto stored = unlessOutOfMemory([&] {
         if (m_parts.execution == Execution::Preview)
             return runWithoutQueueThreads(*path, std::move(raw));
@@ -725,10 +735,13 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
                     {"message", QString::number(path->source().messageId)},
                     Log::reason(stored.error())});
         permit->release(); // Must precede ~ActiveDispatch.
+        lock.lock();
+        std::ranges::move(earlierDeliveries, std::back_inserter(m_deliveryCommits));
+        lock.unlock();
         return stored.error();
     }
 
-    waitForDeliveryCommits();
+    awaitDeliveries(m_parts, std::move(earlierDeliveries));
     withdrawal.setOverwritten();
 
     DispatchResult result;
@@ -742,12 +755,12 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     // Capturing `visit` keeps the dispatch active until the reply has been delivered.
     result.delivered = [this, path, visit](const QString &deliveryError) {
         PendingCommits commits = path->storeDelivery({.attempted = true, .error = deliveryError});
-        const std::lock_guard lock(m_mutex);
+        const std::lock_guard guard(m_mutex);
         m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };
     result.notDelivered = [this, path, visit] {
         PendingCommits commits = path->storeDelivery({});
-        const std::lock_guard lock(m_mutex);
+        const std::lock_guard guard(m_mutex);
         m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };
     return result;

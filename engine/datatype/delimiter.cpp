@@ -6,6 +6,7 @@
 #include <QString>
 
 #include <algorithm>
+#include <array>
 
 namespace millrace {
 
@@ -126,9 +127,13 @@ qsizetype findAnyOf(QByteArrayView text, QByteArrayView characters)
     }
     const bool isAscii = std::all_of(characters.begin(), characters.end(),
                                      [](char c) { return uchar(c) < 0x80; });
-    if (isAscii)
-        return std::find_first_of(text.begin(), text.end(), characters.begin(), characters.end())
+    if (isAscii) {
+        std::array<bool, 256> isWanted = {};
+        for (const char c : characters)
+            isWanted[uchar(c)] = true;
+        return std::ranges::find_if(text, [&](char c) { return isWanted[uchar(c)]; })
             - text.begin();
+    }
     qsizetype at = 0;
     while (at < text.size() && characters.indexOf(characterAt(text, at)) < 0)
         at += characterAt(text, at).size();

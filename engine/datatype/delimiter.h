@@ -34,7 +34,7 @@ QByteArrayView withoutLeadingBlanks(QByteArrayView text);
 QByteArray convertLineBreaks(const QByteArray &text, QByteArrayView delimiter);
 
 /// Returns the offset of the first `delimiter`, or -1 if it is absent or empty.
-inline qsizetype findDelimiter(QByteArrayView text, QByteArrayView delimiter)
+[[gnu::always_inline]] inline qsizetype findDelimiter(QByteArrayView text, QByteArrayView delimiter)
 {
     if (delimiter.size() != 1)
         return delimiter.isEmpty() ? -1 : text.indexOf(delimiter);
@@ -65,7 +65,7 @@ public:
 
     /// Stores the next piece, or returns false if there is none. Text with n delimiters has n + 1
     /// pieces.
-    bool next(QByteArrayView &piece)
+    [[gnu::always_inline]] bool next(QByteArrayView &piece)
     {
         if (m_done)
             return false;

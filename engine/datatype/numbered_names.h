@@ -33,12 +33,14 @@ public:
             char text[12];
             const qsizetype size = std::to_chars(text, text + sizeof(text), number).ptr - text;
             path.m_name += '.';
-            path.m_name.append(size_t(std::max<qsizetype>(0, digits - size)), '0');
-            path.m_name.append(text, size_t(size));
+            for (qsizetype i = size; i < digits; ++i)
+                path.m_name += '0';
+            for (qsizetype i = 0; i < size; ++i) // Faster than append() for so few.
+                path.m_name += text[i];
         }
         Child(const Child &) = delete;
         Child &operator=(const Child &) = delete;
-        ~Child() { m_path.m_name.resize(m_parentSize); }
+        ~Child() { m_path.m_name.erase(m_parentSize); }
 
     private:
         ElementPath &m_path;

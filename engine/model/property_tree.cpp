@@ -10,12 +10,13 @@ namespace {
 // Matches XStream, which OIE uses to write channels.
 constexpr XmlEscaper propertyEscaper("&<>\"'", XmlEscaper::Range::HexadecimalControls);
 
-void appendElement(QByteArray &out, const PropertyTree &tree, int depth)
+void appendElement(std::string &out, const PropertyTree &tree, int depth)
 {
-    const QByteArray indent(depth * 2, ' ');
-    out += indent + '<' + tree.name;
-    for (const auto &[name, value] : tree.attributes) {
-        out += ' ' + name + "=\"";
+    const std::string_view name(tree.name.constData(), size_t(tree.name.size()));
+    out.append(size_t(depth) * 2, ' ') += '<';
+    out += name;
+    for (const auto &[key, value] : tree.attributes) {
+        (out += ' ').append(key.constData(), size_t(key.size())) += "=\"";
         propertyEscaper.append(out, value);
         out += '"';
     }
@@ -26,9 +27,9 @@ void appendElement(QByteArray &out, const PropertyTree &tree, int depth)
         out += '\n';
         for (const PropertyTree &child : tree.children)
             appendElement(out, child, depth + 1);
-        out += indent;
+        out.append(size_t(depth) * 2, ' ');
     }
-    out += "</" + tree.name + ">\n";
+    out.append("</").append(name).append(">\n");
 }
 
 } // namespace
@@ -121,9 +122,10 @@ void PropertyTree::set(QByteArrayView path, const QByteArray &newText)
 
 QByteArray writeProperties(const PropertyTree &tree, int depth)
 {
-    QByteArray out;
+    std::string out; // It appends small pieces much faster than QByteArray does.
+    out.reserve(1000);
     appendElement(out, tree, depth);
-    return out;
+    return QByteArray::fromStdString(out);
 }
 
 QByteArray escapePropertyText(const QByteArray &text)

@@ -11,7 +11,9 @@ namespace millrace {
 
 QByteArray Response::toStored() const
 {
-    QByteArray out = "{";
+    QByteArray out;
+    out.reserve(message.size() + statusMessage.size() + 100);
+    out += '{';
     if (!error.isEmpty()) {
         out += "\"error\":";
         appendJsonString(out, QStringView(error));

@@ -304,7 +304,9 @@ qint64 entryMemoryUse(const QString &key, const Value &value)
 
 QByteArray mapToStored(const ValueMap &map)
 {
-    QByteArray out = "{";
+    QByteArray out;
+    out.reserve(240);
+    out += '{';
     for (auto it = map.begin(); it != map.end(); ++it) {
         if (it != map.begin())
             out += ',';

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <climits>
+#include <ctime>
 
 namespace millrace {
 
@@ -456,8 +457,12 @@ Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone 
         return formatJavaDate(pattern, time, QTimeZone::utc());
     if (time < 0)
         return formatJavaDate(pattern, time, QTimeZone::systemTimeZone());
-    // Every acknowledgment comes here, and Qt's local time is much faster than its system zone.
-    const int offset = QDateTime::fromMSecsSinceEpoch(time).offsetFromUtc() * 1000;
+    // Every acknowledgment comes here. Without TZ, tzset() and thus Qt look at the disk each time.
+    if (qEnvironmentVariableIsSet("TZ"))
+        tzset();
+    const time_t seconds = time / 1000;
+    tm local = {};
+    const int offset = localtime_r(&seconds, &local) ? int(local.tm_gmtoff) * 1000 : 0;
     return withUsLocale([&](const JavaLocale &locale) {
         return formatFields(pattern, time, offset, locale.week, locale, [time](int letters) {
             return javaZoneName(QDateTime::fromMSecsSinceEpoch(time, QTimeZone::systemTimeZone()),

@@ -5,7 +5,9 @@
 
 #include <QLocale>
 
+#include <algorithm>
 #include <cmath>
+#include <functional>
 
 namespace millrace {
 
@@ -37,14 +39,24 @@ void appendAscii(QByteArray &out, char c)
     }
 }
 
+bool isPlainInJson(char16_t c)
+{
+    return c >= 0x20 && c != '"' && c != '\\';
+}
+
 } // namespace
 
 void appendJsonString(QByteArray &out, QStringView text)
 {
     if (text.size() > out.size()) // Reserving for every string would defeat geometric growth.
         out.reserve(out.size() + text.size() + 2);
-    out += '"';
-    for (qsizetype i = 0; i < text.size(); ++i) {
+    const auto plain = std::ranges::find_if(
+        text, [](QChar c) { return c.unicode() >= 0x80 || !isPlainInJson(c.unicode()); });
+    const qsizetype start = out.size();
+    out.resize(start + 1 + (plain - text.begin()));
+    out[start] = '"';
+    std::transform(text.begin(), plain, out.data() + start + 1, std::mem_fn(&QChar::toLatin1));
+    for (qsizetype i = plain - text.begin(); i < text.size(); ++i) {
         const char16_t c = text[i].unicode();
         if (c < 0x80) {
             appendAscii(out, char(c));
@@ -74,11 +86,13 @@ void appendJsonString(QByteArray &out, QByteArrayView utf8)
     if (utf8.size() > out.size())
         out.reserve(out.size() + utf8.size() + 2);
     out += '"';
-    for (const char c : utf8) {
-        if (static_cast<unsigned char>(c) < 0x80)
-            appendAscii(out, c);
-        else
-            out += c;
+    for (const char *at = utf8.begin(); at != utf8.end();) {
+        const char *special = std::find_if(at, utf8.end(),
+                                           [](char c) { return !isPlainInJson(uchar(c)); });
+        out.append(at, special - at);
+        at = special;
+        if (at != utf8.end())
+            appendAscii(out, *at++);
     }
     out += '"';
 }

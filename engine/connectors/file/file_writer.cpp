@@ -28,6 +28,16 @@
 
 namespace millrace {
 
+namespace {
+
+bool appends(const PropertyTree &settings)
+{
+    return settings.flag("outputAppend", true) && !settings.flag("errorOnExists", false)
+        && !settings.flag("temporary", false);
+}
+
+} // namespace
+
 // The bytes of one message, some of which may be streamed.
 class FileWriter::Output
 {
@@ -394,14 +404,17 @@ Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const Out
 Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QString &path,
                                       const Output &content)
 {
-    Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
-    if (allowed && message.properties->flag("temporary", false))
-        allowed = context().limits().checkPath(QFile::encodeName(path + u".tmp"_s));
+    const PropertyTree &settings = *message.properties;
+    const QByteArray nativePath = QFile::encodeName(path);
+    // The path of the open file was checked when it was opened.
+    const std::shared_ptr<OpenFile> open = appends(settings) ? openFileAt(nativePath) : nullptr;
+    Result<void> allowed = open ? Result<void>() : context().limits().checkPath(nativePath);
+    if (allowed && settings.flag("temporary", false))
+        allowed = context().limits().checkPath(nativePath + ".tmp");
     if (!allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
-    const PropertyTree &settings = *message.properties;
-    const Result<void> written = write(QFile::encodeName(path), content, settings,
-                                       message.durability);
+    const Result<void> written = open ? open->append(content, message.durability)
+                                      : write(nativePath, content, settings, message.durability);
     if (written || written.error().code == ErrorCode::Corrupt)
         return written;
     const bool isFinal = isUnusableName(settings.trimmed("host"), settings.string("outputPattern"),
@@ -412,11 +425,11 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
 Result<void> FileWriter::write(const QByteArray &path, const Output &content,
                                const PropertyTree &settings, Durability durability)
 {
-    const bool isNew = settings.flag("errorOnExists", false);
-    const bool isTemporary = settings.flag("temporary", false);
-    if (!isNew && !isTemporary && settings.flag("outputAppend", true))
+    if (appends(settings))
         return append(path, content, durability);
 
+    const bool isNew = settings.flag("errorOnExists", false);
+    const bool isTemporary = settings.flag("temporary", false);
     std::unique_lock lock(m_replaceMutex);
     if (isNew && isTemporary && ::access(path.constData(), F_OK) == 0) {
         errno = EEXIST;
@@ -444,6 +457,14 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
     if (!written && isNew) // The file would make every retry fail.
         ::unlink(path.constData());
     return written;
+}
+
+std::shared_ptr<FileWriter::OpenFile> FileWriter::openFileAt(const QByteArray &path)
+{
+    std::unique_lock lock(m_mutex);
+    const std::shared_ptr<OpenFile> file = m_last;
+    lock.unlock();
+    return file && file->isAt(path) ? file : nullptr;
 }
 
 Result<void> FileWriter::append(const QByteArray &path, const Output &content,

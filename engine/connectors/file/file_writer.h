@@ -48,6 +48,7 @@ private:
                                const std::stop_token &stop);
     Result<void> write(const QByteArray &path, const Output &content, const PropertyTree &settings,
                        Durability durability);
+    std::shared_ptr<OpenFile> openFileAt(const QByteArray &path);
     Result<void> append(const QByteArray &path, const Output &content, Durability durability);
 
     const Charset m_charset;

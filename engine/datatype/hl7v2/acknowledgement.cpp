@@ -65,7 +65,9 @@ QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiter
         out.append(text.data(), text.size());
     };
 
-    QByteArray ack = "MSH";
+    QByteArray ack;
+    ack.reserve(256);
+    append(ack, "MSH");
     const auto field = [&](QByteArrayView text) {
         append(ack, delimiters.field);
         append(ack, text);
@@ -181,7 +183,8 @@ QByteArray xmlAcknowledgement(const Reply &reply)
 Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading,
                                        const AcknowledgementContent &content, Timestamp now)
 {
-    if (utf16Length(message) < minAcknowledgedLength) {
+    if (message.size() < 3 * minAcknowledgedLength
+        && utf16Length(message) < minAcknowledgedLength) {
         return Error{
             ErrorCode::Invalid,
             u"Error generating HL7v2 ACK. Unable to parse, message is null or too short: %1"_s.arg(

@@ -34,6 +34,7 @@ Hl7v2Header readHeader(QByteArrayView message, const Er7ReadOptions &options)
                                  : Er7Delimiters::assumingHeader(segment);
     PieceReader pieces(segment, header.delimiters.field);
     pieces.next(header.id);
+    header.fields.reserve(24);
     header.fields.push_back(header.delimiters.field);
     constexpr size_t maxFields = 64; // More than any version of HL7 defines.
     for (QByteArrayView piece; header.fields.size() < maxFields && pieces.next(piece);)
