@@ -151,7 +151,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     if (verdict != FilterTransformer::Verdict::Accepted)
         return endWithoutSend(verdict);
 
-    const Result<PropertyTree> properties = build();
+    const Result<Properties> properties = build();
     if (!properties)
         return endRefused(properties.error().message);
     if (!m_destination.sendsDirectly())
@@ -163,7 +163,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
         const Destination::DirectSend allowed(m_destination);
         if (!allowed)
             return queueUnsent();
-        response = send(*properties);
+        response = send(**properties);
     }
     if (response.status != MessageStatus::Sent && halted())
         return {Outcome::Lost, std::nullopt};
@@ -184,6 +184,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         if (!m_message.raw)
             return endUnsendable(missingContentError(u"source's Encoded"_s));
         m_message.transformed.reset();
+        m_message.deferredTransformed.reset();
         m_message.encoded.reset();
         const auto verdict = transform();
         if (verdict == FilterTransformer::Verdict::Failed && halted())
@@ -198,10 +199,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     } else if (m_settings.regenerateTemplate && !m_message.encoded) {
         return endUnsendable(missingContentError(u"Encoded"_s));
     }
-    Result<PropertyTree> properties = m_settings.regenerateTemplate
-        ? build()
-        : m_destination.properties().fromSent(m_message.sent->data,
-                                              {&m_message, sharedMaps(m_parts)});
+    const Result<Properties> properties = m_settings.regenerateTemplate ? build() : restore();
     if (!properties && properties.error().code == ErrorCode::Busy)
         return keepQueued(properties.error().message);
     if (!properties)
@@ -211,7 +209,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     Response response;
     {
         const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
-        response = attempt(*properties);
+        response = attempt(**properties);
     }
     if (response.status != MessageStatus::Sent && halted())
         return {Outcome::Lost, std::nullopt};
@@ -222,22 +220,38 @@ FilterTransformer::Verdict DestinationProcessor::transform()
 {
     const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Transformer, m_message);
     ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
-    const auto verdict = m_destination.filterTransformer().run(m_message, context);
+    const auto verdict = m_destination.filterTransformer().run(m_message, context, m_parts.storage);
     fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
     m_isTransformed = true;
     return verdict;
 }
 
-Result<PropertyTree> DestinationProcessor::build()
+Result<DestinationProcessor::Properties> DestinationProcessor::build()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-    Result<PropertyTree> properties = m_destination.properties().render(
-        {&m_message, sharedMaps(m_parts)});
+    const OutgoingProperties &outgoing = m_destination.properties();
+    const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_parts)});
     if (!properties)
         return properties;
-    m_message.sent = Content{m_destination.properties().toSent(*properties), {}};
-    m_isBuilt = true;
+    const auto toSent = [&outgoing, rendered = *properties] {
+        return Content{outgoing.toSent(*rendered), {}};
+    };
+    // Only a queued message can outlive its destination.
+    m_isBuilt = m_parts.storage.storeSent || m_settings.queueEnabled;
+    if (m_isBuilt)
+        m_message.sent = toSent();
+    else
+        m_message.deferredSent = std::make_shared<const std::function<Content()>>(toSent);
     return properties;
+}
+
+Result<DestinationProcessor::Properties> DestinationProcessor::restore() const
+{
+    Result<PropertyTree> properties = m_destination.properties().fromSent(
+        m_message.sent->data, {&m_message, sharedMaps(m_parts)});
+    if (!properties)
+        return properties.error();
+    return std::make_shared<const PropertyTree>(std::move(*properties));
 }
 
 OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
@@ -417,8 +431,9 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     batch.updateSend(m_message);
-    batch.storeContent(m_message, ContentType::Response, response.toStored(),
-                       m_message.responseDataType);
+    if (m_parts.storage.storeResponse)
+        batch.storeContent(m_message, ContentType::Response, response.toStored(),
+                           m_message.responseDataType);
     if (m_destination.responseTransformer().isActiveFor(response)) {
         m_message.status = MessageStatus::Pending;
         batch.storeMaps(m_message);

@@ -47,7 +47,9 @@ private:
     Processed processInChain();
     Processed processInQueue();
     FilterTransformer::Verdict transform();
-    Result<PropertyTree> build();
+    using Properties = std::shared_ptr<const PropertyTree>;
+    Result<Properties> build();
+    Result<Properties> restore() const; ///< From the Sent content.
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(const PropertyTree &properties);
     Response sendWithAttachments(const PropertyTree &properties);

@@ -22,9 +22,30 @@ MessageForm formOf(SerializationKind kind)
 }
 
 // What a script adds to the message, such as a document from a file, counts as input.
-void allowForGrowth(const FilterTransformerInput &input, const FilterTransformerOutput &output)
+void allowForGrowth(qint64 inputBytes, qint64 outputBytes)
 {
-    Budget::addInput(std::max<qsizetype>(0, output.message.size() - input.message.size()));
+    Budget::addInput(std::max<qint64>(0, outputBytes - inputBytes));
+}
+
+Content serializedContent(const QByteArray &serialized, const DataType &type)
+{
+    return {withoutOriginalValues(serialized), serializationKindName(type.serializationKind())};
+}
+
+void setTransformed(ConnectorMessage &message, std::optional<Content> content)
+{
+    message.transformed = std::move(content);
+    message.deferredTransformed.reset();
+}
+
+template<typename Text>
+void deferTransformed(ConnectorMessage &message, const DataType &type, Text text)
+{
+    message.transformed.reset();
+    message.deferredTransformed = std::make_shared<const std::function<Content()>>(
+        [text = std::move(text), kind = type.serializationKind()] {
+            return Content{text(), serializationKindName(kind)};
+        });
 }
 
 // Formats the error in OIE's layout.
@@ -81,35 +102,36 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
         if (!serialized)
             return CompileError(serialized.error(), origin.name + u", outbound template"_s);
         self->m_outboundTemplate = std::move(*serialized);
+        self->m_templateView = self->m_outbound->view(transformer.outboundTemplate);
     }
     return self;
 }
 
-FilterTransformerInput FilterTransformer::inputFor(QByteArray serialized) const
+FilterTransformerInput FilterTransformer::newInput() const
 {
     FilterTransformerInput input;
-    input.message = std::move(serialized);
     input.form = formOf(m_inbound->serializationKind());
     input.outboundTemplate = m_outboundTemplate;
+    input.templateView = m_templateView;
     input.outboundForm = formOf(m_outbound->serializationKind());
     return input;
 }
 
-FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
-                                                  ScriptContext &context) const
+FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, ScriptContext &context,
+                                                  const StorageSettings &storage) const
 {
     const QByteArray content = message.processedRaw ? message.processedRaw->data
         : message.raw                               ? message.raw->data
                                                     : QByteArray();
 
     const MessageMetaData metaData = m_inbound->metaData(content);
-    const auto put = [&message](const char *key, const std::optional<QString> &value) {
+    const auto put = [&message](const QString &key, const std::optional<QString> &value) {
         if (value)
-            message.connectorMap.insert(QLatin1String(key), *value);
+            message.connectorMap.insert(key, *value);
     };
-    put("mirth_source", metaData.source);
-    put("mirth_type", metaData.type);
-    put("mirth_version", metaData.version);
+    put(u"mirth_source"_s, metaData.source);
+    put(u"mirth_type"_s, metaData.type);
+    put(u"mirth_version"_s, metaData.version);
 
     if (!m_active) {
         message.encoded = Content{
@@ -118,18 +140,35 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
         return Verdict::Accepted;
     }
 
-    auto serialized = m_inbound->serialize(content);
-    if (!serialized) {
-        message.setError(ErrorKind::Processing, serializerError(*m_inbound, serialized.error()));
-        context.reportError(ErrorEventType::Serializer, message.processingError);
-        return Verdict::Failed;
-    }
-    // Raw messages have no serialized form.
-    if (m_inbound->serializationKind() != SerializationKind::Raw)
-        message.transformed = Content{withoutOriginalValues(*serialized),
-                                      serializationKindName(m_inbound->serializationKind())};
+    const Verdict verdict = transform(content, message, context);
+    if (storage.storeTransformed)
+        setTransformed(message, message.transformedContent());
+    return verdict;
+}
 
-    const FilterTransformerInput input = inputFor(std::move(*serialized));
+FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &content,
+                                                        ConnectorMessage &message,
+                                                        ScriptContext &context) const
+{
+    FilterTransformerInput input = newInput();
+    input.messageView = m_inbound->view(content);
+    if (input.messageView) { // Content that has a view can be serialized.
+        deferTransformed(message, *m_inbound,
+                         [type = m_inbound, content] { return *type->serialize(content); });
+    } else {
+        auto serialized = m_inbound->serialize(content);
+        if (!serialized) {
+            message.setError(ErrorKind::Processing,
+                             serializerError(*m_inbound, serialized.error()));
+            context.reportError(ErrorEventType::Serializer, message.processingError);
+            return Verdict::Failed;
+        }
+        input.message = std::move(*serialized);
+        // Raw messages have no serialized form.
+        if (m_inbound->serializationKind() != SerializationKind::Raw)
+            setTransformed(message, serializedContent(input.message, *m_inbound));
+    }
+
     auto outcome = m_scripts->runFilterTransformer(m_script, context, input);
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
@@ -142,15 +181,22 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
         return Verdict::Failed;
     }
     // Store the transformed content even if the message was filtered.
-    message.transformed = Content{withoutOriginalValues(outcome.value->message),
-                                  serializationKindName(m_outbound->serializationKind())};
+    std::shared_ptr<const LazyXml> lazy;
+    if (outcome.value->lazyMessage) {
+        lazy = std::make_shared<const LazyXml>(std::move(*outcome.value->lazyMessage));
+        deferTransformed(message, *m_outbound, [lazy] { return lazy->toText(); });
+    } else {
+        setTransformed(message, serializedContent(outcome.value->message, *m_outbound));
+    }
     if (!outcome.value->accepted) {
         for (const size_t rule : outcome.value->failedRules)
             message.filteredBy.push_back(m_rules[rule]);
         return Verdict::Rejected;
     }
-    allowForGrowth(input, *outcome.value);
-    auto encoded = m_outbound->deserialize(outcome.value->message);
+    allowForGrowth(input.messageView ? content.size() : input.message.size(),
+                   lazy ? lazy->contentBytes() : outcome.value->message.size());
+    auto encoded = lazy ? m_outbound->deserializeLazy(*lazy)
+                        : m_outbound->deserialize(outcome.value->message);
     if (!encoded) {
         message.setError(ErrorKind::Processing, serializerError(*m_outbound, encoded.error()));
         context.reportError(ErrorEventType::Serializer, message.processingError);
@@ -181,11 +227,11 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     if (!serialized)
         return fail(serializerError(*m_inbound, serialized.error()));
     if (m_inbound->serializationKind() != SerializationKind::Raw)
-        message.responseTransformed = Content{
-            withoutOriginalValues(*serialized),
-            serializationKindName(m_inbound->serializationKind())};
+        message.responseTransformed = serializedContent(*serialized, *m_inbound);
 
-    FilterTransformerInput input = inputFor(std::move(*serialized));
+    FilterTransformerInput input = newInput();
+    input.message = std::move(*serialized);
+    input.templateView.reset(); // The result is needed as text.
     QString statusText;
     input.response = &response;
     input.responseStatusText = &statusText;
@@ -197,9 +243,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(text, outcome.failure->location);
     }
 
-    message.responseTransformed = Content{withoutOriginalValues(outcome.value->message),
-                                          serializationKindName(m_outbound->serializationKind())};
-    allowForGrowth(input, *outcome.value);
+    message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
+    allowForGrowth(input.message.size(), outcome.value->message.size());
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));

@@ -4,6 +4,7 @@
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
+#include "engine/model/storage_settings.h"
 #include "engine/script/script_pool.h"
 
 #include <memory>
@@ -34,8 +35,10 @@ public:
 
     /// Runs on the Processed Raw content, or Raw if there is none. Updates the connector map and
     /// sets `transformed` and `encoded`, or `filteredBy` or `processingError` if it is not
-    /// accepted. The caller sets the status.
-    Verdict run(ConnectorMessage &message, ScriptContext &context) const;
+    /// accepted. The caller sets the status. Unless `storage` keeps it, `transformed` may be
+    /// deferred.
+    Verdict run(ConnectorMessage &message, ScriptContext &context,
+                const StorageSettings &storage) const;
 
     /// Returns whether a response transformer must run: it has a script, and the response has text
     /// or a Raw data type.
@@ -53,15 +56,18 @@ public:
 
 private:
     FilterTransformer() = default;
-    FilterTransformerInput inputFor(QByteArray serialized) const;
+    FilterTransformerInput newInput() const;
+    Verdict transform(const QByteArray &content, ConnectorMessage &message,
+                      ScriptContext &context) const;
 
     bool m_active = false; ///< Whether there is a script to run.
     ScriptId m_script;
     std::vector<SourceLocation> m_rules; ///< The enabled ones.
     ScriptPool *m_scripts = nullptr;
-    std::unique_ptr<DataType> m_inbound;
+    std::shared_ptr<const DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
+    std::shared_ptr<const XmlView> m_templateView; ///< May be null.
 };
 
 } // namespace millrace

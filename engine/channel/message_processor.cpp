@@ -315,6 +315,7 @@ void MessageProcessor::runSourceStage()
     m_runs.clear();
     m_source.status = MessageStatus::Received;
     m_source.processedRaw = m_source.transformed = m_source.encoded = std::nullopt;
+    m_source.deferredTransformed.reset();
     m_source.connectorMap = m_source.channelMap = m_source.responseMap = ValueMap();
     if (halted())
         return;
@@ -370,7 +371,7 @@ void MessageProcessor::processSource()
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
     ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
-    switch (m_parts.sourceFilterTransformer->run(m_source, context)) {
+    switch (m_parts.sourceFilterTransformer->run(m_source, context, m_parts.storage)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
     case FilterTransformer::Verdict::Rejected: m_source.status = MessageStatus::Filtered; break;
     case FilterTransformer::Verdict::Failed: m_source.status = MessageStatus::Error; break;
@@ -608,7 +609,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
     }
-    if (m_response && !m_contentRemoved)
+    if (m_response && !m_contentRemoved && m_parts.storage.storeSourceResponse)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
     m_pending.submit(std::move(batch), m_processing.durability);
     // A queue thread may already have completed the message, so the response just stored must be
@@ -680,8 +681,10 @@ std::vector<MetaDataId> MessageProcessor::destinationSet() const
     std::vector<MetaDataId> ids;
     const Value value = m_source.sourceMap.value(MapKey::destinationSet);
     if (const ValueList *list = value.list()) {
-        for (const Value &id : *list)
-            ids.push_back(int(id.toText().toDouble())); // Scripts may store doubles.
+        for (const Value &id : *list) {
+            const qint32 *exact = id.get<qint32>(); // Scripts may also store doubles.
+            ids.push_back(exact ? *exact : int(id.toText().toDouble()));
+        }
     }
     return ids;
 }

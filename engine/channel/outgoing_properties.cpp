@@ -8,7 +8,10 @@
 #include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
 
+#include <QVarLengthArray>
+
 #include <algorithm>
+#include <mutex>
 
 namespace millrace {
 
@@ -135,10 +138,53 @@ QByteArray urlOrigin(const QByteArray &url)
     return url.first(layout.authority) + url.sliced(layout.host, layout.path - layout.host);
 }
 
+void clearTexts(PropertyTree &element)
+{
+    element.text.clear();
+    for (PropertyTree &child : element.children)
+        clearTexts(child);
+}
+
 } // namespace
 
+// Reuses rendered properties, since copying all settings costs more than rendering the templates.
+class OutgoingProperties::SpareTrees : public std::enable_shared_from_this<SpareTrees>
+{
+public:
+    // Returns `configured`, in which the caller must replace the elements at `renderedKeys`.
+    std::shared_ptr<PropertyTree> take(const PropertyTree &configured)
+    {
+        std::unique_ptr<PropertyTree> tree;
+        if (const std::lock_guard lock(m_mutex); !m_trees.empty()) {
+            tree = std::move(m_trees.back());
+            m_trees.pop_back();
+        }
+        return {tree ? tree.release() : new PropertyTree(configured),
+                std::bind_front(&SpareTrees::putBack, shared_from_this())};
+    }
+
+    std::vector<QByteArray> renderedKeys;
+
+private:
+    void putBack(PropertyTree *used)
+    {
+        std::unique_ptr<PropertyTree> tree(used);
+        for (const QByteArray &key : renderedKeys) {
+            if (PropertyTree *element = tree->find(key))
+                clearTexts(*element);
+        }
+        const std::lock_guard lock(m_mutex);
+        if (m_trees.size() < m_trees.capacity())
+            m_trees.push_back(std::move(tree));
+    }
+
+    std::mutex m_mutex;
+    QVarLengthArray<std::unique_ptr<PropertyTree>, 16> m_trees; // Never grows, so cannot throw.
+};
+
 OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type)
-    : m_configured(std::move(configured)), m_type(std::move(type))
+    : m_configured(std::move(configured)), m_type(std::move(type)),
+      m_spareTrees(std::make_shared<SpareTrees>())
 {
     for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
@@ -158,6 +204,12 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
         m_settings.push_back(std::move(setting));
     }
     addUndeclaredPasswords(m_configured, {});
+    for (const Setting &setting : m_settings) {
+        if (setting.sql)
+            m_spareTrees->renderedKeys.emplace_back(SqlTemplate::parametersKey);
+        if (!setting.templates.empty())
+            m_spareTrees->renderedKeys.push_back(setting.spec.key);
+    }
 }
 
 // In a table such as the HTTP headers, both names and values are templates.
@@ -240,20 +292,21 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
     return root;
 }
 
-Result<PropertyTree> OutgoingProperties::render(const TemplateScope &scope) const
+Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
+    const TemplateScope &scope) const
 {
-    PropertyTree properties = m_configured;
+    const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
     for (const Setting &setting : m_settings) {
         if (setting.sql)
-            bindSql(properties, setting.spec.key, *setting.sql, scope);
+            bindSql(*properties, setting.spec.key, *setting.sql, scope);
         if (setting.templates.empty())
             continue;
         Result<PropertyTree> element = renderSetting(setting, scope);
         if (!element)
-            return element;
-        *properties.find(setting.spec.key) = std::move(*element);
+            return element.error();
+        *properties->find(setting.spec.key) = std::move(*element);
     }
-    return properties;
+    return std::shared_ptr<const PropertyTree>(properties);
 }
 
 QByteArray OutgoingProperties::toSent(PropertyTree properties) const
@@ -388,10 +441,10 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         return stored.error();
     PropertyTree updated = *stored;
     if (usesOtherProtocol(*stored)) { // It has other options, so only the file itself is kept.
-        Result<PropertyTree> fresh = render(scope);
+        const auto fresh = render(scope);
         if (!fresh)
             return fresh.error();
-        updated = std::move(*fresh);
+        updated = **fresh;
         for (const Setting &setting : m_settings) {
             if (isContentTarget(setting.target) || setting.target == TemplateTarget::FileName)
                 updated.set(setting.spec.key, stored->value(setting.spec.key));

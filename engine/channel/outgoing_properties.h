@@ -5,6 +5,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/connector_type_info.h"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -13,7 +14,7 @@ namespace millrace {
 /// Renders a destination's properties for a message, and converts them to and from Sent content,
 /// which holds no credentials. Each setting is treated according to its TemplateTarget.
 ///
-/// Immutable, so it can be used from any thread.
+/// Thread-safe.
 class OutgoingProperties
 {
 public:
@@ -21,7 +22,7 @@ public:
 
     /// Renders all templates. Fails with Invalid, naming the setting, if message data would become
     /// syntax.
-    Result<PropertyTree> render(const TemplateScope &scope) const;
+    Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope) const;
     /// Returns the keys of the settings into which attachments may be reinserted.
     const std::vector<QByteArray> &contentKeys() const { return m_contentKeys; }
 
@@ -45,6 +46,7 @@ public:
                                                  const TemplateScope &scope) const;
 
 private:
+    class SpareTrees;
     /// A template that is reached from its setting's element through these child indexes.
     struct Template
     {
@@ -78,6 +80,7 @@ private:
     const ConnectorTypeInfo m_type;
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
+    std::shared_ptr<SpareTrees> m_spareTrees;
 };
 
 } // namespace millrace

@@ -19,6 +19,9 @@
 
 namespace millrace {
 
+class LazyXml;
+class XmlView;
+
 /// The form in which scripts see a message as `msg`.
 enum class SerializationKind { Xml, Json, Raw };
 
@@ -62,6 +65,10 @@ public:
     virtual Result<QByteArray> serialize(const QByteArray &content) const = 0;
     /// Converts serialized content to outbound content. Fails with Invalid if it cannot be parsed.
     virtual Result<QByteArray> deserialize(const QByteArray &serialized) const = 0;
+    /// Returns the XML of serialize() without producing its text, or null if serialize() is needed.
+    virtual std::shared_ptr<const XmlView> view(const QByteArray & /*content*/) const { return {}; }
+    /// Like deserialize() of the text of `xml`, which the default implementation calls.
+    virtual Result<QByteArray> deserializeLazy(const LazyXml &xml) const;
 
     /// Returns the structure of `content` for viewers, with at most `maxNodes` nodes. Malformed
     /// content gives a partial outline. The default implementation returns only a root. Exceeding

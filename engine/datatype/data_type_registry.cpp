@@ -11,6 +11,7 @@
 #include "engine/datatype/ncpdp/ncpdp_data_type.h"
 #include "engine/datatype/raw/raw_data_type.h"
 #include "engine/datatype/xml/xml_data_type.h"
+#include "engine/xml/lazy_xml.h"
 
 namespace millrace {
 
@@ -22,6 +23,11 @@ QString serializationKindName(SerializationKind kind)
     case SerializationKind::Raw: return u"RAW"_s;
     }
     return {};
+}
+
+Result<QByteArray> DataType::deserializeLazy(const LazyXml &xml) const
+{
+    return deserialize(xml.toText());
 }
 
 Result<std::optional<Response>> DataType::acknowledge(const QByteArray &, MessageStatus status,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/datatype/byte_builder.h"
+#include "engine/base/byte_builder.h"
 
 namespace millrace {
 

@@ -18,6 +18,7 @@
 #include <QFlags>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -103,6 +104,9 @@ struct Content
     QString dataType; ///< For example "HL7V2". Empty for maps, errors and Sent content.
 };
 
+/// Produces a content that may never be needed. Thread-safe, and charged to the Budget.
+using DeferredContent = std::shared_ptr<const std::function<Content()>>;
+
 /// The state of one message at one connector. A content is unset if its stage was not reached or,
 /// for a loaded message, not stored.
 struct ConnectorMessage
@@ -148,6 +152,16 @@ struct ConnectorMessage
     /// The rules that rejected a FILTERED message, as they were named then: the first that failed
     /// in each group of rules joined by AND. Stored, but not exported.
     std::vector<SourceLocation> filteredBy = {};
+    /// While a message is processed, these stand in for content that is not going to be stored.
+    DeferredContent deferredTransformed = {};
+    DeferredContent deferredSent = {};
+
+    /// Return `transformed` and `sent`, or produce them if they were deferred.
+    std::optional<Content> transformedContent() const
+    {
+        return deferredTransformed ? (*deferredTransformed)() : transformed;
+    }
+    std::optional<Content> sentContent() const { return deferredSent ? (*deferredSent)() : sent; }
 
     /// Replaces one error and its location. An empty `text` clears the error.
     void setError(ErrorKind kind, const QString &text, const SourceLocation &location = {})

@@ -40,6 +40,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         element_check.cpp
         host/access.cpp
         host/attachment_natives.cpp
+        host/bytecode_compiler.cpp
         host/codec_natives.cpp
         host/database_natives.cpp
         host/host.cpp

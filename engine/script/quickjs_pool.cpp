@@ -112,6 +112,11 @@ namespace {
 
 const ScriptProgram noProgram;
 
+ScriptFailure noRealmFailure()
+{
+    return {ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}};
+}
+
 // Calls one function of a script, then runs pending promise jobs. Returns JS_EXCEPTION on failure.
 JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 {
@@ -134,8 +139,12 @@ std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
 }
 
 // The serialized message as `msg`.
-JSValue messageToScript(JSContext *context, const QByteArray &message, MessageForm form)
+JSValue messageToScript(JSContext *context, const QByteArray &message,
+                        const std::shared_ptr<const XmlView> &view, MessageForm form)
 {
+    if (const JSValue xml = view ? e4x::xmlFromView(context, view) : JS_UNDEFINED;
+        !JS_IsUndefined(xml))
+        return xml;
     switch (form) {
     case MessageForm::Xml: return e4x::xmlFromText(context, message);
     case MessageForm::Json:
@@ -231,12 +240,21 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
 } // namespace
 
 template<typename... Source>
-Result<ScriptId, CompileError> QuickJsPool::compile(const QString &name, const Source &...source)
+Result<ScriptId, CompileError> QuickJsPool::compile(const Source &...source)
 {
-    const Lease realm(*this);
-    if (!realm)
-        return CompileError({ErrorCode::Invalid, ScriptRealm::noMemoryText()}, name);
-    auto script = ScriptCompiler(*realm, m_templates).compile(source...);
+    // A realm takes milliseconds and megabytes, so a channel gets none until it runs a script.
+    const auto inRealm = [this](const ScriptProgram &program) -> ScriptOutcome<QByteArray> {
+        const Lease realm(*this);
+        if (!realm)
+            return {std::nullopt, noRealmFailure()};
+        const QByteArray bytecode = BytecodeCompiler::compileIn(realm->context(), program.source(),
+                                                                programFileName);
+        if (bytecode.isEmpty())
+            return {std::nullopt, realm->takeFailure(program)};
+        return {bytecode, std::nullopt};
+    };
+    auto script = ScriptCompiler(m_templates, m_options.trace.get(), m_limits.memoryBytes, inRealm)
+                      .compile(source...);
     if (!script)
         return script.error();
     const std::lock_guard lock(m_mutex);
@@ -253,14 +271,14 @@ Result<ScriptId, CompileError> QuickJsPool::compileFilterTransformer(
     }
     const bool hasCode = std::ranges::any_of(source.rules, &ScriptElement::enabled)
         || std::ranges::any_of(source.steps, &ScriptElement::enabled);
-    return hasCode ? compile(source.name, source) : ScriptId();
+    return hasCode ? compile(source) : ScriptId();
 }
 
 Result<ScriptId, CompileError> QuickJsPool::compileScript(const QString &name,
                                                           const QString &script,
                                                           CodeContext context)
 {
-    return isEmptyScript(script) ? ScriptId() : compile(name, name, script, context);
+    return isEmptyScript(script) ? ScriptId() : compile(name, script, context);
 }
 
 template<typename T, typename Body>
@@ -272,9 +290,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
                 ScriptFailure{ScriptFailure::Kind::Stopped, u"Scripts are stopped"_s, {}, {}}};
     const Lease realm(*this);
     if (!realm)
-        return {
-            std::nullopt,
-            ScriptFailure{ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}}};
+        return {std::nullopt, noRealmFailure()};
 
     const CompiledScript *script = find(id);
     // Native functions and maps use memory outside the script's heap. Scripts that do not belong to
@@ -330,6 +346,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
         }
     }
     const bool isClean = realm->host().end();
+    e4x::releaseUnusedXml(realm->context());
     // The interruption may have arrived while the maps were being written.
     if (outcome.value && (RunControl::current()->interruption() || budget.error())) {
         outcome.value.reset();
@@ -347,7 +364,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
 {
     JSContext *context = realm.context();
     Host &host = realm.host();
-    const JSValue message = messageToScript(context, input.message, input.form);
+    const JSValue message = messageToScript(context, input.message, input.messageView, input.form);
     if (JS_IsException(message))
         return std::nullopt;
     host.setGlobal("msg", message);
@@ -358,7 +375,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     if (input.outboundTemplate) {
         startNamespace(realm); // As in OIE, it also applies to the template's elements.
         const JSValue outbound = messageToScript(context, *input.outboundTemplate,
-                                                 input.outboundForm);
+                                                 input.templateView, input.outboundForm);
         if (JS_IsException(outbound))
             return std::nullopt;
         host.setGlobal("tmp", outbound);
@@ -382,9 +399,13 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
             return std::nullopt;
     }
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));
-    std::optional<QByteArray> text = outgoing.isException() ? std::nullopt
-                                                            : outgoingText(realm.host(), outgoing);
-    if (!text)
+    if (outgoing.isException())
+        return std::nullopt;
+    if (input.outboundTemplate ? input.templateView : input.messageView)
+        output.lazyMessage = e4x::xmlToLazyXml(outgoing);
+    std::optional<QByteArray> text = output.lazyMessage ? QByteArray()
+                                                        : outgoingText(realm.host(), outgoing);
+    if (!text || !e4x::checkXmlLimits(context))
         return std::nullopt;
     output.message = std::move(*text);
     return output;

@@ -79,7 +79,7 @@ private:
                          const char *loggerName, Body body);
 
     template<typename... Source>
-    Result<ScriptId, CompileError> compile(const QString &name, const Source &...source);
+    Result<ScriptId, CompileError> compile(const Source &...source);
     std::shared_ptr<ScriptRealm> acquireRealm();
     std::shared_ptr<ScriptRealm> takeIdleRealm();
     void addIdleRealm(std::shared_ptr<ScriptRealm> realm);

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
-#include "engine/script/trace/tracing.h"
+#include "engine/script/trace/script_trace.h"
 
 #include <algorithm>
 
@@ -50,26 +50,6 @@ void addSites(ScriptTrace &trace, const SourceLocation &origin, const e4x::Rewri
     for (const QByteArray &name : names)
         probes.variables.push_back({.name = name, .isTopLevel = true});
     trace.sites().add(origin, script.map.source, std::move(probes));
-}
-
-// Compiles in `realm`; the bytecode is empty and the exception pending on failure.
-QByteArray compileProgram(ScriptRealm &realm, const ScriptProgram &program)
-{
-    JSContext *context = realm.context();
-    const QByteArray source = program.source();
-    const js::Owned function(context,
-                             JS_Eval(context, source.constData(), size_t(source.size()),
-                                     programFileName,
-                                     JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
-    if (function.isException())
-        return {};
-    size_t size = 0;
-    uint8_t *bytes = JS_WriteObject(context, &size, function, JS_WRITE_OBJ_BYTECODE);
-    if (!bytes)
-        return {};
-    const QByteArray bytecode(reinterpret_cast<const char *>(bytes), qsizetype(size));
-    js_free(context, bytes);
-    return bytecode;
 }
 
 } // namespace
@@ -136,13 +116,12 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
             names[i].inherit(names.front());
     }
 
-    ScriptTrace *const trace = traceOf(m_realm.host());
     for (const auto &[fragment, shared] : fragments) {
         e4x::RewrittenScript rewritten = e4x::rewriteScript(
             fragment->source, values, shared,
-            trace ? trace->probesFor(fragment->origin) : e4x::ProbeOptions());
-        if (trace)
-            addSites(*trace, fragment->origin, rewritten, *shared);
+            m_trace ? m_trace->probesFor(fragment->origin) : e4x::ProbeOptions());
+        if (m_trace)
+            addSites(*m_trace, fragment->origin, rewritten, *shared);
         fragment->source = rewritten.source;
         if (!rewritten.problem)
             fragment->map = std::make_shared<const e4x::SourceMap>(std::move(rewritten.map));
@@ -176,9 +155,13 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
 Result<QByteArray, CompileError> ScriptCompiler::toBytecode(const QString &name,
                                                             const ScriptProgram &program)
 {
-    if (QByteArray bytecode = compileProgram(m_realm, program); !bytecode.isEmpty())
+    if (QByteArray bytecode = m_compiler.compile(program.source(), programFileName);
+        !bytecode.isEmpty())
         return bytecode;
-    ScriptFailure failure = m_realm.takeFailure(program);
+    ScriptOutcome<QByteArray> outcome = m_fallback(program);
+    if (outcome.value)
+        return *outcome.value;
+    ScriptFailure &failure = *outcome.failure;
     if (const QString prefix = u"SyntaxError: "_s; failure.message.startsWith(prefix))
         failure.message.remove(0, prefix.size());
     return compileError(name, failure.location, failure.message);

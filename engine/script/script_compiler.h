@@ -2,8 +2,9 @@
 #pragma once
 
 #include "engine/script/e4x/rewriter.h"
+#include "engine/script/host/bytecode_compiler.h"
+#include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
-#include "engine/script/script_realm.h"
 
 namespace millrace {
 
@@ -25,13 +26,18 @@ struct CompiledScript
 /// the way. Nothing is executed.
 ///
 /// Compilation stops at the first syntax error or unusable rule or step, and fails with Invalid and
-/// its location. Use it on the thread that holds the realm.
+/// its location. Not thread-safe.
 class ScriptCompiler
 {
 public:
-    /// `realm` and `templates` must outlive the compiler.
-    ScriptCompiler(ScriptRealm &realm, const std::vector<CodeTemplate> &templates)
-        : m_realm(realm), m_templates(templates)
+    /// Compiles a program in a realm, which can explain a failure. Called only after one.
+    using Fallback = std::function<ScriptOutcome<QByteArray>(const ScriptProgram &)>;
+
+    /// `templates` and `trace`, which may be null, must outlive the compiler.
+    ScriptCompiler(const std::vector<CodeTemplate> &templates, ScriptTrace *trace,
+                   size_t memoryBytes, Fallback fallback)
+        : m_templates(templates), m_trace(trace), m_fallback(std::move(fallback)),
+          m_compiler(memoryBytes)
     {}
 
     /// Compiles one function per enabled rule, followed by one for all enabled steps.
@@ -48,8 +54,10 @@ private:
     Result<CompiledScript, CompileError> link(CompiledScript script, std::vector<Fragments> parts);
     Result<QByteArray, CompileError> toBytecode(const QString &name, const ScriptProgram &program);
 
-    ScriptRealm &m_realm;
     const std::vector<CodeTemplate> &m_templates;
+    ScriptTrace *const m_trace;
+    const Fallback m_fallback;
+    BytecodeCompiler m_compiler;
 };
 
 } // namespace millrace

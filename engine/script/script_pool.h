@@ -10,6 +10,7 @@
 #include "engine/script/script_access.h"
 #include "engine/script/script_context.h"
 #include "engine/script/text_reader.h"
+#include "engine/xml/lazy_xml.h"
 
 #include <QByteArray>
 #include <QString>
@@ -91,6 +92,8 @@ struct FilterTransformerInput
     /// Receives the text of `responseStatus` if the script set it to something that is not a
     /// status.
     QString *responseStatusText = nullptr;
+    std::shared_ptr<const XmlView> messageView = {}; ///< If set, it replaces `message`.
+    std::shared_ptr<const XmlView> templateView = {}; ///< If set, it equals `outboundTemplate`.
 };
 
 /// The result of a filter and transformer run.
@@ -100,6 +103,8 @@ struct FilterTransformerOutput
     QByteArray message; ///< `tmp` if it exists, otherwise `msg`. Also set if rejected.
     /// The rules that ran and did not pass, as positions among the enabled rules.
     std::vector<size_t> failedRules = {};
+    /// May replace `message` if that variable came from a view.
+    std::optional<LazyXml> lazyMessage = {};
 };
 
 /// The result of a JavaScript Writer's script.

@@ -6,6 +6,7 @@ millrace_add_module(millrace_xml
     PRIVATE_DEPENDS
         PkgConfig::libxml2
     SOURCES
+        lazy_xml.cpp
         libxml.cpp
         original_value.cpp
         xml_element.cpp

@@ -82,6 +82,8 @@ private:
 
 /// Escapes element content so that a parser reads it back unchanged.
 inline constexpr XmlEscaper xmlTextEscaper("&<>\r");
+/// Escapes element content as E4X does.
+inline constexpr XmlEscaper e4xTextEscaper("&<>\r", XmlEscaper::Range::Supplementary);
 /// Escapes an attribute value in double quotes so that a parser reads it back unchanged.
 inline constexpr XmlEscaper xmlAttributeEscaper("&<>\"\t\n\r");
 

@@ -29,7 +29,8 @@ qint64 bytesOf(const ConnectorMessage &message)
         if (*content)
             bytes += (*content)->data.size();
     }
-    return bytes;
+    // Deferred content keeps its input and its output.
+    return message.deferredTransformed ? 2 * bytes : bytes;
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/template_text.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/template_values.h"
@@ -171,6 +172,8 @@ TemplateLimits limitsFor(const ConnectorMessage *message)
     for (const auto *content :
          {&message->raw, &message->processedRaw, &message->transformed, &message->encoded})
         largest = std::max<qint64>(largest, *content ? (*content)->data.size() : 0);
+    if (message->deferredTransformed)
+        largest *= Budget::inputFactor;
     limits.bytes = std::max(limits.bytes, 4 * largest);
     return limits;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/datatype/byte_builder.h"
+#include "engine/base/byte_builder.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/xml/xml_reader.h"

@@ -2,8 +2,8 @@
 #include "engine/datatype/dicom/dicom_values.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 
 #include <qendian.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"
 #include "engine/xml/xml_reader.h"

@@ -9,7 +9,11 @@
 
 #include <QByteArray>
 
+#include <optional>
+
 namespace millrace {
+
+class LazyXml;
 
 /// The delimiters of one message. Each is one character, or empty if the message does not define
 /// it. The views may point into the message.
@@ -48,5 +52,7 @@ Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &opt
 /// Converts XML to ER7. Fails with Invalid, giving line and column, for malformed XML or a field
 /// name without a valid number.
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter);
+/// Returns what xmlToEr7() would make of `xml.toText()`, or nothing if the document is unusual.
+std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter);
 
 } // namespace millrace

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
-#include "engine/datatype/hl7v2/er7.h"
+#include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/datatype/numbered_names.h"
 #include "engine/datatype/xml_text_writer.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace millrace {
 
@@ -14,124 +15,47 @@ namespace {
 // The segment name, the field separator and two encoding characters.
 constexpr qsizetype shortestMessage = 6;
 
-class Er7Reader
+class Er7XmlWriter final : public XmlView::Visitor
 {
 public:
-    Er7Reader(QByteArrayView message, const Er7ReadOptions &options)
-        : m_message(message), m_declared(Er7Delimiters::of(message)), m_delimiters(m_declared),
-          m_options(options), m_xml(message.size() * 6 + 256)
-    {
-        if (!options.handleRepetitions)
-            m_delimiters.repetition = {};
-    }
+    explicit Er7XmlWriter(const Er7View &view)
+        : xml(view.root().source.size() * 6 + 256), m_view(view)
+    {}
 
-    Result<QByteArray> read();
+    void element(QByteArrayView name, XmlPart content) override
+    {
+        xml.open(name);
+        if (!content.source.isEmpty())
+            m_view.read(name, content, *this);
+        xml.close(name);
+    }
+    void text(QByteArrayView text) override { xml.text(text); }
+
+    XmlTextWriter xml;
 
 private:
-    bool readSegment(QByteArrayView segment);
-    void writeHeaderFields();
-    void readField(QByteArrayView field, int number);
-    void readComponents(QByteArrayView repetition);
-    void readSubcomponents(QByteArrayView component);
-
-    const QByteArrayView m_message;
-    const Er7Delimiters m_declared; // Complete even if repetitions are not handled.
-    Er7Delimiters m_delimiters;
-    const Er7ReadOptions &m_options;
-    XmlTextWriter m_xml;
-    ElementPath m_path;
+    const Er7View &m_view;
 };
 
-Result<QByteArray> Er7Reader::read()
+// Reports the pieces of `text` as the children NAME.1, NAME.2 and so on.
+void readNumbered(QByteArrayView name, QByteArrayView text, QByteArrayView delimiter,
+                  Er7View::Kind kind, XmlView::Visitor &visitor)
 {
-    m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?><HL7Message>");
-    SegmentReader segments(m_message, m_options.segmentDelimiter);
-    for (QByteArrayView segment; segments.next(segment);) {
-        if (!readSegment(segment))
-            return Error{ErrorCode::Invalid,
-                         u"Unable to parse message. A segment consists of separators only."_s};
-    }
-    m_xml.raw("</HL7Message>");
-    return m_xml.take();
-}
-
-bool Er7Reader::readSegment(QByteArrayView segment)
-{
-    PieceReader fields(segment, m_delimiters.field);
-    QByteArrayView field;
-    fields.next(field);
-    const QByteArrayView id = trimmed(field);
-    if (id.isEmpty()
-        && segment.toByteArray().replace(m_delimiters.field.toByteArray(), "").isEmpty())
-        return false;
-    m_path.begin(id);
-    m_xml.open(m_path);
+    ElementPath path;
+    path.begin(name);
     int number = 0;
-    if (isHeaderSegment(id) && fields.next(field)) { // Skips the encoding characters.
-        writeHeaderFields();
-        number = 2;
-    }
-    while (fields.next(field))
-        readField(field, ++number);
-    m_xml.close(m_path);
-    return true;
-}
-
-void Er7Reader::writeHeaderFields()
-{
-    {
-        const ElementPath::Child child(m_path, 1);
-        m_xml.open(m_path);
-        m_xml.text(m_delimiters.field);
-        m_xml.close(m_path);
-    }
-
-    const ElementPath::Child child(m_path, 2);
-    m_xml.open(m_path);
-    for (const QByteArrayView delimiter :
-         {m_declared.component, m_declared.repetition, m_declared.escape, m_declared.subcomponent})
-        m_xml.text(delimiter);
-    m_xml.close(m_path);
-}
-
-void Er7Reader::readField(QByteArrayView field, int number)
-{
-    const ElementPath::Child child(m_path, number);
-    PieceReader repetitions(field, m_delimiters.repetition);
-    for (QByteArrayView repetition; repetitions.next(repetition);) {
-        m_xml.open(m_path);
-        if (!repetition.isEmpty())
-            readComponents(repetition);
-        m_xml.close(m_path);
+    PieceReader pieces(text, delimiter);
+    for (QByteArrayView piece; pieces.next(piece);) {
+        const ElementPath::Child child(path, ++number);
+        visitor.element(path, {piece, kind});
     }
 }
 
-void Er7Reader::readComponents(QByteArrayView repetition)
+bool isOrdinarySegmentName(QByteArrayView name)
 {
-    int number = 0;
-    PieceReader components(repetition, m_delimiters.component);
-    for (QByteArrayView component; components.next(component);) {
-        const ElementPath::Child child(m_path, ++number);
-        m_xml.open(m_path);
-        if (m_options.handleSubcomponents
-            && findDelimiter(component, m_delimiters.subcomponent) >= 0)
-            readSubcomponents(component);
-        else
-            m_xml.text(component);
-        m_xml.close(m_path);
-    }
-}
-
-void Er7Reader::readSubcomponents(QByteArrayView component)
-{
-    int number = 0;
-    PieceReader subcomponents(component, m_delimiters.subcomponent);
-    for (QByteArrayView subcomponent; subcomponents.next(subcomponent);) {
-        const ElementPath::Child child(m_path, ++number);
-        m_xml.open(m_path);
-        m_xml.text(subcomponent);
-        m_xml.close(m_path);
-    }
+    const auto isLetter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z'; };
+    return !name.isEmpty() && name.size() <= 16 && isLetter(name.front())
+        && std::ranges::all_of(name, [&](char c) { return isLetter(c) || (c >= '0' && c <= '9'); });
 }
 
 } // namespace
@@ -169,9 +93,8 @@ Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
 
 Er7Delimiters Er7Delimiters::of(QByteArrayView message)
 {
-    const QByteArray start =
-        message.first(std::min<qsizetype>(3, message.size())).toByteArray().toUpper();
-    if (!isHeaderSegment(start))
+    const QByteArrayView start = message.first(std::min<qsizetype>(3, message.size()));
+    if (!isHeaderSegment(start) && !isHeaderSegment(start.toByteArray().toUpper()))
         return {};
     Er7Delimiters delimiters = assumingHeader(message);
     if (delimiters.component == delimiters.field) { // "MSH||A" declares no encoding characters.
@@ -182,17 +105,119 @@ Er7Delimiters Er7Delimiters::of(QByteArrayView message)
     return delimiters;
 }
 
+Er7View::Er7View(const QByteArray &message, const Er7ReadOptions &options)
+    : m_message(options.convertLineBreaks ? convertLineBreaks(message, options.segmentDelimiter)
+                                          : message),
+      m_segmentDelimiter(options.segmentDelimiter), m_text(trimmed(m_message)),
+      m_delimiters(Er7Delimiters::of(m_text))
+{
+    for (const QByteArrayView delimiter : {m_delimiters.component, m_delimiters.repetition,
+                                           m_delimiters.escape, m_delimiters.subcomponent})
+        m_encodingCharacters.append(delimiter);
+    if (!options.handleRepetitions)
+        m_delimiters.repetition = {};
+    if (!options.handleSubcomponents)
+        m_delimiters.subcomponent = {};
+}
+
+Result<void> Er7View::check() const
+{
+    if (m_text.size() < shortestMessage * 3 && utf16Length(m_text) < shortestMessage)
+        return Error{ErrorCode::Invalid,
+                     u"Unable to parse message. It is NULL or too short. %1"_s.arg(
+                         QString::fromUtf8(m_text))};
+    SegmentReader segments(m_text, m_segmentDelimiter);
+    for (QByteArrayView segment; segments.next(segment);) {
+        if (segment.startsWith(m_delimiters.field)
+            && segment.toByteArray().replace(m_delimiters.field, QByteArrayView()).isEmpty())
+            return Error{ErrorCode::Invalid,
+                         u"Unable to parse message. A segment consists of separators only."_s};
+    }
+    return {};
+}
+
+bool Er7View::isRegular() const
+{
+    if (m_text.size() < shortestMessage * 3 || m_text.size() > std::numeric_limits<qint32>::max()
+        || m_text.contains('\0') || !m_text.isValidUtf8())
+        return false;
+    // All children of an element are created at once, before any memory limit can stop that.
+    constexpr qsizetype maxChildren = 500'000;
+    const auto hasTooManyPieces = [this](QByteArrayView segment) {
+        qsizetype pieces = 0;
+        for (const QByteArrayView delimiter : {m_delimiters.field, m_delimiters.repetition,
+                                               m_delimiters.component, m_delimiters.subcomponent})
+            pieces += delimiter.isEmpty() ? 0 : segment.count(delimiter);
+        return pieces > maxChildren;
+    };
+    qsizetype count = 0;
+    SegmentReader segments(m_text, m_segmentDelimiter);
+    for (QByteArrayView segment; segments.next(segment);) {
+        if (++count > maxChildren || !isOrdinarySegmentName(nameOf(segment))
+            || (segment.size() > maxChildren && hasTooManyPieces(segment)))
+            return false;
+    }
+    return true;
+}
+
+QByteArrayView Er7View::nameOf(QByteArrayView segment) const
+{
+    PieceReader(segment, m_delimiters.field).next(segment);
+    return segment;
+}
+
+void Er7View::read(QByteArrayView name, XmlPart content, Visitor &visitor) const
+{
+    const QByteArrayView source = content.source;
+    switch (Kind(content.kind)) {
+    case Message: {
+        SegmentReader segments(source, m_segmentDelimiter);
+        for (QByteArrayView segment; segments.next(segment);)
+            visitor.element(trimmed(nameOf(segment)), {segment, Segment});
+        return;
+    }
+    case Segment: return readSegment(name, source, visitor);
+    case Field: return readNumbered(name, source, m_delimiters.component, Component, visitor);
+    case Component:
+        if (findDelimiter(source, m_delimiters.subcomponent) >= 0)
+            return readNumbered(name, source, m_delimiters.subcomponent, Text, visitor);
+        [[fallthrough]];
+    case Text: return visitor.text(source);
+    }
+}
+
+void Er7View::readSegment(QByteArrayView name, QByteArrayView segment, Visitor &visitor) const
+{
+    ElementPath path;
+    path.begin(name);
+    PieceReader fields(segment, m_delimiters.field);
+    QByteArrayView field;
+    fields.next(field);
+    int number = 0;
+    if (isHeaderSegment(name) && fields.next(field)) { // Skips the encoding characters.
+        for (const QByteArrayView text :
+             {m_delimiters.field, QByteArrayView(m_encodingCharacters)}) {
+            const ElementPath::Child child(path, ++number);
+            visitor.element(path, {text, Text});
+        }
+    }
+    while (fields.next(field)) {
+        const ElementPath::Child child(path, ++number);
+        PieceReader repetitions(field, m_delimiters.repetition);
+        for (QByteArrayView repetition; repetitions.next(repetition);)
+            visitor.element(path, {repetition, Field});
+    }
+}
+
 Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &options)
 {
-    const QByteArray converted = options.convertLineBreaks
-        ? convertLineBreaks(message, options.segmentDelimiter)
-        : message;
-    const QByteArrayView text = trimmed(converted);
-    if (text.size() < shortestMessage * 3 && utf16Length(text) < shortestMessage)
-        return Error{
-            ErrorCode::Invalid,
-            u"Unable to parse message. It is NULL or too short. %1"_s.arg(QString::fromUtf8(text))};
-    return Er7Reader(text, options).read();
+    const Er7View view(message, options);
+    if (const Result<void> checked = view.check(); !checked)
+        return checked.error();
+    Er7XmlWriter writer(view);
+    writer.xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
+    writer.element(view.rootName(), view.root());
+    return writer.xml.take();
 }
 
 } // namespace millrace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
-#include "engine/datatype/hl7v2/er7.h"
+#include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/datatype/numbered_names.h"
 #include "engine/xml/xml_reader.h"
 
@@ -32,27 +32,28 @@ QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
 class Er7Writer
 {
 public:
-    Er7Writer(QByteArrayView xml, QByteArrayView segmentDelimiter)
-        : m_xml(xml), m_segmentDelimiter(segmentDelimiter), m_out(xml.size() / 2)
-    {
-        m_xml.dropWhiteSpaceAroundElements();
-        if (const QByteArray field = firstTextOf(xml, "MSH.1"); !field.isEmpty())
-            m_fieldDelimiter = field;
-        adoptDelimiters(firstTextOf(xml, "MSH.2"));
-    }
+    Er7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize)
+        : m_segmentDelimiter(segmentDelimiter), m_out(expectedSize)
+    {}
 
-    Result<QByteArray> write();
+    void setFieldDelimiter(const QByteArray &delimiter) { m_fieldDelimiter = delimiter; }
+    void adoptDelimiters(QByteArrayView encodingCharacters);
 
-private:
-    bool startElement(QByteArrayView name);
+    // Returns false if the name has no valid number.
+    bool startElement(QByteArrayView name, const PartName &part);
     void endElement(QByteArrayView name);
     void text(QByteArrayView text);
+    // Writes the content of the element that has just started by copying its source. Returns false
+    // unless that gives the same result as writing its children.
+    bool copy(const Er7View &view, XmlPart content);
+    int depth() const { return m_depth; }
+    QByteArray take() { return m_out.take(); }
+
+private:
     void startSegment(QByteArrayView name);
     void startField(QByteArrayView name, int number);
     void startPart(int &last, int number, QByteArrayView delimiter);
-    void adoptDelimiters(QByteArrayView encodingCharacters);
 
-    XmlReader m_xml;
     const QByteArrayView m_segmentDelimiter;
     QByteArray m_fieldDelimiter = "|";
     QByteArray m_componentDelimiter = "^";
@@ -60,10 +61,11 @@ private:
     QByteArray m_subcomponentDelimiter = "&";
 
     ByteBuilder m_out;
+    int m_depth = 0; // The number of open elements.
     bool m_wholeMessage = false; // the root is HL7Message: segments end with their delimiter
     int m_openSegments = 0;
     bool m_fieldWritten = false; // in this segment
-    QByteArrayView m_fieldName; // The name of the last field in this segment.
+    std::string m_fieldName; // The name of the last field in this segment.
     int m_field = 0; // The last position written, or 0.
     int m_component = 0;
     int m_subcomponent = 0;
@@ -71,31 +73,9 @@ private:
     bool m_inSeparatorField = false; // in MSH.1
 };
 
-Result<QByteArray> Er7Writer::write()
+bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
 {
-    using Token = XmlReader::Token;
-    for (;;) {
-        switch (m_xml.next()) {
-        case Token::Start:
-            if (!startElement(m_xml.name())) {
-                return m_xml.errorHere(u"The XML is not an HL7 message"_s,
-                                       u"<%1> has no number from 0 to %2 after its last dot"_s
-                                           .arg(QString::fromUtf8(m_xml.name()))
-                                           .arg(PartName::maxNumber));
-            }
-            break;
-        case Token::End: endElement(m_xml.name()); break;
-        case Token::Text: text(m_xml.text()); break;
-        case Token::EndOfDocument: return m_out.take();
-        case Token::Bad: return m_xml.error();
-        }
-    }
-}
-
-bool Er7Writer::startElement(QByteArrayView name)
-{
-    const PartName part(name);
-    const bool isRoot = m_xml.depth() == 1;
+    const bool isRoot = ++m_depth == 1;
     if (part.dots == 0) {
         if (isRoot && name == "HL7Message")
             m_wholeMessage = true;
@@ -124,7 +104,7 @@ void Er7Writer::startSegment(QByteArrayView name)
         m_out.append(m_fieldDelimiter);
     m_out.append(name);
     m_fieldWritten = false;
-    m_fieldName = {};
+    m_fieldName.clear();
     m_field = m_component = m_subcomponent = 0;
 }
 
@@ -137,13 +117,13 @@ void Er7Writer::startField(QByteArrayView name, int number)
     } else if (isHeader && number == 2) {
         m_out.repeat(m_fieldDelimiter, m_field == 0 ? 1 : 0);
         m_encodingStart = m_out.size();
-    } else if (name == m_fieldName) {
+    } else if (name == QByteArrayView(m_fieldName)) {
         m_out.append(m_repetitionDelimiter);
     } else {
         m_out.repeat(m_fieldDelimiter, std::max(1, number - m_field));
     }
     m_fieldWritten = true;
-    m_fieldName = name;
+    m_fieldName.assign(name.data(), size_t(name.size()));
     m_field = number;
     m_component = m_subcomponent = 0;
 }
@@ -156,7 +136,7 @@ void Er7Writer::startPart(int &last, int number, QByteArrayView delimiter)
 
 void Er7Writer::endElement(QByteArrayView name)
 {
-    const bool isRoot = m_xml.depth() == 0;
+    const bool isRoot = --m_depth == 0;
     const auto dots = std::count(name.begin(), name.end(), '.');
     if (dots > 1)
         return;
@@ -179,7 +159,7 @@ void Er7Writer::text(QByteArrayView text)
 {
     if (m_inSeparatorField && text == m_fieldDelimiter)
         return; // startField wrote it
-    if (m_wholeMessage && m_xml.depth() == 1)
+    if (m_wholeMessage && m_depth == 1)
         return; // ER7 cannot hold text between segments. OIE drops it too.
     m_out.append(text);
 }
@@ -199,12 +179,111 @@ void Er7Writer::adoptDelimiters(QByteArrayView encodingCharacters)
     m_subcomponentDelimiter = characters[3].toByteArray();
 }
 
+bool Er7Writer::copy(const Er7View &view, XmlPart content)
+{
+    const Er7Delimiters &read = view.delimiters();
+    const auto agrees = [](QByteArrayView theirs, const QByteArray &ours) {
+        return theirs.isEmpty() || theirs == ours;
+    };
+    // A longer part might have more pieces than a name can number.
+    if (content.kind == Er7View::Message || content.kind == Er7View::Text
+        || content.source.size() >= PartName::maxNumber || read.field != m_fieldDelimiter
+        || read.component != m_componentDelimiter || !agrees(read.repetition, m_repetitionDelimiter)
+        || !agrees(read.subcomponent, m_subcomponentDelimiter) || m_inSeparatorField)
+        return false;
+    if (content.kind == Er7View::Segment) {
+        const qsizetype fields = findDelimiter(content.source, read.field);
+        if (fields < 0 || isHeaderSegment(content.source.first(fields)))
+            return false;
+        content.source = content.source.sliced(fields);
+        m_fieldWritten = true;
+    }
+    m_out.append(content.source);
+    return true;
+}
+
+// Accepts only a whole message with the usual delimiters whose elements are nested as their names
+// say. Anything else needs the search for MSH.1 and the error positions of xmlToEr7().
+class LazyEr7Writer final : public LazyXml::Visitor
+{
+public:
+    LazyEr7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize)
+        : m_writer(segmentDelimiter, expectedSize)
+    {}
+
+    void start(QByteArrayView name) override
+    {
+        const PartName part(name);
+        const int depth = m_writer.depth();
+        m_isRegular = m_isRegular && (depth == 0 ? name == "HL7Message" : part.dots == depth - 1)
+            && m_writer.startElement(name, part);
+        m_headerField = name.size() == 5 && name.startsWith("MSH.") ? part.number : 0;
+    }
+    void end(QByteArrayView name) override
+    {
+        if (m_isRegular)
+            m_writer.endElement(name);
+    }
+    void text(QByteArrayView text) override
+    {
+        if ((m_headerField == 1 && text != "|")
+            || (m_headerField == 2 && !text.startsWith("^~\\&")))
+            m_isRegular = false;
+        if (m_isRegular)
+            m_writer.text(text);
+    }
+    bool takeWhole(const XmlView &view, XmlPart content) override
+    {
+        const auto *er7 = dynamic_cast<const Er7View *>(&view);
+        return !m_isRegular || (er7 && m_writer.copy(*er7, content));
+    }
+
+    std::optional<QByteArray> take()
+    {
+        return m_isRegular ? std::optional(m_writer.take()) : std::nullopt;
+    }
+
+private:
+    Er7Writer m_writer;
+    bool m_isRegular = true;
+    int m_headerField = 0; // The number of the MSH field that has just started, or 0.
+};
+
 } // namespace
 
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter)
 {
-    Er7Writer writer(xml, segmentDelimiter);
-    return writer.write();
+    Er7Writer writer(segmentDelimiter, xml.size() / 2);
+    if (const QByteArray field = firstTextOf(xml, "MSH.1"); !field.isEmpty())
+        writer.setFieldDelimiter(field);
+    writer.adoptDelimiters(firstTextOf(xml, "MSH.2"));
+
+    using Token = XmlReader::Token;
+    XmlReader reader(xml);
+    reader.dropWhiteSpaceAroundElements();
+    for (;;) {
+        switch (reader.next()) {
+        case Token::Start:
+            if (!writer.startElement(reader.name(), PartName(reader.name()))) {
+                return reader.errorHere(u"The XML is not an HL7 message"_s,
+                                        u"<%1> has no number from 0 to %2 after its last dot"_s
+                                            .arg(QString::fromUtf8(reader.name()))
+                                            .arg(PartName::maxNumber));
+            }
+            break;
+        case Token::End: writer.endElement(reader.name()); break;
+        case Token::Text: writer.text(reader.text()); break;
+        case Token::EndOfDocument: return writer.take();
+        case Token::Bad: return reader.error();
+        }
+    }
+}
+
+std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter)
+{
+    LazyEr7Writer writer(segmentDelimiter, xml.contentBytes());
+    xml.visit(writer);
+    return writer.take();
 }
 
 } // namespace millrace

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
+#include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
@@ -84,6 +85,22 @@ Result<QByteArray> Hl7v2DataType::deserialize(const QByteArray &serialized) cons
     if (m_properties.strictWriting)
         return v2XmlToEr7(serialized, *m_properties.strictWriting);
     return xmlToEr7(serialized, m_properties.writtenDelimiter);
+}
+
+std::shared_ptr<const XmlView> Hl7v2DataType::view(const QByteArray &content) const
+{
+    if (m_properties.strictReading)
+        return {};
+    auto view = std::make_shared<const Er7View>(content, m_properties.reading);
+    return view->isRegular() ? view : nullptr;
+}
+
+Result<QByteArray> Hl7v2DataType::deserializeLazy(const LazyXml &xml) const
+{
+    std::optional<QByteArray> er7 = m_properties.strictWriting
+        ? std::nullopt
+        : lazyXmlToEr7(xml, m_properties.writtenDelimiter);
+    return er7 ? *std::move(er7) : DataType::deserializeLazy(xml);
 }
 
 std::optional<QByteArray> Hl7v2DataType::adjustWithoutSerializing(const QByteArray &content,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2_strict/strict_value.h"
 
+#include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 
 #include <QRegularExpression>

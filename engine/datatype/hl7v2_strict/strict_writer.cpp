@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
-#include "engine/datatype/byte_builder.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/hl7v2_strict/strict_value.h"

@@ -101,6 +101,18 @@ void resetE4xSettings(JSContext *ctx)
     E4xState::of(ctx).reset();
 }
 
+void releaseUnusedXml(JSContext *ctx)
+{
+    E4xState &state = E4xState::of(ctx);
+    state.listCache.clear();
+    state.pool().trim();
+}
+
+bool checkXmlLimits(JSContext *ctx)
+{
+    return !JS_IsException(checkLimits(ctx, E4xState::of(ctx).pool(), JS_UNDEFINED));
+}
+
 void resetE4xFailure(JSContext *ctx)
 {
     if (XmlPool &pool = E4xState::of(ctx).pool(); pool.state() != XmlPool::State::Ok)
@@ -134,6 +146,21 @@ void setDefaultNamespaceFrom(JSContext *ctx, JSValueConst xml)
 JSValue xmlFromText(JSContext *ctx, QByteArrayView utf8)
 {
     return parseXmlObject(ctx, view(utf8));
+}
+
+JSValue xmlFromView(JSContext *ctx, std::shared_ptr<const XmlView> view)
+{
+    E4xState &state = E4xState::of(ctx);
+    if (!state.defaultNamespace.isEmpty())
+        return JS_UNDEFINED;
+    return checkLimits(ctx, state.pool(), wrapNode(ctx, state.pool().newDocument(std::move(view))));
+}
+
+std::optional<LazyXml> xmlToLazyXml(JSValueConst value)
+{
+    refreshValue(value);
+    const XmlNode *node = nodeOf(value);
+    return node ? toLazyXml(*node) : std::nullopt;
 }
 
 bool isXmlValue(JSValueConst value)
@@ -172,6 +199,12 @@ std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueCon
     if (!isXmlValue(value))
         return nullptr;
     refreshValue(value);
+    // Sharing creates all deferred nodes, and can no longer stop at the memory limit then.
+    XmlList *list = listOf(value);
+    for (qsizetype i = 0; i < (list ? list->size() : 1); ++i) {
+        if (const XmlNode *node = list ? list->at(i) : nodeOf(value); !node->link())
+            node->height();
+    }
     return std::make_shared<XmlScriptObject>(targetOf(value), E4xState::of(ctx).settings);
 }
 

@@ -12,6 +12,7 @@
 #include "engine/model/value.h"
 #include "engine/script/e4x/e4x_limits.h"
 #include "engine/script/e4x/rewriter.h"
+#include "engine/xml/lazy_xml.h"
 
 #include <quickjs/quickjs.h>
 
@@ -39,6 +40,12 @@ void installE4x(JSContext *ctx, E4xLimits &limits);
 /// Restores the XML settings and the default namespace. Call it before each run.
 void resetE4xSettings(JSContext *ctx);
 
+/// Releases the memory of the XML that is no longer referenced. Call it after each run.
+void releaseUnusedXml(JSContext *ctx);
+
+/// Returns false, with an exception pending, if XML has met a stop request or a limit.
+bool checkXmlLimits(JSContext *ctx);
+
 /// Makes XML usable again after a stop request or a limit has ended an operation.
 void resetE4xFailure(JSContext *ctx);
 
@@ -57,6 +64,12 @@ void setDefaultNamespaceFrom(JSContext *ctx, JSValueConst xml);
 /// that does not start with '<' becomes a text node. Throws a TypeError with line and column for
 /// malformed XML or a DOCTYPE.
 JSValue xmlFromText(JSContext *ctx, QByteArrayView utf8);
+
+/// Like xmlFromText() for the XML of `view`. Returns JS_UNDEFINED if there is a default namespace.
+JSValue xmlFromView(JSContext *ctx, std::shared_ptr<const XmlView> view);
+/// Returns a document whose text is that of xmlToText(), or nothing unless `value` is an element
+/// that LazyXml can represent.
+std::optional<LazyXml> xmlToLazyXml(JSValueConst value);
 
 /// Returns whether `value` is XML or an XMLList.
 bool isXmlValue(JSValueConst value);

@@ -66,6 +66,7 @@ private:
     XmlPoolRef m_pool; ///< Must outlive the members below.
 
 public:
+    XmlListCache listCache{*m_pool};
     XmlSettings settings;
     XmlSymbolRef defaultNamespace;
     /// Saved by functions that set their own default namespace.

@@ -4,6 +4,8 @@
 #include "engine/script/e4x/xml_writer.h"
 #include "engine/xml/xml_tokenizer.h"
 
+#include <algorithm>
+
 namespace millrace::e4x {
 
 namespace {
@@ -36,11 +38,11 @@ Result<void> checkName(const XmlKey &key)
     return invalid(('"' + std::string(name) + "\" is not an XML name").c_str());
 }
 
-XmlNode *newElement(XmlPool &pool, const XmlKey &key, std::string text)
+XmlNode *newElement(XmlPool &pool, const XmlKey &key, std::string_view text)
 {
     XmlNode *element = pool.newNode(XmlKind::Element, nameFor(key, pool));
     // As in OIE, the text node is created even if it is empty.
-    element->insert(pool.newNode(XmlKind::Text, {}, std::move(text)), nullptr);
+    element->insert(pool.newNode(XmlKind::Text, {}, text), nullptr);
     return element;
 }
 
@@ -49,9 +51,8 @@ QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
 {
     QVarLengthArray<XmlRef, 4> nodes;
     const auto addNode = [&](XmlNode *node) {
-        nodes.emplace_back(node->isAttribute()
-                               ? pool.newNode(XmlKind::Text, {}, std::string(node->text()))
-                               : node);
+        nodes.emplace_back(node->isAttribute() ? pool.newNode(XmlKind::Text, {}, node->text())
+                                               : node);
     };
     if (const XmlRef *node = std::get_if<XmlRef>(&value)) {
         addNode(node->get());
@@ -59,8 +60,7 @@ QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
         for (qsizetype i = 0; i < (*list)->size(); ++i)
             addNode((*list)->at(i));
     } else {
-        nodes.emplace_back(
-            pool.newNode(XmlKind::Text, {}, std::string(std::get<std::string>(value))));
+        nodes.emplace_back(pool.newNode(XmlKind::Text, {}, std::get<std::string>(value)));
     }
     return nodes;
 }
@@ -78,11 +78,17 @@ Result<void> insertCopy(XmlNode &parent, const XmlNode &node, XmlNode *before)
 
 void appendMatches(XmlNode &node, const XmlKey &key, XmlList &out)
 {
+    XmlListCache *cache = out.size() == 0 && !key.isAttribute ? node.pool().listCache : nullptr;
+    if (cache && cache->find(node, key, out))
+        return;
+    size_t candidates = 0;
     XmlNode *candidate = key.isAttribute ? node.firstAttribute() : node.firstChild();
-    for (; candidate; candidate = candidate->next()) {
+    for (; candidate; candidate = candidate->next(), ++candidates) {
         if (key.matches(*candidate))
             out.append(candidate);
     }
+    if (cache && candidates >= XmlListCache::minChildren)
+        cache->add(node, key, out);
 }
 
 void appendDescendants(XmlNode &node, const XmlKey &key, XmlList &out)
@@ -351,6 +357,49 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         append(inserted);
     }
     return {};
+}
+
+// --- XmlListCache ---
+
+XmlListCache::XmlListCache(XmlPool &pool) : m_pool(pool)
+{
+    pool.listCache = this;
+}
+
+XmlListCache::~XmlListCache()
+{
+    m_pool.listCache = nullptr;
+}
+
+bool XmlListCache::find(const XmlNode &parent, const XmlKey &key, XmlList &out)
+{
+    if (!parent.m_isCached)
+        return false;
+    const auto found = std::ranges::find_if(m_entries, [&](const Entry &entry) {
+        return entry.parent.get() == &parent && entry.key.local == key.local
+            && entry.key.uri == key.uri;
+    });
+    if (found == m_entries.end())
+        return false;
+    out.m_cachedItems = found->items;
+    std::rotate(found, found + 1, m_entries.end());
+    return true;
+}
+
+void XmlListCache::add(XmlNode &parent, const XmlKey &key, XmlList &matches)
+{
+    constexpr size_t maxEntries = 16;
+    // An entry keeps its tree alive, which must not make a script run out of memory.
+    const bool isMemoryLow = m_pool.limits().bytes > m_pool.limits().maxBytes / 4;
+    std::erase_if(m_entries, [&](const Entry &entry) {
+        return !entry.parent->m_isCached || (isMemoryLow && entry.parent->root() != parent.root());
+    });
+    if (m_entries.size() == maxEntries)
+        m_entries.erase(m_entries.begin());
+    matches.m_cachedItems = std::make_shared<const XmlList::Items>(std::move(matches.m_items));
+    matches.m_items.clear();
+    m_entries.push_back({&parent, key, matches.m_cachedItems});
+    parent.m_isCached = true;
 }
 
 // --- text ---

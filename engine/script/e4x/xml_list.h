@@ -94,9 +94,9 @@ public:
     /// and not read.
     static XmlListRef findLazily(XmlPool &pool, XmlTarget target, XmlKey key);
 
-    qsizetype size() { return items().size(); }
+    qsizetype size() { return currentItems().size(); }
     /// Returns an item. `index` must be less than size().
-    XmlNode *at(qsizetype index) { return items()[index].get(); }
+    XmlNode *at(qsizetype index) { return currentItems()[index].get(); }
     /// Returns the only item, or null if there is not exactly one.
     XmlNode *single() { return size() == 1 ? at(0) : nullptr; }
     void append(XmlNode *node) { items().emplace_back(node); }
@@ -127,6 +127,7 @@ public:
         sharedItems; ///< The state of `shared` that this reflects.
 
 private:
+    friend class XmlListCache;
     friend class XmlListRef;
     using Items = QVarLengthArray<XmlRef, 1>;
 
@@ -136,10 +137,16 @@ private:
         if (shared)
             m_pool->sharedLists.erase(shared.get());
     }
-    Items &items()
+    const Items &currentItems()
     {
         if (m_isPending)
             resolve();
+        return m_cachedItems ? *m_cachedItems : m_items;
+    }
+    Items &items() ///< For changing them.
+    {
+        if (&currentItems() != &m_items)
+            m_items = *std::exchange(m_cachedItems, nullptr);
         return m_items;
     }
     void resolve();
@@ -148,12 +155,44 @@ private:
 
     XmlPoolRef m_pool; ///< Must outlive the members below.
     Items m_items;
+    std::shared_ptr<const Items> m_cachedItems; ///< Replaces m_items until the list changes.
     XmlTarget m_target;
     XmlKey m_key;
     int m_chain = 0; ///< The number of lists between this one and a node, following m_target.
     unsigned m_uses = 0;
     bool m_isPending = false;
     bool m_holdsChildren = false;
+};
+
+/// Remembers the last searches among the children of large elements, so that `msg.OBX[i]` takes
+/// constant time in a loop. appendMatches() uses it while it exists.
+class XmlListCache
+{
+public:
+    /// Searching fewer children is faster than caching the result.
+    static constexpr size_t minChildren = 128;
+
+    /// `pool` must outlive the cache.
+    explicit XmlListCache(XmlPool &pool);
+    ~XmlListCache();
+    Q_DISABLE_COPY_MOVE(XmlListCache)
+
+    /// Fills the empty list `out` and returns true, if the result is known.
+    bool find(const XmlNode &parent, const XmlKey &key, XmlList &out);
+    void add(XmlNode &parent, const XmlKey &key, XmlList &matches);
+    /// Releases the trees that the cache keeps alive.
+    void clear() { m_entries.clear(); }
+
+private:
+    struct Entry
+    {
+        XmlRef parent;
+        XmlKey key;
+        std::shared_ptr<const XmlList::Items> items;
+    };
+
+    XmlPool &m_pool;
+    std::vector<Entry> m_entries; ///< The one used last is at the end.
 };
 
 /// Appends the children or attributes of `node` that match `key` to `out`.

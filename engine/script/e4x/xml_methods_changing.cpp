@@ -115,7 +115,7 @@ void normalizeNode(XmlNode &node)
             normalizeNode(*child);
         } else if (child->kind() == XmlKind::Text) {
             if (next && next->kind() == XmlKind::Text) {
-                next->setText(child->text() + next->text());
+                next->setText(std::string(child->text()).append(next->text()));
                 child->remove();
             } else if (child->text().empty()) {
                 child->remove();

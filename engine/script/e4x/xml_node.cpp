@@ -3,9 +3,12 @@
 
 #include "engine/base/budget.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <cassert>
 #include <cstring>
+#include <limits>
 
 namespace millrace::e4x {
 
@@ -20,11 +23,6 @@ constexpr size_t nodesPerSlab = 256;
 constexpr size_t slabsKept = 8; // between runs
 constexpr size_t symbolsKept = 4096; // between runs, used or not
 constexpr unsigned nodesPerPoll = 4096; // Nodes created between checks for a stop request.
-
-size_t heapBytes(const std::string &text)
-{
-    return text.capacity() > std::string().capacity() ? text.capacity() + 1 : 0;
-}
 
 // Names are short, while std::hash is optimized for long strings.
 size_t hashOf(std::string_view text)
@@ -71,9 +69,127 @@ std::string XmlName::qualified() const
 
 // --- XmlNode ---
 
+// Keeps a view alive for the elements that are deferred to it, without an atomic count for each.
+struct XmlNode::Origin
+{
+    void release()
+    {
+        if (--uses == 0)
+            delete this;
+    }
+
+    const std::shared_ptr<const XmlView> view;
+    size_t uses = 0;
+};
+
+// Creates the children of a deferred element, which does not count as a change.
+class XmlNode::Expander final : public XmlView::Visitor
+{
+public:
+    Expander(XmlNode &parent, Origin *origin) : m_parent(parent), m_origin(origin) {}
+
+    void element(QByteArrayView name, XmlPart content) override
+    {
+        XmlPool &pool = m_parent.m_pool;
+        XmlNode *child = pool.newNode(
+            XmlKind::Element,
+            {pool.intern({name.data(), size_t(name.size())}), pool.empty(), pool.empty()});
+        child->defer(m_origin, content);
+        m_parent.linkChild(child, nullptr);
+    }
+    void text(QByteArrayView text) override
+    {
+        m_parent.linkChild(
+            m_parent.m_pool.newNode(XmlKind::Text, {}, {text.data(), size_t(text.size())}),
+            nullptr);
+    }
+
+private:
+    XmlNode &m_parent;
+    Origin *const m_origin;
+};
+
+const std::shared_ptr<const XmlView> *XmlNode::deferredView() const
+{
+    return m_storage == Storage::Deferred ? &m_deferred.origin->view : nullptr;
+}
+
+void XmlNode::defer(Origin *origin, XmlPart content)
+{
+    if (content.source.isEmpty())
+        return;
+    ++origin->uses;
+    m_deferred = {content.source.data(), origin, uint32_t(content.source.size()), content.kind};
+    m_storage = Storage::Deferred;
+}
+
+// A tree can outlive the run that reached a limit, so an element never gets only some children.
+void XmlNode::expand()
+{
+    if (m_storage != Storage::Deferred)
+        return;
+    XmlNode created(m_pool, XmlKind::Element, {});
+    const auto discard = qScopeGuard([&] {
+        while (XmlNode *child = created.m_parts.firstChild) {
+            created.m_parts.firstChild = child->m_next;
+            m_pool.free(child);
+        }
+    });
+    Expander expander(created, m_deferred.origin);
+    m_deferred.origin->view->read(m_name.local.text(), deferredPart(), expander);
+    clearStorage();
+    std::swap(m_parts, created.m_parts);
+    for (XmlNode *child = m_parts.firstChild; child; child = child->m_next)
+        child->m_parent = this;
+}
+
+void XmlNode::expandWithinLimit()
+{
+    if (m_pool.limits().bytes > m_pool.limits().maxBytes) {
+        Budget::charge(std::numeric_limits<qint64>::max()); // Makes the error name the limit.
+        throw std::bad_alloc();
+    }
+    expand();
+}
+
+void XmlNode::clearStorage()
+{
+    if (m_storage == Storage::Deferred) {
+        m_deferred.origin->release();
+    } else if (m_storage == Storage::LongText) {
+        m_pool.uncount(m_longText.size);
+        delete[] m_longText.data;
+    }
+    m_storage = Storage::Parts;
+    m_parts = {};
+}
+
+// `text` may be a part of the present text.
+void XmlNode::storeText(std::string_view text)
+{
+    if (text.size() <= sizeof m_shortText) {
+        char copy[sizeof m_shortText] = {};
+        std::ranges::copy(text, copy);
+        clearStorage();
+        std::memcpy(m_shortText, copy, sizeof copy);
+        m_shortSize = uint8_t(text.size());
+        m_storage = Storage::ShortText;
+        return;
+    }
+    char *copy = new char[text.size()];
+    std::ranges::copy(text, copy);
+    clearStorage();
+    m_longText = {copy, text.size()};
+    m_storage = Storage::LongText;
+    m_pool.count(text.size());
+}
+
 void XmlNode::setName(XmlName name)
 {
+    parts(); // The names of deferred children derive from the present one.
     noteChange();
+    if (m_parent)
+        m_parent->m_isCached = false;
     if (!isAttribute() || !m_parent) {
         m_name = std::move(name);
         return;
@@ -84,12 +200,11 @@ void XmlNode::setName(XmlName name)
     element->insertAttribute(this);
 }
 
-void XmlNode::setText(std::string text)
+void XmlNode::setText(std::string_view text)
 {
     noteChange();
-    m_pool.uncount(heapBytes(m_text));
-    m_text = std::move(text);
-    m_pool.count(heapBytes(m_text));
+    if (!isElement())
+        storeText(text);
     if (m_parent && !isAttribute())
         m_parent->setOriginalValue({});
 }
@@ -104,7 +219,7 @@ XmlNode *XmlNode::root()
 
 XmlNode *XmlNode::childAt(int index) const
 {
-    XmlNode *child = index < 0 ? nullptr : m_firstChild;
+    XmlNode *child = index < 0 ? nullptr : firstChild();
     for (; child && index > 0; --index)
         child = child->m_next;
     return child;
@@ -113,7 +228,7 @@ XmlNode *XmlNode::childAt(int index) const
 int XmlNode::childCount() const
 {
     int count = 0;
-    for (const XmlNode *child = m_firstChild; child; child = child->m_next)
+    for (const XmlNode *child = firstChild(); child; child = child->m_next)
         ++count;
     return count;
 }
@@ -139,23 +254,34 @@ int XmlNode::depth() const
 int XmlNode::height() const
 {
     int height = 0;
-    for (const XmlNode *child = m_firstChild; child; child = child->m_next) {
+    for (const XmlNode *child = firstChild(); child; child = child->m_next) {
         if (child->isElement())
             height = std::max(height, child->height() + 1);
     }
     return height;
 }
 
+void XmlNode::linkChild(XmlNode *child, XmlNode *before)
+{
+    child->m_parent = this;
+    child->m_next = before;
+    child->m_previous = before ? before->m_previous : m_parts.lastChild;
+    (child->m_previous ? child->m_previous->m_next : m_parts.firstChild) = child;
+    (before ? before->m_previous : m_parts.lastChild) = child;
+    m_isCached = false;
+}
+
 void XmlNode::insert(XmlNode *child, XmlNode *before)
 {
     assert(isElement() && !child->m_parent && (!before || before->m_parent == this));
+    if (m_storage == Storage::Deferred) {
+        auto discard = qScopeGuard([child] { const XmlRef unlessHeld(child); });
+        expandWithinLimit();
+        discard.dismiss();
+    }
     noteChange();
     setOriginalValue({});
-    child->m_parent = this;
-    child->m_next = before;
-    child->m_previous = before ? before->m_previous : m_lastChild;
-    (child->m_previous ? child->m_previous->m_next : m_firstChild) = child;
-    (before ? before->m_previous : m_lastChild) = child;
+    linkChild(child, before);
     if (child->m_treeHandles) {
         root()->m_treeHandles += child->m_treeHandles;
         child->m_treeHandles = 0;
@@ -166,12 +292,13 @@ void XmlNode::unlink()
 {
     m_parent->noteChange();
     if (isAttribute()) {
-        (m_previous ? m_previous->m_next : m_parent->m_firstAttribute) = m_next;
+        (m_previous ? m_previous->m_next : m_parent->m_parts.firstAttribute) = m_next;
         if (m_next)
             m_next->m_previous = m_previous;
     } else {
-        (m_previous ? m_previous->m_next : m_parent->m_firstChild) = m_next;
-        (m_next ? m_next->m_previous : m_parent->m_lastChild) = m_previous;
+        (m_previous ? m_previous->m_next : m_parent->m_parts.firstChild) = m_next;
+        (m_next ? m_next->m_previous : m_parent->m_parts.lastChild) = m_previous;
+        m_parent->m_isCached = false;
         m_parent->setOriginalValue({});
     }
     m_parent = m_previous = m_next = nullptr;
@@ -180,9 +307,11 @@ void XmlNode::unlink()
 size_t XmlNode::handlesBelow() const
 {
     size_t handles = m_handles;
-    for (const XmlNode *attribute = m_firstAttribute; attribute; attribute = attribute->m_next)
+    if (m_storage != Storage::Parts)
+        return handles;
+    for (const XmlNode *attribute = firstAttribute(); attribute; attribute = attribute->m_next)
         handles += attribute->m_handles;
-    for (const XmlNode *child = m_firstChild; child; child = child->m_next)
+    for (const XmlNode *child = firstChild(); child; child = child->m_next)
         handles += child->handlesBelow();
     return handles;
 }
@@ -203,32 +332,35 @@ void XmlNode::removeChildren()
 {
     noteChange();
     setOriginalValue({});
-    while (m_firstChild)
-        m_firstChild->remove();
+    if (m_storage == Storage::Deferred)
+        clearStorage();
+    while (XmlNode *child = firstChild())
+        child->remove();
 }
 
 XmlNode *XmlNode::attribute(const XmlName &name) const
 {
-    for (XmlNode *attribute = m_firstAttribute; attribute; attribute = attribute->m_next) {
+    for (XmlNode *attribute = firstAttribute(); attribute; attribute = attribute->m_next) {
         if (attribute->m_name.sameAs(name))
             return attribute;
     }
     return nullptr;
 }
 
-void XmlNode::setAttribute(const XmlName &name, std::string value)
+void XmlNode::setAttribute(const XmlName &name, std::string_view value)
 {
     if (XmlNode *existing = attribute(name))
-        existing->setText(std::move(value));
+        existing->setText(value);
     else
-        insertAttribute(m_pool.newNode(XmlKind::Attribute, XmlName(name), std::move(value)));
+        insertAttribute(m_pool.newNode(XmlKind::Attribute, XmlName(name), value));
 }
 
 void XmlNode::insertAttribute(XmlNode *attribute)
 {
     assert(isElement() && attribute->isAttribute() && !attribute->m_parent);
+    expand();
     XmlNode *previous = nullptr;
-    XmlNode *next = m_firstAttribute;
+    XmlNode *next = m_parts.firstAttribute;
     while (next && sortsBefore(next->m_name, attribute->m_name)) {
         previous = next;
         next = next->m_next;
@@ -237,7 +369,7 @@ void XmlNode::insertAttribute(XmlNode *attribute)
     attribute->m_parent = this;
     attribute->m_previous = previous;
     attribute->m_next = next;
-    (previous ? previous->m_next : m_firstAttribute) = attribute;
+    (previous ? previous->m_next : m_parts.firstAttribute) = attribute;
     if (next)
         next->m_previous = attribute;
     if (attribute->m_treeHandles) {
@@ -350,7 +482,7 @@ void XmlPool::grow()
     }
 }
 
-XmlNode *XmlPool::newNode(XmlKind kind, XmlName &&name, std::string &&text)
+XmlNode *XmlPool::newNode(XmlKind kind, XmlName &&name, std::string_view text)
 {
     if (++m_sincePoll >= nodesPerPoll) {
         m_sincePoll = 0;
@@ -361,33 +493,52 @@ XmlNode *XmlPool::newNode(XmlKind kind, XmlName &&name, std::string &&text)
         grow();
     Slot *slot = m_free;
     m_free = slot->nextFree;
-    XmlNode *node = new (slot->node) XmlNode(*this, kind, std::move(name), std::move(text));
+    XmlNode *node = new (slot->node) XmlNode(*this, kind, std::move(name));
     ++m_nodes;
     ++m_users;
-    count(sizeof(XmlNode) + heapBytes(node->m_text));
+    count(sizeof(XmlNode));
+    if (kind != XmlKind::Element) {
+        auto discard = qScopeGuard([&] { free(node); });
+        node->storeText(text);
+        discard.dismiss();
+    }
     return node;
+}
+
+XmlNode *XmlPool::newDocument(std::shared_ptr<const XmlView> view)
+{
+    const QByteArrayView name = view->rootName();
+    const XmlPart content = view->root();
+    auto origin = std::make_unique<XmlNode::Origin>(std::move(view));
+    XmlNode *root = newNode(XmlKind::Element,
+                            {intern({name.data(), size_t(name.size())}), m_empty, m_empty});
+    if (!content.source.isEmpty())
+        root->defer(origin.release(), content);
+    return root;
 }
 
 XmlNode *XmlPool::copy(const XmlNode &node)
 {
-    XmlNode *result = newNode(node.m_kind, XmlName(node.m_name), std::string(node.m_text));
+    XmlNode *result = newNode(node.m_kind, XmlName(node.m_name), node.text());
     if (!node.declarations().empty())
         result->extras().declarations = node.declarations();
-    XmlNode **link = &result->m_firstAttribute;
+    if (node.deferredView()) {
+        result->defer(node.m_deferred.origin, node.deferredPart());
+        return result;
+    }
     XmlNode *previous = nullptr;
-    for (const XmlNode *attribute = node.m_firstAttribute; attribute;
+    for (const XmlNode *attribute = node.firstAttribute(); attribute;
          attribute = attribute->m_next) {
-        XmlNode *twin = newNode(XmlKind::Attribute, XmlName(attribute->m_name),
-                                std::string(attribute->m_text));
+        XmlNode *twin = newNode(XmlKind::Attribute, XmlName(attribute->m_name), attribute->text());
         twin->m_parent = result;
         twin->m_previous = previous;
-        *link = previous = twin;
-        link = &twin->m_next;
+        (previous ? previous->m_next : result->m_parts.firstAttribute) = twin;
+        previous = twin;
     }
-    for (const XmlNode *child = node.m_firstChild; child && m_state == State::Ok;
+    for (const XmlNode *child = node.firstChild(); child && m_state == State::Ok;
          child = child->m_next) {
         result->insert(copy(*child), nullptr);
-        result->m_lastChild->m_isFollowedBySpace = child->m_isFollowedBySpace;
+        result->lastChild()->m_isFollowedBySpace = child->m_isFollowedBySpace;
     }
     result->setOriginalValue(node.originalValue());
     return result;
@@ -398,13 +549,12 @@ void XmlPool::destroy(XmlNode *top)
 {
     XmlNode *node = top;
     for (;;) {
-        while (XmlNode *child = node->m_firstChild) {
-            node->m_firstChild = nullptr; // Avoid descending again on the way back up.
-            node = child;
-        }
+        // Clearing the link avoids descending again on the way back up.
+        while (node->m_storage == XmlNode::Storage::Parts && node->m_parts.firstChild)
+            node = std::exchange(node->m_parts.firstChild, nullptr);
         XmlNode *const next = node == top ? nullptr : node->m_next ? node->m_next : node->m_parent;
-        while (XmlNode *attribute = node->m_firstAttribute) {
-            node->m_firstAttribute = attribute->m_next;
+        while (XmlNode *attribute = node->firstAttribute()) {
+            node->m_parts.firstAttribute = attribute->m_next;
             free(attribute);
         }
         const bool isLast = node == top;
@@ -417,7 +567,7 @@ void XmlPool::destroy(XmlNode *top)
 
 void XmlPool::free(XmlNode *node)
 {
-    uncount(sizeof(XmlNode) + heapBytes(node->m_text));
+    uncount(sizeof(XmlNode));
     if (node->link())
         sharedNodes.erase(node->link()->node.get());
     node->~XmlNode();
@@ -464,14 +614,19 @@ void XmlPool::rehash(size_t size)
     }
 }
 
-void XmlPool::reset()
+void XmlPool::trim()
 {
-    m_state = m_limits.bytes > m_limits.maxBytes ? State::OutOfMemory : State::Ok;
-    m_sincePoll = 0;
     if (m_nodes == 0 && m_slabs.size() > slabsKept) {
         m_slabs.clear();
         m_free = nullptr;
     }
+}
+
+void XmlPool::reset()
+{
+    m_state = m_limits.bytes > m_limits.maxBytes ? State::OutOfMemory : State::Ok;
+    m_sincePoll = 0;
+    trim();
     if (m_symbolCount <= symbolsKept)
         return;
     for (XmlSymbol *&symbol : m_symbols) {

@@ -10,6 +10,7 @@
 /// without references is destroyed when it is removed.
 
 #include "engine/script/e4x/e4x_limits.h"
+#include "engine/xml/lazy_xml.h"
 
 #include <cstdint>
 #include <memory>
@@ -22,6 +23,7 @@
 namespace millrace::e4x {
 
 class XmlList;
+class XmlListCache;
 class XmlNode;
 class XmlPool;
 struct SharedXmlList;
@@ -112,7 +114,8 @@ struct XmlLink
 };
 
 /// A node of any kind, created by XmlPool. Navigation functions return null if there is no such
-/// node.
+/// node. An element that comes from an XmlView creates its children when they are first needed.
+/// If the pool is over its memory limit by then, that throws std::bad_alloc and changes nothing.
 class XmlNode
 {
 public:
@@ -123,8 +126,21 @@ public:
 
     const XmlName &name() const { return m_name; }
     void setName(XmlName name);
-    const std::string &text() const { return m_text; } ///< Empty for elements.
-    void setText(std::string text);
+    /// Returns the text, which is empty for elements and valid until it is changed.
+    std::string_view text() const
+    {
+        return m_storage == Storage::ShortText ? std::string_view(m_shortText, m_shortSize)
+            : m_storage == Storage::LongText   ? std::string_view(m_longText.data, m_longText.size)
+                                               : std::string_view();
+    }
+    void setText(std::string_view text); ///< Does not change an element.
+
+    /// Returns the view that the element's children have yet to be created from, or null.
+    const std::shared_ptr<const XmlView> *deferredView() const;
+    /// Returns the content within deferredView(), which must not be null.
+    XmlPart deferredPart() const { return {{m_deferred.data, m_deferred.size}, m_deferred.kind}; }
+    /// Creates the deferred children, if any, regardless of the memory limit.
+    void expand();
 
     /// Returns the element's originalValueAttribute, or null. It is not among the attributes, and
     /// any change to the element's content discards it.
@@ -147,10 +163,13 @@ public:
     XmlNode *parent() const { return m_parent; }
     XmlNode *previous() const { return m_previous; }
     XmlNode *next() const { return m_next; } ///< The next sibling or attribute.
-    XmlNode *firstChild() const { return m_firstChild; }
-    XmlNode *lastChild() const { return m_lastChild; }
+    XmlNode *firstChild() const { return parts().firstChild; }
+    XmlNode *lastChild() const { return parts().lastChild; }
     /// Attributes are sorted by name.
-    XmlNode *firstAttribute() const { return m_firstAttribute; }
+    XmlNode *firstAttribute() const
+    {
+        return m_storage == Storage::Parts ? m_parts.firstAttribute : nullptr;
+    }
     XmlNode *root();
     XmlNode *childAt(int index) const;
     int childCount() const;
@@ -165,7 +184,7 @@ public:
     void removeChildren();
 
     XmlNode *attribute(const XmlName &name) const;
-    void setAttribute(const XmlName &name, std::string value);
+    void setAttribute(const XmlName &name, std::string_view value);
     void insertAttribute(XmlNode *attribute); ///< Keeps the attributes sorted.
 
     const std::vector<XmlNamespace> &declarations() const;
@@ -180,8 +199,31 @@ public:
     void setLink(std::unique_ptr<XmlLink> link) { extras().link = std::move(link); }
 
 private:
+    friend class XmlListCache;
     friend class XmlPool;
     friend class XmlRef;
+    class Expander;
+    struct Origin;
+
+    enum class Storage : uint8_t { Parts, Deferred, ShortText, LongText };
+    struct Parts
+    {
+        XmlNode *firstChild;
+        XmlNode *lastChild;
+        XmlNode *firstAttribute;
+    };
+    struct Deferred
+    {
+        const char *data;
+        Origin *origin; ///< Counted.
+        uint32_t size;
+        uint8_t kind;
+    };
+    struct LongText
+    {
+        char *data; ///< Owned.
+        size_t size;
+    };
 
     /// What few nodes have. A large message has millions of nodes.
     struct Extras
@@ -191,10 +233,22 @@ private:
         std::unique_ptr<XmlLink> link;
     };
 
-    XmlNode(XmlPool &pool, XmlKind kind, XmlName &&name, std::string &&text)
-        : m_pool(pool), m_name(std::move(name)), m_text(std::move(text)), m_kind(kind)
+    XmlNode(XmlPool &pool, XmlKind kind, XmlName &&name)
+        : m_pool(pool), m_name(std::move(name)), m_kind(kind)
     {}
-    ~XmlNode() = default;
+    ~XmlNode() { clearStorage(); }
+    const Parts &parts() const
+    {
+        static constexpr Parts none = {};
+        if (m_storage == Storage::Deferred) [[unlikely]]
+            const_cast<XmlNode *>(this)->expandWithinLimit();
+        return m_storage == Storage::Parts ? m_parts : none;
+    }
+    void expandWithinLimit();
+    void defer(Origin *origin, XmlPart content);
+    void storeText(std::string_view text);
+    void clearStorage();
+    void linkChild(XmlNode *child, XmlNode *before);
     void noteChange()
     {
         for (XmlNode *at = this, *part = nullptr; at && at->link(); part = at, at = at->m_parent) {
@@ -212,16 +266,21 @@ private:
     XmlNode *m_parent = nullptr;
     XmlNode *m_previous = nullptr;
     XmlNode *m_next = nullptr;
-    XmlNode *m_firstChild = nullptr;
-    XmlNode *m_lastChild = nullptr;
-    XmlNode *m_firstAttribute = nullptr;
+    union { // Selected by m_storage.
+        Parts m_parts = {};
+        Deferred m_deferred;
+        char m_shortText[sizeof(Parts)];
+        LongText m_longText;
+    };
     XmlName m_name;
-    std::string m_text;
     std::unique_ptr<Extras> m_extras;
     uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
     uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.
     XmlKind m_kind;
+    Storage m_storage = Storage::Parts;
+    uint8_t m_shortSize = 0;
     bool m_isFollowedBySpace = false;
+    bool m_isCached = false; ///< No child has come, gone or been renamed since XmlListCache looked.
 };
 
 /// A reference-counting pointer that keeps a node and its whole tree alive. May be null.
@@ -268,7 +327,9 @@ public:
     static XmlPool &create(E4xLimits &limits) { return *new XmlPool(limits); }
 
     /// Returns a new node, which must be inserted into a tree or passed to an XmlRef.
-    XmlNode *newNode(XmlKind kind, XmlName &&name = {}, std::string &&text = {});
+    XmlNode *newNode(XmlKind kind, XmlName &&name = {}, std::string_view text = {});
+    /// Like newNode(), for the root element of `view`.
+    XmlNode *newDocument(std::shared_ptr<const XmlView> view);
     /// Returns a deep copy without a parent.
     XmlNode *copy(const XmlNode &node);
     XmlSymbolRef intern(std::string_view text);
@@ -281,11 +342,15 @@ public:
     /// Clears the state and releases spare memory. Call it between runs.
     void reset();
 
+    /// Releases the memory of a large tree that is gone.
+    void trim();
+
     /// Returns whether any node or list of the pool is shared with other pools.
     bool sharesXml() const { return !sharedNodes.empty() || !sharedLists.empty(); }
     /// The pool's nodes and lists for shared ones. Not owned; they remove themselves.
     std::unordered_map<const SharedXmlNode *, XmlNode *> sharedNodes;
     std::unordered_map<const SharedXmlList *, XmlList *> sharedLists;
+    XmlListCache *listCache = nullptr; ///< Set while one exists for this pool.
 
 private:
     friend class XmlNode;

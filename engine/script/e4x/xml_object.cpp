@@ -78,7 +78,8 @@ JSValue getProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueCon
     case Kind::Name: break;
     }
     const auto find = property.isMethod ? XmlList::findLazily : XmlList::find;
-    return wrapList(ctx, find(state.pool(), targetOf(object), property.key));
+    return checkLimits(ctx, state.pool(),
+                       wrapList(ctx, find(state.pool(), targetOf(object), property.key)));
 }
 
 int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value, JSValueConst,

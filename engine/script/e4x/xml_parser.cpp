@@ -2,6 +2,7 @@
 #include "engine/script/e4x/xml_parser.h"
 
 #include "engine/base/budget.h"
+#include "engine/script/e4x/xml_list.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/xml/original_value.h"
 #include "engine/xml/xml_escaping.h"
@@ -107,7 +108,7 @@ bool TreeBuilder::process(Token token)
     case Token::CData: addCData(); return true;
     case Token::Comment:
         if (m_settings.rules == XmlLayoutRules::Oie || !m_settings.ignoreComments)
-            add(m_pool.newNode(XmlKind::Comment, {}, std::string(content())));
+            add(m_pool.newNode(XmlKind::Comment, {}, content()));
         return true;
     case Token::Instruction: return addInstruction();
     case Token::Doctype: return fail("a DOCTYPE is not allowed");
@@ -162,7 +163,7 @@ bool TreeBuilder::addText()
     if (trimsText())
         text = trimmedXml(text);
     if (!text.empty())
-        add(m_pool.newNode(XmlKind::Text, {}, std::string(text)));
+        add(m_pool.newNode(XmlKind::Text, {}, text));
     return true;
 }
 
@@ -197,7 +198,7 @@ bool TreeBuilder::addInstruction()
         return fail("an XML declaration must be at the start");
     if (target.qualified != "xml" && !m_settings.ignoreInstructions) {
         XmlName name{m_pool.intern(target.qualified), m_pool.empty(), m_pool.empty()};
-        add(m_pool.newNode(XmlKind::Instruction, std::move(name), std::string(content())));
+        add(m_pool.newNode(XmlKind::Instruction, std::move(name), content()));
     }
     return true;
 }
@@ -269,8 +270,7 @@ bool TreeBuilder::addAttributes(XmlNode &element)
         if (!raw.prefix.empty() && element.attribute(name))
             return fail("the attribute " + std::string(raw.qualified)
                         + " appears twice, with another prefix");
-        element.insertAttribute(
-            m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(m_decoded)));
+        element.insertAttribute(m_pool.newNode(XmlKind::Attribute, std::move(name), m_decoded));
     }
     return true;
 }
@@ -323,6 +323,8 @@ inline void TreeBuilder::closeElement()
 XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
                         const XmlSettings &settings, const XmlSymbolRef &defaultUri)
 {
+    if (pool.listCache && text.size() > 64 << 10) // The trees in it may be garbage by now.
+        pool.listCache->clear();
     qsizetype offset = byteOrderMarkSize(QByteArrayView(text));
     if (source == XmlSource::Document)
         offset = trimmedXml(text.substr(size_t(offset))).data() - text.data();

@@ -12,7 +12,6 @@ namespace millrace::e4x {
 
 namespace {
 
-constexpr XmlEscaper textEscaper("&<>\r", XmlEscaper::Range::Supplementary);
 constexpr XmlEscaper attributeEscaper("&<>\"\t\n\r", XmlEscaper::Range::Supplementary);
 
 // Appends many small pieces to a string with less overhead than std::string::append().
@@ -328,7 +327,7 @@ void Writer::writeLeaf(const XmlNode &node)
     switch (node.kind()) {
     case XmlKind::Element: break;
     case XmlKind::Text:
-        textEscaper.append(m_out, m_indent ? trimmedXml(node.text()) : node.text());
+        e4xTextEscaper.append(m_out, m_indent ? trimmedXml(node.text()) : node.text());
         break;
     case XmlKind::CData: m_out.append(xmlCDataSection(node.text()).toStdString()); break;
     case XmlKind::Attribute: attributeEscaper.append(m_out, node.text()); break;
@@ -349,7 +348,52 @@ void Writer::writeLeaf(const XmlNode &node)
     }
 }
 
+// Scripts can give an element a name with which the markup is malformed.
+bool isOrdinaryName(std::string_view name)
+{
+    const auto isLetter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z'; };
+    return !name.empty() && name.size() <= LazyXml::maxNameBytes && isLetter(name.front())
+        && std::ranges::all_of(name, [&](char c) {
+               return (c >= '0' && c <= '9') || c == '.' || isLetter(c) || c == '_' || c == '-';
+           });
+}
+
+bool addToLazyXml(const XmlNode &node, int depth, LazyXml &out)
+{
+    constexpr int maxDepth = 64; // Bounds the recursion.
+    const std::string_view name = node.name().local.text();
+    if (!node.isElement() || depth > maxDepth || node.firstAttribute() || node.originalValue()
+        || node.isFollowedBySpace() || !node.name().uri.isEmpty() || !node.declarations().empty())
+        return false;
+    if (const auto *view = node.deferredView()) {
+        out.addPart(name, *view, node.deferredPart());
+        return true;
+    }
+    if (!isOrdinaryName(name))
+        return false;
+    const XmlNode *child = node.firstChild();
+    if (!child || (child->kind() == XmlKind::Text && !child->next())) {
+        const QByteArrayView text = child ? child->text() : std::string_view();
+        out.addLeaf(name, text);
+        return !text.contains('\0') && text.isValidUtf8();
+    }
+    out.start(name);
+    for (; child; child = child->next()) {
+        const bool isEmptyText = child->kind() == XmlKind::Text && child->text().empty();
+        if (!isEmptyText && !addToLazyXml(*child, depth + 1, out))
+            return false;
+    }
+    out.end();
+    return true;
+}
+
 } // namespace
+
+std::optional<LazyXml> toLazyXml(const XmlNode &node)
+{
+    LazyXml xml;
+    return addToLazyXml(node, 0, xml) ? std::optional(std::move(xml)) : std::nullopt;
+}
 
 void appendMarkup(const XmlNode &node, std::string &out)
 {
@@ -404,7 +448,7 @@ void appendPlainText(const XmlNode &node, std::string &out, const XmlSettings &s
 
 void escapeText(std::string_view text, std::string &out)
 {
-    textEscaper.append(out, text);
+    e4xTextEscaper.append(out, text);
 }
 
 void escapeAttribute(std::string_view text, std::string &out)

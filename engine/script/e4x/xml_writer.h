@@ -8,6 +8,7 @@
 #include "engine/script/e4x/xml_node.h"
 #include "engine/script/e4x/xml_settings.h"
 
+#include <optional>
 #include <string>
 
 namespace millrace::e4x {
@@ -20,6 +21,10 @@ void appendMarkup(const XmlNode &node, std::string &out);
 void appendMarkup(const XmlNode &node, std::string &out, const XmlSettings &settings);
 /// Like the first overload, but includes the original values, so the text is not for scripts.
 void appendCompleteMarkup(const XmlNode &node, std::string &out);
+
+/// Returns a document with the text of appendCompleteMarkup(), without creating deferred children.
+/// Returns nothing if the tree has anything but elements and text, or has mixed content.
+std::optional<LazyXml> toLazyXml(const XmlNode &node);
 
 /// Appends the text of a node with simple content, or else its markup (ECMA-357 10.1.1).
 void appendPlainText(const XmlNode &node, std::string &out);

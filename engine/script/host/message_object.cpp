@@ -189,14 +189,14 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     case Item::ResponseDate: return calendar(context, m.responseDate);
     case Item::RawData: return contentText(context, m.raw);
     case Item::ProcessedRawData: return contentText(context, m.processedRaw);
-    case Item::TransformedData: return contentText(context, m.transformed);
+    case Item::TransformedData: return contentText(context, m.transformedContent());
     case Item::EncodedData: return contentText(context, m.encoded);
     case Item::ResponseTransformedData: return contentText(context, m.responseTransformed);
     case Item::Raw: return stage("RAW", m.raw);
     case Item::ProcessedRaw: return stage("PROCESSED_RAW", m.processedRaw);
-    case Item::Transformed: return stage("TRANSFORMED", m.transformed);
+    case Item::Transformed: return stage("TRANSFORMED", m.transformedContent());
     case Item::Encoded: return stage("ENCODED", m.encoded);
-    case Item::Sent: return stage("SENT", m.sent);
+    case Item::Sent: return stage("SENT", m.sentContent());
     case Item::Response: return responseStage("RESPONSE", m.response, m.responseDataType);
     case Item::ResponseData: return responseOrNull(context, m.response);
     case Item::ResponseTransformed: return stage("RESPONSE_TRANSFORMED", m.responseTransformed);

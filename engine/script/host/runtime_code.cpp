@@ -2,47 +2,21 @@
 #include "engine/script/host/runtime_code.h"
 
 #include "engine/base/literals.h"
-#include "engine/script/host/js.h"
+#include "engine/script/host/bytecode_compiler.h"
 #include "engine/script/host/runtime_js.h"
 
 #include <QRegularExpression>
 
 namespace millrace {
 
-namespace {
-
-QByteArray compile(const QByteArray &name, const char *source, size_t size)
-{
-    JSRuntime *runtime = JS_NewRuntime();
-    JSContext *context = runtime ? JS_NewContext(runtime) : nullptr;
-    QByteArray bytecode;
-    if (context) {
-        const js::Owned function(context,
-                                 JS_Eval(context, source, size, (name + ".js").constData(),
-                                         JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
-        size_t length = 0;
-        uint8_t *bytes = function.isException()
-            ? nullptr
-            : JS_WriteObject(context, &length, function, JS_WRITE_OBJ_BYTECODE);
-        bytecode = QByteArray(reinterpret_cast<const char *>(bytes), qsizetype(length));
-        js_free(context, bytes);
-    }
-    if (context)
-        JS_FreeContext(context);
-    if (runtime)
-        JS_FreeRuntime(runtime);
-    return bytecode;
-}
-
-} // namespace
-
 const QByteArray &RuntimeCode::compiled(const QByteArray &name, const char *source, size_t size)
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_bytecode.find(name);
-    return found != m_bytecode.end()
-        ? found->second
-        : m_bytecode.emplace(name, compile(name, source, size)).first->second;
+    if (found != m_bytecode.end())
+        return found->second;
+    return m_bytecode[name] = BytecodeCompiler().compile(QByteArrayView(source, qsizetype(size)),
+                                                         (name + ".js").constData());
 }
 
 const QByteArray &RuntimeCode::startup()

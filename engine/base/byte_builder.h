@@ -34,6 +34,9 @@ public:
         ++m_used;
     }
 
+    /// Overwrites the last byte, which must exist.
+    void replaceLast(char byte) { m_start[m_used - 1] = byte; }
+
     /// Appends `bytes` `count` times, or not at all if `count` is negative.
     void repeat(QByteArrayView bytes, qsizetype count)
     {
