@@ -218,7 +218,7 @@ private:
 Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
                              const std::function<void()> &beforeEach)
 {
-    if (!parts.storage.enabled)
+    if (!parts.storage.enabled || !parts.store->mayNeedRecovery(parts.config.id))
         return {};
     auto reader = parts.store->openReader();
     const auto highest = parts.storeOutage->outlast(

@@ -15,6 +15,7 @@ millrace_add_module(millrace_db
         sqlite_sandbox.cpp
         statement_canceler.cpp
         statement_write.cpp
+        vfs_file.cpp
         writer_pool.cpp
 )
 

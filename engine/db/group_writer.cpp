@@ -11,8 +11,9 @@
 
 namespace millrace {
 
-struct CommitTicket::State
+struct GroupWriter::Work final : CommitTicket::Commit
 {
+    Result<void> wait() override { return writer->waitFor(*this); }
     bool changesDatabase() const { return write->needs != SqlWrite::Needs::Nothing; }
 
     // Constant once submitted. A job has either a write or a barrier.
@@ -75,14 +76,14 @@ GroupWriter::~GroupWriter()
 
 CommitTicket GroupWriter::submit(std::unique_ptr<SqlWrite> write)
 {
-    auto job = std::make_shared<CommitTicket::State>();
+    auto job = std::make_shared<Work>();
     job->write = std::move(write);
     return enqueue(std::move(job));
 }
 
 CommitTicket GroupWriter::submit(std::shared_ptr<WriterBarrier> barrier, SqlTask task)
 {
-    auto job = std::make_shared<CommitTicket::State>();
+    auto job = std::make_shared<Work>();
     job->barrier = std::move(barrier);
     job->task = std::move(task);
     return enqueue(std::move(job));
@@ -95,27 +96,17 @@ CommitTicket GroupWriter::enqueue(Job job)
     {
         const Lock lock(m_mutex);
         if (m_isStopping)
-            return failed({ErrorCode::Stopped, u"the database is closed"_s});
+            return CommitTicket(Error{ErrorCode::Stopped, u"the database is closed"_s});
         m_queue.push_back(job);
         wakes = m_isAsleep || job->barrier || m_queue.size() == maxGroupWrites;
         m_isAsleep = false;
     }
     if (wakes)
         m_changed.notify_one();
-    CommitTicket ticket;
-    ticket.m_state = std::move(job);
-    return ticket;
+    return CommitTicket(std::move(job));
 }
 
-Result<void> GroupWriter::wait(const CommitTicket &ticket)
-{
-    CommitTicket::State *state = ticket.m_state.get();
-    if (!state)
-        return Error{ErrorCode::Invalid, u"nothing was submitted"_s};
-    return state->writer ? state->writer->waitFor(*state) : state->result;
-}
-
-Result<void> GroupWriter::waitFor(CommitTicket::State &job)
+Result<void> GroupWriter::waitFor(Work &job)
 {
     Lock lock(m_mutex);
     ++job.waiters;
@@ -132,16 +123,8 @@ Result<void> GroupWriter::waitFor(CommitTicket::State &job)
     return job.result;
 }
 
-CommitTicket GroupWriter::failed(Error error)
-{
-    CommitTicket ticket;
-    ticket.m_state = std::make_shared<CommitTicket::State>();
-    ticket.m_state->result = std::move(error);
-    return ticket;
-}
-
 // Qt SQL ties queries to the thread that opened the connection.
-bool GroupWriter::runsOnAnyThread(const CommitTicket::State &job) const
+bool GroupWriter::runsOnAnyThread(const Work &job) const
 {
     return job.write && job.write->needs != SqlWrite::Needs::Queries && m_connection
         && !m_connection->isLost();
@@ -206,7 +189,7 @@ GroupWriter::Group GroupWriter::takeGroup(On thread)
     Group group;
     qsizetype bytes = 0;
     while (!m_queue.empty() && group.size() < maxGroupWrites && bytes < maxGroupBytes) {
-        const CommitTicket::State &next = *m_queue.front();
+        const Work &next = *m_queue.front();
         if (!group.empty() && (next.barrier || (thread == On::AnyThread && !runsOnAnyThread(next))))
             break;
         group.push_back(std::move(m_queue.front()));
@@ -294,7 +277,7 @@ Result<void> GroupWriter::prepareConnection(Durability durability)
     return connected ? m_connection->setDurability(durability) : connected;
 }
 
-void GroupWriter::passBarrier(CommitTicket::State &job)
+void GroupWriter::passBarrier(Work &job)
 {
     if (job.task) {
         job.barrier->arrived.wait();

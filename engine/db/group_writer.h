@@ -66,16 +66,13 @@ public:
     /// Queues a barrier. With a `task`, waits there for the other writers, runs it and releases
     /// them. Without one, waits to be released.
     CommitTicket submit(std::shared_ptr<WriterBarrier> barrier, SqlTask task);
-    /// Blocks until the ticket's work is done. Its writer must still exist.
-    static Result<void> wait(const CommitTicket &ticket);
-    /// Returns a ticket that has already failed with `error`.
-    static CommitTicket failed(Error error);
 
     /// Schedules WriterOptions::idleWork. Call it only from a task that runs on this writer.
     void requestIdleWork() { m_hasIdleWork = bool(m_options.idleWork); }
 
 private:
-    using Job = std::shared_ptr<CommitTicket::State>;
+    struct Work;
+    using Job = std::shared_ptr<Work>;
     using Group = std::vector<Job>;
     using Lock = std::unique_lock<std::mutex>;
     enum class Isolation { None, Savepoints };
@@ -85,7 +82,7 @@ private:
 
     explicit GroupWriter(WriterOptions options);
     CommitTicket enqueue(Job job);
-    Result<void> waitFor(CommitTicket::State &job);
+    Result<void> waitFor(Work &job);
     void run(std::promise<Result<void>> &opened);
 
     // These are called with m_mutex locked, and unlock it while they work or wait.
@@ -95,14 +92,14 @@ private:
     void sleep(Lock &lock);
 
     // These require that m_mutex is locked and m_isWriting is false.
-    bool runsOnAnyThread(const CommitTicket::State &job) const;
+    bool runsOnAnyThread(const Work &job) const;
     bool isDue() const;
     Group takeGroup(On thread);
 
     // These run on the thread that is using the connection, without the lock.
     Result<void> connect(const SqlTask &setUp);
     Result<void> prepareConnection(Durability durability);
-    void passBarrier(CommitTicket::State &job);
+    void passBarrier(Work &job);
     void commitGroup(const Group &group);
     Outcome tryGroup(const Group &group, Isolation isolation, Retry retry);
     Result<void> apply(SqlWrite &write, Isolation isolation);

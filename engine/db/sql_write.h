@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <span>
 
 namespace millrace {
@@ -86,14 +87,33 @@ public:
 class CommitTicket
 {
 public:
+    /// Implemented by whatever commits the write.
+    class Commit
+    {
+    public:
+        virtual ~Commit() = default;
+        virtual Result<void> wait() = 0;
+    };
+
+    CommitTicket() = default;
+    explicit CommitTicket(std::shared_ptr<Commit> commit) : m_commit(std::move(commit)) {}
+    /// Creates a ticket for a write that has already ended.
+    explicit CommitTicket(Result<void> result) : m_result(std::move(result)) {}
+
     /// Returns false for a default-constructed ticket. Waiting for one fails with Invalid.
-    bool isValid() const { return m_state != nullptr; }
+    bool isValid() const { return m_commit || m_result; }
+    /// Blocks until the write has ended. Whatever issued the ticket must still exist.
+    Result<void> wait() const
+    {
+        if (m_commit)
+            return m_commit->wait();
+        return m_result.value_or(
+            Error{ErrorCode::Invalid, QStringLiteral("nothing was submitted")});
+    }
 
 private:
-    friend class GroupWriter;
-    struct State;
-
-    std::shared_ptr<State> m_state;
+    std::shared_ptr<Commit> m_commit;
+    std::optional<Result<void>> m_result;
 };
 
 } // namespace millrace

@@ -30,7 +30,7 @@ Result<std::unique_ptr<WriterPool>> WriterPool::start(WriterOptions options)
 CommitTicket WriterPool::submit(std::unique_ptr<SqlWrite> write)
 {
     if (!m_writable)
-        return GroupWriter::failed(m_writable.error());
+        return CommitTicket(m_writable.error());
     GroupWriter &writer = writerFor(write->series);
     return writer.submit(std::move(write));
 }

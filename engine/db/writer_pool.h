@@ -24,7 +24,7 @@ public:
     /// Blocks until the write is committed with its durability. Fails with the handler's error, or
     /// with Io or Corrupt if the transaction failed. A failed write has changed nothing, unless the
     /// connection was lost during COMMIT: then its outcome is unknown and the error is Timeout.
-    Result<void> wait(const CommitTicket &ticket) { return GroupWriter::wait(ticket); }
+    Result<void> wait(const CommitTicket &ticket) { return ticket.wait(); }
 
     /// Runs `task` after all earlier writes, with all writers paused, and returns its result.
     Result<void> read(SqlTask task);

@@ -27,7 +27,9 @@ CancellationCheck untilCanceled(const JobControl &control)
 
 QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
 {
-    const auto work = [this, folder](const JobControl &control) {
+    const auto work = [this, folder](const JobControl &control) -> Result<BackupReport> {
+        if (const Result<void> applied = m_store.applyJournal(); !applied)
+            return applied.error();
         return writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control));
     };
     return m_runner.job(u"Backup"_s, {u"Back up workspace"_s, {{u"path"_s, folder}}}, work);
@@ -45,8 +47,12 @@ QFuture<Result<BackupReport>> LocalStorageService::restore(const QString &backup
 QFuture<Result<CheckReport>> LocalStorageService::check()
 {
     return m_runner.job(u"Check"_s, {u"Check workspace"_s}, [this](const JobControl &control) {
-        return checkDatabase(m_store.database(), m_store.key(), m_store.spool(),
-                             untilCanceled(control));
+        const Result<void> applied = m_store.applyJournal();
+        Result<CheckReport> report = checkDatabase(m_store.database(), m_store.key(),
+                                                   m_store.spool(), untilCanceled(control));
+        if (report && !applied)
+            report->addProblem(u"Journal: "_s + applied.error().message);
+        return report;
     });
 }
 

@@ -17,6 +17,9 @@ millrace_add_module(millrace_store
         data_pruner.cpp
         disk_reserve.cpp
         database_check.cpp
+        journal.cpp
+        journal_applier.cpp
+        journal_record.cpp
         key_location.cpp
         load_queries.cpp
         memory_message_store.cpp

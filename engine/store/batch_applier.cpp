@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/spooled_attachments.h"
+#include "engine/store/statistics.h"
 
 #include <QVariant>
 
@@ -60,19 +61,26 @@ void bindValue(SqlStatement &statement, int parameter, const Value &value)
 
 } // namespace
 
-Result<void> encodeContent(WriteBatch::StoreContent &operation, const ContentCodec &codec,
-                           const ChannelId &channelId, EncryptionSettings encryption)
+Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec)
 {
-    if (operation.isEncoded)
-        return {};
-    const auto row = RowIdentity::content(channelId, operation.messageId, operation.metaDataId,
-                                          operation.type, operation.dataType);
-    Result<QByteArray> stored = codec.encode(
-        operation.content, row, encryption.content ? Protection::Encryption : Protection::Checksum);
-    if (!stored)
-        return stored.error();
-    operation.content = std::move(*stored);
-    operation.isEncoded = true;
+    const Protection protection = batch.settings().encryption.content ? Protection::Encryption
+                                                                      : Protection::Checksum;
+    for (WriteBatch::Operation &operation : batch.operations()) {
+        auto *row = std::get_if<WriteBatch::StoreContent>(&operation);
+        if (!row || row->isEncoded)
+            continue;
+        const bool recurs = batch.series()
+            && (row->type == ContentType::Raw || row->type == ContentType::Encoded);
+        Result<QByteArray> stored = codec.encode(
+            recurs ? batch.series()->compress(row->content) : CompressedValue(row->content),
+            RowIdentity::content(batch.channelId(), row->messageId, row->metaDataId, row->type,
+                                 row->dataType),
+            protection);
+        if (!stored)
+            return stored.error();
+        row->content = std::move(*stored);
+        row->isEncoded = true;
+    }
     return {};
 }
 
@@ -83,6 +91,8 @@ BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const Chan
 
 Result<void> BatchApplier::apply(WriteBatch &batch)
 {
+    if (const Result<void> encoded = encodeContents(batch, m_tables->codec); !encoded)
+        return encoded;
     m_encryption = batch.settings().encryption;
     for (WriteBatch::Operation &operation : batch.operations()) {
         const Result<void> ran = std::visit([this](auto &which) { return run(which); }, operation);
@@ -200,15 +210,15 @@ Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operati
     (*sql)->bindText(6, name);
     (*sql)->bind(7, qint64(operation.chainId));
     (*sql)->bind(8, qint64(operation.orderId));
+    (*sql)->bind(9, qint64(operation.attempts));
+    bindTime(**sql, 10, operation.sendDate);
+    bindTime(**sql, 11, operation.responseDate);
+    (*sql)->bind(12, qint64(operation.errorCode));
     return (*sql)->post();
 }
 
-Result<void> BatchApplier::run(WriteBatch::StoreContent &operation)
+Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
 {
-    if (const Result<void> encoded = encodeContent(operation, m_tables->codec, m_tables->channelId,
-                                                   m_encryption);
-        !encoded)
-        return encoded;
     const Result<SqlStatement *> sql = statement(Sql::StoreContent);
     if (!sql)
         return sql.error();
@@ -422,6 +432,18 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveBatchPosition &operation)
     return (*sql)->post();
 }
 
+Result<void> BatchApplier::updateTotals(const ChannelStatistics &difference, MessageId nextId)
+{
+    Result<void> state;
+    if (isStored(difference.channel))
+        state = addStatistics(std::nullopt, difference.channel);
+    for (const auto &[connector, change] : difference.connectors) {
+        if (state && isStored(change))
+            state = addStatistics(connector, change);
+    }
+    return state && nextId != 0 ? storeNextId(nextId) : state;
+}
+
 Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
                                          const ConnectorStatistics &difference)
 {
@@ -487,8 +509,9 @@ QByteArray BatchApplier::templateText(Sql which) const
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
     case Sql::InsertConnectorMessage:
         return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, "
-               "connector_name, chain_id, order_id)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
+               "connector_name, chain_id, order_id, send_attempts, send_date, response_date, "
+               "error_code)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)";
     case Sql::StoreContent:
         return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, "
                "content) VALUES (?1, ?2, ?3, ?4, ?5)"

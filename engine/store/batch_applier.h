@@ -23,10 +23,9 @@ struct ChannelTables
     ContentCodec codec;
 };
 
-/// Replaces the operation's content with its stored form, unless that has been done already. Fails
-/// like ContentCodec::encode().
-Result<void> encodeContent(WriteBatch::StoreContent &operation, const ContentCodec &codec,
-                           const ChannelId &channelId, EncryptionSettings encryption);
+/// Replaces the batch's content with its stored form, unless that has been done already. Fails like
+/// ContentCodec::encode().
+Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec);
 
 /// Translates WriteBatch operations into SQL on one channel's tables. Each statement is prepared on
 /// first use and then reused. The caller manages the transaction.
@@ -47,12 +46,9 @@ public:
     /// Returns whether the batch's first status change or new message is in the database. Returns
     /// false for a batch with neither, which can safely be applied twice.
     Result<bool> isApplied(const WriteBatch &batch);
-    /// Adds `difference` to a connector's stored counters, or to the channel totals if `connector`
-    /// is empty. Counters do not drop below zero.
-    Result<void> addStatistics(std::optional<MetaDataId> connector,
-                               const ConnectorStatistics &difference);
-    /// Raises the stored next message ID to `next`. Never lowers it.
-    Result<void> storeNextId(MessageId next);
+    /// Adds `difference` to the stored counters, which do not drop below zero, and raises the
+    /// stored next message ID to `nextId` unless that is 0.
+    Result<void> updateTotals(const ChannelStatistics &difference, MessageId nextId);
 
 private:
     enum class Sql {
@@ -82,7 +78,7 @@ private:
     Result<void> run(const WriteBatch::InsertMessage &operation);
     Result<void> run(WriteBatch::ReopenMessage &operation);
     Result<void> run(const WriteBatch::InsertConnectorMessage &operation);
-    Result<void> run(WriteBatch::StoreContent &operation);
+    Result<void> run(const WriteBatch::StoreContent &operation);
     Result<void> run(const WriteBatch::DeleteContent &operation);
     Result<void> run(const WriteBatch::StoreMetaData &operation);
     Result<void> run(const WriteBatch::UpdateStatus &operation);
@@ -95,6 +91,9 @@ private:
     Result<void> run(const WriteBatch::StoreBatchPosition &operation);
     Result<void> run(const WriteBatch::RemoveBatchPosition &operation);
 
+    Result<void> addStatistics(std::optional<MetaDataId> connector,
+                               const ConnectorStatistics &difference);
+    Result<void> storeNextId(MessageId next);
     Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);
 
     Result<SqlStatement *> statement(Sql which);

@@ -9,8 +9,6 @@
 
 namespace millrace {
 
-namespace {
-
 void countBatch(const WriteBatch &batch, ChannelStatistics &statistics)
 {
     const QueueCounting queue = batch.settings().enabled ? QueueCounting::Rows
@@ -38,10 +36,19 @@ MessageId nextIdAfter(const WriteBatch &batch, MessageId next)
     return next;
 }
 
-} // namespace
+bool countAtOnce(OpenChannel &channel, const WriteBatch &batch)
+{
+    if (batch.settings().enabled || !batch.isProgress())
+        return false;
+    const std::lock_guard lock(channel.mutex);
+    if (channel.isFlushDue) {
+        countBatch(batch, channel.statistics);
+        countBatch(batch, channel.unwritten);
+    }
+    return channel.isFlushDue;
+}
 
-BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required,
-                       const ContentCodec &codec)
+BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required)
     : channel(std::move(target)), batch(std::move(changes))
 {
     durability = required;
@@ -51,13 +58,9 @@ BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, 
     else if (batch.reads())
         needs = Needs::Queries;
 
-    for (WriteBatch::Operation &operation : batch.operations()) {
-        auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
-        if (!content)
-            continue;
-        // After a failure, the applier tries again and reports the error.
-        (void)encodeContent(*content, codec, channel->id, batch.settings().encryption);
-        bytes += content->content.size();
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        if (const auto *content = std::get_if<WriteBatch::StoreContent>(&operation))
+            bytes += content->content.size();
     }
 }
 
@@ -131,6 +134,7 @@ void BatchHandler::completed(SqlWrite &write)
         const ChannelStatistics before = channel.statistics;
         countBatch(item.batch, channel.statistics);
         addDifference(channel.unwritten, difference(channel.statistics, before), Floor::None);
+        channel.isFlushDue = true;
         m_unflushed.insert(item.channel);
     }
     if (item.wasStoredEarlier) { // Only the counters in memory lack it.
@@ -151,6 +155,7 @@ Result<void> BatchHandler::flush(SqlConnection &connection)
         update.channel = channel;
         const std::lock_guard lock(channel->mutex);
         update.change = std::exchange(channel->unwritten, {});
+        channel->isFlushDue = false;
     }
     SqlTransaction transaction(connection);
     Result<void> state = transaction.begin();
@@ -188,18 +193,10 @@ BatchApplier &BatchHandler::applierFor(SqlConnection &connection,
 Result<void> BatchHandler::store(SqlConnection &connection, const ChannelUpdates &updates)
 {
     for (const auto &[local, update] : updates) {
-        BatchApplier &applier = applierFor(connection, update.channel);
-        Result<void> state;
-        if (isStored(update.change.channel))
-            state = applier.addStatistics(std::nullopt, update.change.channel);
-        for (const auto &[connector, change] : update.change.connectors) {
-            if (state && isStored(change))
-                state = applier.addStatistics(connector, change);
-        }
-        if (state && update.nextId != 0)
-            state = applier.storeNextId(update.nextId);
-        if (!state)
-            return state;
+        if (const Result<void> stored =
+                applierFor(connection, update.channel).updateTotals(update.change, update.nextId);
+            !stored)
+            return stored;
     }
     return {};
 }

@@ -17,20 +17,26 @@ struct OpenChannel
     ChannelId id;
     std::atomic<MessageId> nextId{1};
 
-    std::mutex mutex; ///< Guards `statistics` and `unwritten`.
+    std::mutex mutex; ///< Guards the next three members.
     ChannelStatistics statistics;
     ChannelStatistics unwritten; ///< Counts from Disabled mode that are not yet in the database.
+    bool isFlushDue = false; ///< A writer is going to store `unwritten`.
 
     /// Null once the channel is removed. Changed only by tasks, while all writers are paused.
     std::shared_ptr<const ChannelTables> tables;
 };
 
+/// Adds the status changes of `batch` to `statistics`.
+void countBatch(const WriteBatch &batch, ChannelStatistics &statistics);
+/// Returns the ID after the highest one that `batch` inserts, or `next` if that is higher.
+MessageId nextIdAfter(const WriteBatch &batch, MessageId next);
+/// Completes a batch of Disabled mode without a writer, if possible, and returns whether it has.
+bool countAtOnce(OpenChannel &channel, const WriteBatch &batch);
+
 /// A WriteBatch as submitted to the WriterPool.
 struct BatchWrite final : SqlWrite
 {
-    /// Encodes the content, so that the submitting threads share that work.
-    BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required,
-               const ContentCodec &codec);
+    BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required);
     QString description() const override;
 
     std::shared_ptr<OpenChannel> channel;

@@ -51,7 +51,7 @@ quint32 checksumOf(const RowIdentity &row, QByteArrayView stored)
 // Returns std::nullopt if the content is small or would not shrink.
 std::optional<QByteArray> compressContent(const QByteArray &content)
 {
-    if (content.size() < smallestCompressed)
+    if (content.size() < smallestCompressed || content.size() > maxValueBytes)
         return std::nullopt;
     // Creating a context costs more than compressing a typical message.
     thread_local const std::unique_ptr<ZSTD_CCtx, FreeWith<ZSTD_freeCCtx>> context{
@@ -70,6 +70,10 @@ std::optional<QByteArray> compressContent(const QByteArray &content)
 }
 
 } // namespace
+
+CompressedValue::CompressedValue(const QByteArray &value)
+    : original(value), compressed(compressContent(value))
+{}
 
 RowIdentity::RowIdentity(char kind, std::initializer_list<QString> texts,
                          std::initializer_list<qint64> numbers)
@@ -127,12 +131,20 @@ RowIdentity RowIdentity::setting(const QString &category, const QString &name)
 Result<QByteArray> ContentCodec::encode(const QByteArray &value, const RowIdentity &row,
                                         Protection protection) const
 {
+    return encode(CompressedValue(value), row, protection);
+}
+
+Result<QByteArray> ContentCodec::encode(const CompressedValue &prepared, const RowIdentity &row,
+                                        Protection protection) const
+{
+    const auto &[value, compressed] = prepared;
     if (value.size() > maxValueBytes)
         return Error{ErrorCode::Invalid, u"%1 bytes are too many to store"_s.arg(value.size())};
     const bool encrypts = protection == Protection::Encryption;
-    const std::optional<QByteArray> compressed = compressContent(value);
     Result<QByteArray> payload = compressed.value_or(value);
-    QByteArray stored(1, char((compressed ? compressedFlag : 0) | (encrypts ? encryptedFlag : 0)));
+    QByteArray stored;
+    stored.reserve(headerBytes + (encrypts ? 0 : payload->size()) + checksumBytes);
+    stored.append(char((compressed ? compressedFlag : 0) | (encrypts ? encryptedFlag : 0)));
     appendLittleEndian(stored, quint32(value.size()));
     if (encrypts)
         payload = m_key.encrypt(*payload, QByteArray(row.bytes() + stored));

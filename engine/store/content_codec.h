@@ -8,6 +8,7 @@
 #include <QByteArray>
 
 #include <initializer_list>
+#include <optional>
 
 namespace millrace {
 
@@ -41,6 +42,16 @@ private:
     QByteArray m_bytes;
 };
 
+/// A value that is ready to be stored in any number of rows. Compressing it cannot fail.
+struct CompressedValue
+{
+    CompressedValue() = default;
+    explicit CompressedValue(const QByteArray &value);
+
+    QByteArray original;
+    std::optional<QByteArray> compressed; ///< Unset if the value is small or would not shrink.
+};
+
 /// How ContentCodec protects a value. An encrypted value has a checksum too.
 enum class Protection { Checksum, Encryption };
 
@@ -60,6 +71,8 @@ public:
 
     /// Returns the stored form. Fails with Invalid for 2 GB or more, or with Io if OpenSSL fails.
     Result<QByteArray> encode(const QByteArray &value, const RowIdentity &row,
+                              Protection protection) const;
+    Result<QByteArray> encode(const CompressedValue &prepared, const RowIdentity &row,
                               Protection protection) const;
     /// Verifies and reverses encode(). Fails with Corrupt.
     Result<QByteArray> decode(const QByteArray &stored, const RowIdentity &row) const;

@@ -28,6 +28,8 @@ public:
         if (state)
             state = record(u"Messages"_s, checkChannels());
         if (state)
+            state = record(u"Messages"_s, checkRejected());
+        if (state)
             state = record(u"Broker"_s, checkBrokerMessages());
         if (state)
             state = record(u"Publisher"_s, checkDocuments());
@@ -152,6 +154,19 @@ private:
         if (scanned)
             finishMessage();
         return scanned;
+    }
+
+    Result<void> checkRejected()
+    {
+        return scan(u"SELECT c.channel_id, count(*) FROM journal_rejected r, d_channels c"
+                    " WHERE c.local_channel_id = r.local_channel_id GROUP BY c.channel_id"_s,
+                    [this](const QSqlQuery &row) {
+                        m_report.addProblem(
+                            u"Channel %1: the database has rejected %2 changes to messages. They "
+                            "are tried again at each start."_s.arg(row.value(0).toString(),
+                                                                   row.value(1).toString()));
+                        return m_proceed();
+                    });
     }
 
     Result<void> checkDocuments()

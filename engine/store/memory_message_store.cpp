@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/memory_message_store.h"
 
-#include "engine/db/group_writer.h"
 #include "engine/store/message_rows.h"
 
 namespace millrace {
@@ -275,7 +274,7 @@ CommitTicket MemoryMessageStore::submit(WriteBatch batch, Durability)
         Applier applier(*this, batch.channelId());
         for (const WriteBatch::Operation &operation : batch.operations()) {
             if (const Result<void> applied = std::visit(applier, operation); !applied)
-                return GroupWriter::failed(applied.error());
+                return CommitTicket(applied.error());
         }
     }
     for (const auto &callback : batch.callbacks())
@@ -286,7 +285,7 @@ CommitTicket MemoryMessageStore::submit(WriteBatch batch, Durability)
 // Only a failure has a valid ticket.
 Result<void> MemoryMessageStore::wait(const CommitTicket &ticket)
 {
-    return ticket.isValid() ? GroupWriter::wait(ticket) : Result<void>();
+    return ticket.isValid() ? ticket.wait() : Result<void>();
 }
 
 std::unique_ptr<MessageReader> MemoryMessageStore::openReader()

@@ -176,9 +176,10 @@ public:
     /// Allocates a message ID in memory. Fails with NotFound if the channel is not open.
     virtual Result<MessageId> nextMessageId(const ChannelId &channelId) = 0;
 
-    /// Queues the batch without blocking. The batches of a BatchSeries are applied in submission
-    /// order, and so are the other batches of one thread. Batches may share a transaction, but each
-    /// is atomic and a faulty one does not fail the others.
+    /// Queues the batch. Blocks only to store streamed attachments or to let the store catch up.
+    /// The batches of a BatchSeries are applied in submission order, and so are the other batches
+    /// of one thread and channel. Batches may share a transaction, but each is atomic and a faulty
+    /// one does not fail the others.
     virtual CommitTicket submit(WriteBatch batch, Durability durability) = 0;
     /// Blocks until the batch is committed with the requested durability. Fails with NotFound (the
     /// channel or a row to update is missing), Invalid, Corrupt, Io or Stopped. Timeout means that
@@ -196,6 +197,9 @@ public:
     /// Resets the selected counters. Fails with NotFound for an unknown channel.
     virtual Result<void> clearStatistics(const ClearStatisticsRequest &clearing) = 0;
 
+    /// Returns false only if no message of the channel is unprocessed or PENDING. This is for
+    /// avoiding a reader, whose connection takes time in proportion to the number of channels.
+    virtual bool mayNeedRecovery(const ChannelId &) { return true; }
     /// Returns a new reader for the calling thread. It connects on first use.
     virtual std::unique_ptr<MessageReader> openReader() = 0;
 };

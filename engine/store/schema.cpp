@@ -134,6 +134,13 @@ CREATE TABLE IF NOT EXISTS as4_outbox (id KEY PRIMARY KEY, transfer BIGINT NOT N
     created BIGINT NOT NULL, content BYTES NOT NULL);
 )sql";
 
+// Added in version 6. The position is where the journal continues after what has been applied.
+constexpr const char *journalTables = R"sql(
+CREATE TABLE IF NOT EXISTS journal_position (position BIGINT NOT NULL);
+INSERT INTO journal_position (position) SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM journal_position);
+CREATE TABLE IF NOT EXISTS journal_rejected (id KEY PRIMARY KEY, local_channel_id BIGINT NOT NULL, content BYTES NOT NULL);
+)sql";
+
 // The changes from version 1 to version 2, for the workspace and for each channel.
 constexpr const char *workspaceChanges2 = R"sql(
 CREATE TABLE batch_position (channel_id VARCHAR(36) NOT NULL, input_id VARCHAR(64) NOT NULL, first_id BIGINT NOT NULL,
@@ -240,7 +247,8 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
     const SqlDialect &dialect = connection.dialect();
     if (const Result<void> created = connection.execute(
             withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
-            + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect));
+            + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
+            + withTypes(journalTables, dialect));
         !created)
         return created;
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
@@ -291,6 +299,12 @@ Result<void> alterToVersion5(SqlConnection &connection)
                               + "UPDATE schema_version SET version = 5;");
 }
 
+Result<void> alterToVersion6(SqlConnection &connection)
+{
+    return connection.execute(withTypes(journalTables, connection.dialect())
+                              + "UPDATE schema_version SET version = 6;");
+}
+
 Result<QString> storedKeyId(SqlConnection &connection)
 {
     Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
@@ -303,7 +317,8 @@ QStringList workspaceTableNames(int version)
 {
     return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
         + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
-        + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList());
+        + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
+        + (version >= 6 ? tablesCreatedBy(journalTables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)
@@ -370,10 +385,10 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
     if (!local->has_value())
         return {};
     const QByteArray number = QByteArray::number(**local);
-    return connection.execute("INSERT INTO removed_channels VALUES (" + number
-                              + ");"
-                                "DELETE FROM d_channels WHERE local_channel_id = "
-                              + number + ";");
+    return connection.execute(QByteArray("INSERT INTO removed_channels VALUES (@);"
+                                         "DELETE FROM journal_rejected WHERE local_channel_id = @;"
+                                         "DELETE FROM d_channels WHERE local_channel_id = @;")
+                                  .replace('@', number));
 }
 
 Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,

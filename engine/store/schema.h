@@ -31,7 +31,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 5;
+inline constexpr int currentVersion = 6;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -48,6 +48,8 @@ Result<void> alterToVersion3(SqlConnection &connection);
 Result<void> alterToVersion4(SqlConnection &connection);
 /// Adds the tables of AS4 to those of version 4.
 Result<void> alterToVersion5(SqlConnection &connection);
+/// Adds the tables of the journal to those of version 5.
+Result<void> alterToVersion6(SqlConnection &connection);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 

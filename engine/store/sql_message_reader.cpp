@@ -2,6 +2,7 @@
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/journal.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/queue_queries.h"
 #include "engine/store/schema.h"
@@ -12,7 +13,7 @@ namespace millrace {
 
 Result<MessagePage> SqlMessageReader::find(const MessageQuery &query)
 {
-    const Result<ChannelRows> channel = rowsOf(query.channelId);
+    const Result<ChannelRows> channel = rowsOf(query.channelId, Recent::Optional);
     if (!channel)
         return channel.error();
     return SearchQueries::find(*channel, query);
@@ -20,7 +21,7 @@ Result<MessagePage> SqlMessageReader::find(const MessageQuery &query)
 
 Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &query)
 {
-    const Result<ChannelRows> channel = rowsOf(query.channelId);
+    const Result<ChannelRows> channel = rowsOf(query.channelId, Recent::Optional);
     if (!channel)
         return channel.error();
     return SearchQueries::findIds(*channel, query);
@@ -30,7 +31,7 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &ch
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
+    const Result<ChannelRows> channel = rowsOf(channelId, Recent::Optional);
     if (!channel)
         return channel.error();
     return SearchQueries::idsReceived(*channel, from, before);
@@ -39,7 +40,7 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &ch
 Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemoval &removal,
                                                               MessageId after, MessageId upTo)
 {
-    const Result<ChannelRows> channel = rowsOf(removal.channelId);
+    const Result<ChannelRows> channel = rowsOf(removal.channelId, Recent::Optional);
     if (!channel)
         return channel.error();
     return SearchQueries::removableIds(*channel, removal, after, upTo);
@@ -152,7 +153,7 @@ Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const Chann
 
 Result<qint64> SqlMessageReader::count(const ChannelId &channelId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
+    const Result<ChannelRows> channel = rowsOf(channelId, Recent::Optional);
     if (!channel)
         return channel.error();
     return channel->number(u"SELECT count(*) FROM d_m%1"_s.arg(channel->local));
@@ -166,8 +167,11 @@ Result<MessageId> SqlMessageReader::highestId(const ChannelId &channelId)
     return channel->number(u"SELECT max(id) FROM d_m%1"_s.arg(channel->local));
 }
 
-Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId)
+Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent recent)
 {
+    const Result<void> applied = m_journal ? m_journal->apply(channelId) : Result<void>();
+    if (!applied && recent == Recent::Required)
+        return applied.error();
     if (const Result<void> connected = connect(); !connected)
         return connected.error();
     auto local = Schema::localChannelId(*m_connection, channelId);

@@ -6,6 +6,7 @@
 
 namespace millrace {
 
+class Journal;
 class Spool;
 
 /// Implements MessageReader on a read-only connection, which it opens on first use and replaces if
@@ -16,9 +17,11 @@ class Spool;
 class SqlMessageReader final : public MessageReader
 {
 public:
-    /// `database` is a path or URI, as for SqlConnection::open(). `spool` must outlive the reader.
-    SqlMessageReader(QString database, ContentCodec codec, const Spool &spool)
-        : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool)
+    /// `database` is a path or URI, as for SqlConnection::open(). `spool` and `journal`, which may
+    /// be null, must outlive the reader.
+    SqlMessageReader(QString database, ContentCodec codec, const Spool &spool, Journal *journal)
+        : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool),
+          m_journal(journal)
     {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
@@ -53,12 +56,15 @@ public:
                                   const QString &id) override;
 
 private:
-    Result<ChannelRows> rowsOf(const ChannelId &channelId);
+    // If the journal cannot be applied, the user must still be able to find messages to delete.
+    enum class Recent { Required, Optional };
+    Result<ChannelRows> rowsOf(const ChannelId &channelId, Recent recent = Recent::Required);
     Result<void> connect();
 
     const QString m_database;
     const ContentCodec m_codec;
     const Spool &m_spool;
+    Journal *const m_journal;
     std::unique_ptr<SqlConnection> m_connection;
     QString m_serverId;
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/sql_message_store.h"
 
+#include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/sqlite_connection.h"
@@ -8,6 +9,8 @@
 #include "engine/db/writer_pool.h"
 #include "engine/store/batch_handler.h"
 #include "engine/store/disk_reserve.h"
+#include "engine/store/journal.h"
+#include "engine/store/journal_applier.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/spooled_attachments.h"
@@ -23,7 +26,9 @@
 
 #include <algorithm>
 #include <mutex>
+#include <set>
 #include <span>
+#include <thread>
 
 namespace millrace {
 
@@ -248,6 +253,54 @@ QString workspaceFolderOf(const SqlStoreOptions &options)
     return options.key.folder.isEmpty() ? QFileInfo(options.database).path() : options.key.folder;
 }
 
+// Returns the position of the journal that is stored, if the journal has records beyond it.
+Result<std::optional<qint64>> positionBehindJournal(const QString &database, SqlConnection &reader)
+{
+    const Result<qint64> position = storedJournalPosition(reader);
+    const auto journal = position ? readJournal(database, *position) : position.error();
+    const Result<qint64> after = journal ? storedJournalPosition(reader) : journal.error();
+    if (!after)
+        return after.error();
+    // An engine that has moved on may have overwritten what was being looked for.
+    return journal->records.empty() && *after == *position ? std::nullopt : std::optional(*after);
+}
+
+// Lets a reader in another process see all that has been committed so far. Each step of a running
+// engine applies everything up to its beginning. Without an engine, this process has to do it.
+Result<void> awaitJournal(const SqlStoreOptions &options)
+{
+    if (SqlConnection::isAddress(options.database)
+        || !QFileInfo::exists(journalPath(options.database)))
+        return {};
+    const auto reader = SqlConnection::open(options.database, DatabaseAccess::ReadOnly);
+    if (!reader)
+        return reader.error();
+    std::set<qint64> positions;
+    for (int attempt = 0; attempt < 1500; ++attempt) {
+        const auto position = positionBehindJournal(options.database, **reader);
+        if (!position)
+            return position.error();
+        if (!*position || (positions.insert(**position).second && positions.size() == 3))
+            return {};
+        const auto lock = FolderLock::take(workspaceFolderOf(options));
+        if (lock) {
+            DiskReserve(workspaceFolderOf(options)).releaseIfLow();
+            const auto store = SqlMessageStore::open(
+                {options.database, DatabaseAccess::ReadWrite, options.key});
+            return store ? Result<void>() : store.error();
+        }
+        if (lock.error().code != ErrorCode::Busy)
+            return Error{ErrorCode::Io,
+                         u"The latest messages are still in %1, and can't be moved to the "
+                         "database: %2"_s.arg(journalPath(options.database), lock.error().message)};
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return Error{
+        ErrorCode::Busy,
+        u"The running engine has not moved the latest messages from %1 to the database"_s.arg(
+            journalPath(options.database))};
+}
+
 } // namespace
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
@@ -256,6 +309,9 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
     if (!inspected)
         return inspected.error();
     const ContentCodec &codec = inspected->codec;
+    const bool isWritable = options.access == DatabaseAccess::ReadWrite;
+    if (const Result<void> current = isWritable ? Result<void>() : awaitJournal(options); !current)
+        return current.error();
 
     WriterOptions pool;
     pool.database = options.database;
@@ -265,7 +321,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         return std::make_unique<StatementWriteHandler>(std::make_unique<BatchHandler>());
     };
     QByteArray serverId; // Set before WriterPool::start() returns.
-    if (options.access == DatabaseAccess::ReadWrite) {
+    if (isWritable) {
         const QString runId = QUuid::createUuid().toString(QUuid::WithoutBraces);
         pool.initialize = [codec, runId, &serverId](SqlConnection &connection) -> Result<void> {
             const Result<QString> claimed = claimDatabase(connection, codec, runId);
@@ -284,6 +340,19 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         return writers.error();
     std::unique_ptr<SqlMessageStore> store(
         new SqlMessageStore(options, std::move(*writers), serverId, codec));
+    if (isWritable) {
+        qint64 position = 0;
+        const Result<void> recovered = store->m_writers->write([&](SqlConnection &connection) {
+            const Result<qint64> end = recoverJournal(connection, serverId, codec);
+            position = end ? *end : 0;
+            return end ? Result<void>() : end.error();
+        });
+        if (!recovered)
+            return recovered.error();
+        if (!SqlConnection::isAddress(options.database))
+            store->m_journal = std::make_unique<Journal>(
+                options.database, position, *store->m_writers, options.journalAfterMessages);
+    }
     if (inspected->hasLostLog)
         reportLostLog(*store);
     return store;
@@ -318,57 +387,75 @@ QString SqlMessageStore::databaseVersion()
 
 SqlMessageStore::~SqlMessageStore()
 {
+    m_journal.reset();
     // A failure only causes a needless warning from reportLostLog() at the next start.
     if (!SqlConnection::isAddress(m_options.database))
         (void)m_writers->write(clearEngineRun);
 }
 
+Result<void> SqlMessageStore::applyJournal()
+{
+    return m_journal ? m_journal->apply() : Result<void>();
+}
+
+Result<void> SqlMessageStore::changeChannels(const SqlTask &task)
+{
+    return m_writers->write([&](SqlConnection &connection) {
+        if (!m_journal)
+            return task(connection);
+        const Journal::Suspension suspension(*m_journal);
+        Result<void> applied = m_journal->apply(connection);
+        if (!applied && makeSpaceToDelete(connection))
+            applied = m_journal->apply(connection);
+        return applied ? task(connection) : applied;
+    });
+}
+
 Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
                                           const std::vector<MetaDataColumn> &columns)
 {
-    return m_writers->write(
-        [this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
-            SqlTransaction transaction(connection);
-            if (const Result<void> begun = transaction.begin(); !begun)
-                return begun;
-            const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
-            if (!local)
-                return local.error();
-            if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
-                                                                                 columns);
-                !reconciled)
-                return Error{reconciled.error().code,
-                             u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
-            const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
-                                                                                       *local);
-            if (!stored)
-                return stored.error();
+    return changeChannels([this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
+        SqlTransaction transaction(connection);
+        if (const Result<void> begun = transaction.begin(); !begun)
+            return begun;
+        const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
+        if (!local)
+            return local.error();
+        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
+                                                                             columns);
+            !reconciled)
+            return Error{reconciled.error().code,
+                         u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
+        const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
+                                                                                   *local);
+        if (!stored)
+            return stored.error();
 
-            std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
-            if (!channel) { // a channel that is open already keeps its counters and its next id
-                const Result<ChannelStatistics> statistics = loadStatistics(connection, *local);
-                const Result<MessageId> nextId = loadNextId(connection, *local);
-                if (!statistics || !nextId)
-                    return statistics ? nextId.error() : statistics.error();
-                channel = std::make_shared<OpenChannel>();
-                channel->id = channelId;
-                channel->nextId = *nextId;
-                channel->statistics = *statistics;
-            }
-            if (const Result<void> committed = transaction.commit(); !committed)
-                return committed;
-            channel->tables = std::make_shared<const ChannelTables>(
-                ChannelTables{*local, *stored, m_serverId, channelId, m_codec});
-            const std::unique_lock lock(m_mutex);
-            m_channels[channelId] = channel;
-            m_closedStatistics.erase(channelId);
-            return {};
-        });
+        std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
+        if (!channel) { // a channel that is open already keeps its counters and its next id
+            const Result<ChannelStatistics> statistics = loadStatistics(connection, *local);
+            const Result<MessageId> nextId = loadNextId(connection, *local);
+            if (!statistics || !nextId)
+                return statistics ? nextId.error() : statistics.error();
+            channel = std::make_shared<OpenChannel>();
+            channel->id = channelId;
+            channel->nextId = *nextId;
+            channel->statistics = *statistics;
+        }
+        if (const Result<void> committed = transaction.commit(); !committed)
+            return committed;
+        channel->tables = std::make_shared<const ChannelTables>(
+            ChannelTables{*local, *stored, m_serverId, channelId, m_codec});
+        const std::unique_lock lock(m_mutex);
+        m_channels[channelId] = channel;
+        m_closedStatistics.erase(channelId);
+        return {};
+    });
 }
 
 Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 {
-    return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return changeChannels([this, &channelId](SqlConnection &connection) -> Result<void> {
         makeSpaceToDelete(connection);
         const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (channel) // its batches fail from here on
@@ -397,7 +484,7 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 
 Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 {
-    return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return changeChannels([this, &channelId](SqlConnection &connection) -> Result<void> {
         makeSpaceToDelete(connection);
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
@@ -444,32 +531,31 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
     const std::span<const MessageId> ids(removal.ids);
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
         const auto rest = ids.subspan(start);
-        const Result<void> removed = m_writers->write(
-            [&](SqlConnection &connection) -> Result<void> {
-                const auto local = Schema::localChannelId(connection, removal.channelId);
-                if (!local)
-                    return local.error();
-                if (!local->has_value())
-                    return noSuchChannel(removal.channelId);
-                const Result<RemovedSlice> done = removeWhatFits(
-                    connection, messagesPerSlice, [&](size_t size) {
-                        return removeSlice(connection, **local, removal,
-                                           rest.first(std::min(size, rest.size())));
-                    });
-                if (!done)
-                    return done.error();
-                m_attachments->review(removal.channelId,
-                                      rest.first(std::min(messagesPerSlice, rest.size())));
-                if (rest.size() <= messagesPerSlice)
-                    connection.purgeLog();
-                counts.messages += done->counts.messages;
-                counts.contents += done->counts.contents;
-                changeStatistics(removal.channelId, [&done](ChannelStatistics &statistics) {
-                    for (const auto &[connector, count] : done->queued)
-                        takeFromQueue(statistics, connector, count);
+        const Result<void> removed = changeChannels([&](SqlConnection &connection) -> Result<void> {
+            const auto local = Schema::localChannelId(connection, removal.channelId);
+            if (!local)
+                return local.error();
+            if (!local->has_value())
+                return noSuchChannel(removal.channelId);
+            const Result<RemovedSlice> done = removeWhatFits(
+                connection, messagesPerSlice, [&](size_t size) {
+                    return removeSlice(connection, **local, removal,
+                                       rest.first(std::min(size, rest.size())));
                 });
-                return {};
+            if (!done)
+                return done.error();
+            m_attachments->review(removal.channelId,
+                                  rest.first(std::min(messagesPerSlice, rest.size())));
+            if (rest.size() <= messagesPerSlice)
+                connection.purgeLog();
+            counts.messages += done->counts.messages;
+            counts.contents += done->counts.contents;
+            changeStatistics(removal.channelId, [&done](ChannelStatistics &statistics) {
+                for (const auto &[connector, count] : done->queued)
+                    takeFromQueue(statistics, connector, count);
             });
+            return {};
+        });
         if (!removed)
             return Error{removed.error().code,
                          u"channel %1: messages can't be removed: %2"_s.arg(
@@ -505,15 +591,24 @@ Result<MessageId> SqlMessageStore::nextMessageId(const ChannelId &channelId)
 CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
 {
     if (const Result<void> writable = m_writers->checkWritable(); !writable)
-        return GroupWriter::failed(writable.error());
+        return CommitTicket(writable.error());
     std::shared_ptr<OpenChannel> channel = openedChannel(batch.channelId());
     if (!channel)
-        return GroupWriter::failed(notOpen(batch.channelId()));
-    auto lease = m_attachments->keep(batch);
+        return CommitTicket(notOpen(batch.channelId()));
+    if (countAtOnce(*channel, batch))
+        return CommitTicket(Result<void>());
+    // The submitting threads share this work. After a failure, the applier reports the error.
+    (void)encodeContents(batch, m_codec);
+    Result<std::optional<CommitTicket>> journaled = std::optional<CommitTicket>();
+    if (m_journal && batch.settings().enabled)
+        journaled = m_journal->submit(channel, batch, durability);
+    if (journaled && *journaled)
+        return **journaled;
+
+    auto lease = journaled ? m_attachments->keep(batch) : journaled.error();
     if (lease && *lease) // A power failure must not bring back a row whose files are gone.
         durability = Durability::Durable;
-    auto write = std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability,
-                                              m_codec);
+    auto write = std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability);
     write->lease = std::move(lease);
     return m_writers->submit(std::move(write));
 }
@@ -561,7 +656,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
 
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)
 {
-    return m_writers->write([this, &clearing](SqlConnection &connection) -> Result<void> {
+    return changeChannels([this, &clearing](SqlConnection &connection) -> Result<void> {
         const auto local = Schema::localChannelId(connection, clearing.channelId);
         if (!local)
             return local.error();
@@ -595,9 +690,30 @@ void SqlMessageStore::changeStatistics(const ChannelId &channelId,
         change(known->second);
 }
 
+bool SqlMessageStore::mayNeedRecovery(const ChannelId &channelId)
+{
+    const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
+    if (!channel || !m_journal || !m_journal->apply(channelId))
+        return true;
+    bool isFinished = false;
+    (void)m_writers->read([&](SqlConnection &connection) -> Result<void> {
+        if (!channel->tables)
+            return {};
+        // The redundant IN term lets SQLite use the partial index.
+        Result<QSqlQuery> rows = connection.query(
+            u"SELECT 1 FROM d_m%1 WHERE processed = FALSE UNION ALL SELECT 1 FROM d_mm%1"
+            " WHERE status = 'P' AND status IN ('E', 'F', 'P', 'Q') LIMIT 1"_s.arg(
+                channel->tables->local));
+        isFinished = rows && !rows->next();
+        return {};
+    });
+    return !isFinished;
+}
+
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
-    return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool);
+    return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool,
+                                              m_journal.get());
 }
 
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const

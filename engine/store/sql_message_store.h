@@ -12,6 +12,7 @@
 
 namespace millrace {
 
+class Journal;
 class SpooledAttachments;
 struct OpenChannel;
 
@@ -23,6 +24,8 @@ struct SqlStoreOptions
     QString database;
     DatabaseAccess access = DatabaseAccess::ReadWrite;
     KeyLocation key = {}; ///< For SQLite, its folder defaults to that of the database.
+    /// On SQLite, a channel uses the Journal after this many messages in quick succession.
+    int journalAfterMessages = 32;
 };
 
 /// Implements MessageStore on SQLite or PostgreSQL, and owns the workspace's write connections.
@@ -36,7 +39,8 @@ public:
     /// Opens the database and, for ReadWrite, creates or upgrades its tables. Requires a
     /// QCoreApplication. Fails with NotFound (ReadOnly and no such file), Io, Busy (locked, or used
     /// by another engine), Corrupt (not a Millrace database), Invalid (wrong or missing key, or
-    /// ReadOnly and in need of an upgrade) or Newer.
+    /// ReadOnly and in need of an upgrade) or Newer. Even ReadOnly applies the journal that a
+    /// crash has left.
     static Result<std::unique_ptr<SqlMessageStore>> open(const SqlStoreOptions &options);
     ~SqlMessageStore() override;
 
@@ -59,6 +63,8 @@ public:
     /// Returns the event log in the same database.
     EventStore &eventStore() { return m_events; }
 
+    /// Brings the database up to date, for those who read it without a MessageReader.
+    Result<void> applyJournal();
     /// Shrinks the write-ahead log and returns the bytes in the database file that deleted messages
     /// have left for new ones. For SQLite only.
     Result<qint64> reclaimSpace();
@@ -69,17 +75,19 @@ public:
     Result<void> removeAllMessages(const ChannelId &channelId) override;
     Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override;
     Result<MessageId> nextMessageId(const ChannelId &channelId) override;
-    /// Blocks while it stores streamed attachments in the spool.
     CommitTicket submit(WriteBatch batch, Durability durability) override;
     Result<void> wait(const CommitTicket &ticket) override;
     ChannelStatistics statistics(const ChannelId &channelId) override;
     Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override;
+    bool mayNeedRecovery(const ChannelId &channelId) override;
     std::unique_ptr<MessageReader> openReader() override;
 
 private:
     SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                     QByteArray serverId, ContentCodec codec);
     std::shared_ptr<OpenChannel> openedChannel(const ChannelId &channelId) const;
+    // Runs a task that changes rows or tables of channels, after applying the journal.
+    Result<void> changeChannels(const std::function<Result<void>(SqlConnection &)> &task);
     // Changes the in-memory counters of a channel, open or not. Call it only from a task.
     void changeStatistics(const ChannelId &channelId,
                           const std::function<void(ChannelStatistics &)> &change);
@@ -93,6 +101,7 @@ private:
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
     const std::unique_ptr<WriterPool> m_writers;
+    std::unique_ptr<Journal> m_journal; // Null if read-only, and on PostgreSQL.
     SqlConfigurationStore m_configuration;
     SqlEventStore m_events;
 };

@@ -186,6 +186,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion4(connection);
     if (state && version >= 1 && version <= 4)
         state = Schema::alterToVersion5(connection);
+    if (state && version >= 1 && version <= 5)
+        state = Schema::alterToVersion6(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

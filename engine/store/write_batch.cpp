@@ -7,11 +7,91 @@
 
 namespace millrace {
 
+CompressedValue BatchSeries::compress(const QByteArray &content)
+{
+    const std::lock_guard lock(m_mutex);
+    if (content != m_last.original)
+        m_last = CompressedValue(content);
+    return m_last;
+}
+
+// A visitor that folds an operation into an earlier one, and returns whether it has.
+class WriteBatch::Absorber
+{
+public:
+    explicit Absorber(std::vector<Operation> &earlier) : m_earlier(earlier) {}
+
+    bool operator()(const MarkProcessed &operation)
+    {
+        auto *row = last<InsertMessage>(
+            [&](const InsertMessage &each) { return each.messageId == operation.messageId; });
+        if (row)
+            row->processed = true;
+        return row;
+    }
+    bool operator()(const UpdateStatus &operation)
+    {
+        InsertConnectorMessage *row = rowOf(operation);
+        if (row)
+            row->status = operation.now;
+        return operation.send ? (*this)(*operation.send) : bool(row);
+    }
+    bool operator()(const UpdateSend &operation)
+    {
+        InsertConnectorMessage *row = rowOf(operation);
+        if (row) {
+            row->attempts = operation.attempts;
+            row->sendDate = operation.sendDate;
+            row->responseDate = operation.responseDate;
+        }
+        return row;
+    }
+    bool operator()(const UpdateErrorCode &operation)
+    {
+        InsertConnectorMessage *row = rowOf(operation);
+        if (row)
+            row->errorCode = (row->errorCode & operation.preservedBits) | operation.errorCode;
+        return row;
+    }
+    bool operator()(const StoreContent &operation) { return dropEarlier(operation); }
+    bool operator()(const DeleteContent &operation) { return dropEarlier(operation); }
+    bool operator()(const auto &) { return false; }
+
+private:
+    template<typename Kind, typename Test>
+    Kind *last(const Test &test)
+    {
+        for (auto each = m_earlier.rbegin(); each != m_earlier.rend(); ++each) {
+            if (Kind *found = std::get_if<Kind>(&*each); found && test(*found))
+                return found;
+        }
+        return nullptr;
+    }
+    InsertConnectorMessage *rowOf(const auto &operation)
+    {
+        return last<InsertConnectorMessage>([&](const InsertConnectorMessage &each) {
+            return each.metaDataId == operation.metaDataId && each.messageId == operation.messageId;
+        });
+    }
+    bool dropEarlier(const auto &operation)
+    {
+        std::erase_if(m_earlier, [&](const Operation &each) {
+            const auto *content = std::get_if<StoreContent>(&each);
+            return content && content->type == operation.type
+                && content->metaDataId == operation.metaDataId
+                && content->messageId == operation.messageId;
+        });
+        return false;
+    }
+
+    std::vector<Operation> &m_earlier;
+};
+
 WriteBatch::WriteBatch(ChannelId channelId, const StorageSettings &settings,
                        Transaction transaction)
     : m_channelId(std::move(channelId)), m_settings(settings), m_transaction(transaction)
 {
-    m_operations.reserve(24);
+    m_operations.reserve(settings.storeMaps ? 12 : 4);
 }
 
 void WriteBatch::insertMessage(MessageId messageId, Timestamp receivedDate,
@@ -231,6 +311,32 @@ void WriteBatch::setSeries(std::shared_ptr<BatchSeries> series)
     m_series = std::move(series);
     if (m_series && m_settings.enabled)
         m_series->rows.removeRedundantWrites(*this);
+}
+
+void WriteBatch::absorb(WriteBatch &&later)
+{
+    for (Operation &operation : later.m_operations) {
+        if (!std::visit(Absorber(m_operations), operation))
+            m_operations.push_back(std::move(operation));
+    }
+}
+
+bool WriteBatch::isProgress() const
+{
+    const auto isOrdinary = [](const Operation &operation) {
+        if (const auto *update = std::get_if<UpdateStatus>(&operation)) {
+            return update->now != MessageStatus::Queued
+                && (update->previous == MessageStatus::Received
+                    || update->previous == MessageStatus::Pending);
+        }
+        if (const auto *insert = std::get_if<InsertConnectorMessage>(&operation))
+            return insert->isCounted && insert->status == MessageStatus::Received;
+        return !std::holds_alternative<RemoveContent>(operation)
+            && !std::holds_alternative<RemoveAttachments>(operation)
+            && !std::holds_alternative<StoreAttachment>(operation)
+            && !std::holds_alternative<RemoveBatchPosition>(operation);
+    };
+    return !m_reads && m_callbacks.empty() && std::ranges::all_of(m_operations, isOrdinary);
 }
 
 void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map)

@@ -6,10 +6,12 @@
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
 #include "engine/model/storage_settings.h"
+#include "engine/store/content_codec.h"
 #include "engine/store/stored_rows.h"
 
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <variant>
 #include <vector>
 
@@ -20,6 +22,18 @@ namespace millrace {
 struct BatchSeries : WriteSeries
 {
     StoredRows rows;
+
+    /// Compresses Raw or Encoded content, which is often the same at each connector. Thread-safe.
+    CompressedValue compress(const QByteArray &content);
+
+    /// Which way the batches take; see Journal, whose lock guards these.
+    enum class Route { Undecided, Journal, Database, Failed };
+    Route route = Route::Undecided;
+    qint64 journalEpoch = 0;
+
+private:
+    std::mutex m_mutex;
+    CompressedValue m_last;
 };
 
 /// The processing step that a batch commits; see docs/message_processing.md. Used in error messages
@@ -118,6 +132,13 @@ public:
     void setPossiblyStored() { m_isPossiblyStored = m_reads = true; }
     bool isPossiblyStored() const { return m_isPossiblyStored; }
 
+    /// Appends the operations of a later batch, such that each new row is written only once, in its
+    /// final state. Both batches must satisfy isProgress(). Callbacks are not taken over.
+    void absorb(WriteBatch &&later);
+    /// Returns true if the batch only records the progress of a message that is not queued, and has
+    /// no callbacks, attachments or removals.
+    bool isProgress() const;
+
     /// Returns true if applying the batch runs a query.
     bool reads() const { return m_reads; }
     bool isEmpty() const { return m_operations.empty() && m_callbacks.empty(); }
@@ -154,6 +175,11 @@ public:
         int chainId;
         int orderId;
         bool isCounted;
+        // These are set by absorb().
+        int attempts = 0;
+        Timestamp sendDate = 0;
+        Timestamp responseDate = 0;
+        int errorCode = 0;
     };
     struct StoreContent
     {
@@ -243,6 +269,8 @@ public:
     const std::vector<std::function<void()>> &callbacks() const { return m_callbacks; }
 
 private:
+    class Absorber;
+
     void storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map);
     void putContent(StoreContent content);
     void dropContent(const ConnectorMessage &owner, ContentType type);

@@ -29,6 +29,7 @@ struct Shape
     QueueMode queue = QueueMode::Never;
     ResponseTransformer responseTransformer = ResponseTransformer::No;
     int chains = 1;
+    bool isJournaled = false; ///< The store uses its journal from the first message on.
 };
 
 /// The deliveries and acknowledgments that peers have seen.

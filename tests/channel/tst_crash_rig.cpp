@@ -242,6 +242,11 @@ void TestCrashRig::everyPoint_data()
             }
         }
     }
+    QTest::newRow("journal") << Shape{.isJournaled = true};
+    QTest::newRow("journal, response transformer, 2 chains")
+        << Shape{false, QueueMode::Never, ResponseTransformer::Yes, 2, true};
+    QTest::newRow("journal, queue on failure")
+        << Shape{.queue = QueueMode::OnFailure, .isJournaled = true};
 }
 
 void TestCrashRig::everyPoint()
@@ -254,7 +259,7 @@ void TestCrashRig::everyPoint()
         World world({}, &disk, folder.path());
         if (qEnvironmentVariable("MILLRACE_RIG") != QLatin1String("full"))
             world.wanted = {1, 4};
-        PipelineHarness harness({}, folder.path());
+        PipelineHarness harness({}, folder.path(), shape.isJournaled ? 0 : messageCount);
         configure(harness, shape, world);
         harness.useStore(
             [&world](MessageStore &real) { return std::make_unique<WatchedStore>(real, world); });

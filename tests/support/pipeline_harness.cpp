@@ -103,11 +103,13 @@ std::vector<ConnectorType> testConnectors(PipelineHarness &harness,
 
 } // namespace
 
-PipelineHarness::PipelineHarness(std::vector<ConnectorType> others, const QString &folder)
+PipelineHarness::PipelineHarness(std::vector<ConnectorType> others, const QString &folder,
+                                 int journalAfterMessages)
     : m_connectors(testConnectors(*this, m_sends, std::move(others)))
 {
     SqlStoreOptions options;
     options.database = QDir(folder.isEmpty() ? m_folder.path() : folder).filePath(u"millrace.db"_s);
+    options.journalAfterMessages = journalAfterMessages;
     auto opened = SqlMessageStore::open(options);
     if (!opened)
         qFatal("%s", qPrintable(opened.error().message));

@@ -24,7 +24,8 @@ class PipelineHarness : public ConnectorHost
 public:
     /// `others` are connector types besides "Test Source" and "Test Destination". `folder` may hold
     /// an existing database; by default a temporary one is created.
-    explicit PipelineHarness(std::vector<ConnectorType> others = {}, const QString &folder = {});
+    explicit PipelineHarness(std::vector<ConnectorType> others = {}, const QString &folder = {},
+                             int journalAfterMessages = SqlStoreOptions().journalAfterMessages);
     ~PipelineHarness() override;
 
     /// The channel to deploy. Initially it has RAW data types and no destinations.
