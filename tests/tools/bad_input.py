@@ -249,9 +249,9 @@ class Bystander(threading.Thread):
 
 
 @contextlib.contextmanager
-def beside_a_bystander(folder):
+def beside_a_bystander(folder, channel=None):
     """An engine with a bystander; yields it, and checks at the end that the bystander lost nothing."""
-    with folder.engine(folder.channel_file) as engine:
+    with folder.engine(channel or folder.channel_file) as engine:
         bystander = Bystander(folder.port)
         bystander.start()
         try:
@@ -345,7 +345,8 @@ def frame_of_many_segments(folder):
 
 def script_over_its_memory_limit(folder):
     """The message ends as an error that says so; the next one is processed."""
-    with beside_a_bystander(folder):
+    # Only the segments that a script looks into take memory.
+    with beside_a_bystander(folder, folder.edited(("<script>", "<script>msg..*.length();"))):
         connection = Mllp(folder.port, timeout=300)
         reply = connection.send(of_segments(b"HUGE", 400_000))
         expect(reply is not None and b"MSA|AE|HUGE" in reply, f"the answer is {reply!r}")
