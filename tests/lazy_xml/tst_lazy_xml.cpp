@@ -196,6 +196,21 @@ private Q_SLOTS:
         QVERIFY2(lazyRuns > rounds / 4, QByteArray::number(lazyRuns));
     }
 
+    void untouchedSegmentsFollowNewDelimiters()
+    {
+        ScriptFixture f;
+        const ScriptId script = compile(f,
+                                        R"(msg.MSH['MSH.1'] = '|'; msg.MSH['MSH.2'] = '^~\\&';)");
+        const QByteArray expected = "MSH|^~\\&|T||||||ORU\rPID|a^b&c~d\r";
+        int lazyRuns = 0;
+        for (const char delimiter : {'|', '^', '~', '&'}) {
+            const QByteArray message = QByteArray(expected).replace(delimiter, '#');
+            QCOMPARE(transform(f, script, *hl7(), Way::View, message, {}, lazyRuns).value(1),
+                     expected);
+        }
+        QCOMPARE(lazyRuns, 4);
+    }
+
     void untouchedSegmentsTakeLittleMemory()
     {
         ScriptFixture f({.memoryBytes = 8 << 20});
