@@ -94,7 +94,7 @@ QString FolderLock::publishedAddress(const QString &folder)
 
 FolderLock::~FolderLock()
 {
-    writeLockFile(m_descriptor, "released");
+    writeLockFile(m_descriptor, m_isLeftAbandoned ? "held" : "released");
     ::close(m_descriptor);
 }
 

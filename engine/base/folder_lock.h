@@ -23,6 +23,8 @@ public:
 
     /// Returns whether the previous holder ended without releasing the lock, as in a crash.
     bool wasAbandoned() const { return m_wasAbandoned; }
+    /// Lets the next holder see the same wasAbandoned(). For holders that do not run the engine.
+    void passOnAbandonment() { m_isLeftAbandoned = m_wasAbandoned; }
 
     /// Tells other processes where to reach the holder, which must be this process. Fails with Io.
     static Result<void> publishAddress(const QString &folder, const QString &address);
@@ -33,6 +35,7 @@ private:
     explicit FolderLock(int descriptor) : m_descriptor(descriptor) {}
     const int m_descriptor;
     bool m_wasAbandoned = false;
+    bool m_isLeftAbandoned = false;
 };
 
 } // namespace millrace

@@ -107,6 +107,7 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
     if (!lock)
         return Error{lock.error().code,
                      u"%1: %2"_s.arg(store.error().message, lock.error().message)};
+    (*lock)->passOnAbandonment();
     if (const auto upgraded = open(DatabaseAccess::ReadWrite); !upgraded)
         return upgraded.error();
     return open(DatabaseAccess::ReadOnly);

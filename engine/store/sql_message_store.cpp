@@ -284,6 +284,7 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
             return {};
         const auto lock = FolderLock::take(workspaceFolderOf(options));
         if (lock) {
+            (*lock)->passOnAbandonment();
             DiskReserve(workspaceFolderOf(options)).releaseIfLow();
             const auto store = SqlMessageStore::open(
                 {options.database, DatabaseAccess::ReadWrite, options.key});

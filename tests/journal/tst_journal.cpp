@@ -289,7 +289,10 @@ private Q_SLOTS:
         BusyWriter busy(*workspace.store);
         QVERIFY_OK(workspace.commit(batchesOf(1)));
         Workspace crashed(disk, workspace, Lost::EverythingUnsynced);
+        QVERIFY(QFile::copy(workspace.folder.filePath(u"millrace.lock"_s),
+                            crashed.folder.filePath(u"millrace.lock"_s)));
         crashed.open(0, DatabaseAccess::ReadOnly);
+        QVERIFY(need(FolderLock::take(crashed.folder.path()))->wasAbandoned());
         QVERIFY(crashed.load(1).processed);
 
         auto count = std::async(std::launch::async, [&workspace] {
