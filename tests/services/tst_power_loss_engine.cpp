@@ -40,6 +40,49 @@ QByteArray adt(const QByteArray &controlId)
         + "|P|2.5\rPID|1||77^^^H||FAM^GIV\rPV1|1|I\r";
 }
 
+// Sends over three connections until it is destroyed, or has sent far more than is waited for.
+class Senders
+{
+public:
+    Senders(quint16 port, int round)
+    {
+        for (int sender = 0; sender < 3; ++sender) {
+            const QByteArray prefix = QByteArray::number(round) + '-' + QByteArray::number(sender);
+            m_threads.emplace_back(
+                [=, this](const std::stop_token &stop) { send(port, prefix, stop); });
+        }
+    }
+
+    // Returns the control IDs of the messages that have been accepted, once there are `count`.
+    std::optional<std::vector<QByteArray>> waitFor(size_t count)
+    {
+        if (!m_count.waitForAtLeast(count))
+            return std::nullopt;
+        const std::lock_guard lock(m_mutex);
+        return m_acknowledged;
+    }
+
+private:
+    void send(quint16 port, const QByteArray &prefix, const std::stop_token &stop)
+    {
+        MllpClient client(port);
+        for (int n = 0; n < 200 && !stop.stop_requested(); ++n) {
+            const QByteArray controlId = prefix + '-' + QByteArray::number(n);
+            const auto reply = client.ask(adt(controlId));
+            if (!reply || !reply->contains("MSA|AA|" + controlId))
+                return;
+            const std::lock_guard lock(m_mutex);
+            m_acknowledged.push_back(controlId);
+            ++m_count;
+        }
+    }
+
+    Waitable<size_t> m_count;
+    std::mutex m_mutex;
+    std::vector<QByteArray> m_acknowledged;
+    std::vector<std::jthread> m_threads;
+};
+
 } // namespace
 
 class TestPowerLossEngine : public QObject
@@ -77,37 +120,21 @@ void TestPowerLossEngine::acknowledgedMessagesSurvive()
     const auto deployed = (*engine)->deployment().apply(ChannelAction::Deploy, id).result();
     QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
 
-    Waitable<size_t> acknowledgedCount;
-    std::mutex mutex;
-    std::vector<QByteArray> acknowledged; // control ids whose AA has arrived; guarded by mutex
-    std::vector<std::jthread> senders; // ended by their stop tokens, also where a check fails
-    for (int s = 0; s < 3; ++s) {
-        senders.emplace_back([&, s](const std::stop_token &stop) {
-            MllpClient client(port);
-            for (int n = 0; !stop.stop_requested(); ++n) {
-                const QByteArray controlId = QByteArray::number(s) + '-' + QByteArray::number(n);
-                const auto reply = client.ask(adt(controlId));
-                if (!reply || !reply->contains("MSA|AA|" + controlId))
-                    return;
-                const std::lock_guard lock(mutex);
-                acknowledged.push_back(controlId);
-                ++acknowledgedCount;
-            }
-        });
-    }
     std::mt19937 random(20261130);
-    size_t least = 0;
+    std::vector<QByteArray> promised;
     for (int cut = 0; cut < 6; ++cut) {
-        least += 5 + random() % 30;
-        QVERIFY(acknowledgedCount.waitForAtLeast(least));
-        std::vector<QByteArray> promised;
+        const QTemporaryDir after; // What the disk holds if the power goes now.
         {
-            const std::lock_guard lock(mutex);
-            promised = acknowledged;
+            // The senders stop after each cut. Otherwise the store would grow while it is checked,
+            // and each check would take several times as long as the one before.
+            Senders senders(port, cut);
+            // A channel begins to use the journal after 32 messages.
+            const auto acknowledged = senders.waitFor(5 + 15 * size_t(cut) + random() % 15);
+            QVERIFY(acknowledged);
+            promised.insert(promised.end(), acknowledged->begin(), acknowledged->end());
+            QVERIFY(disk.saveAfterPowerLoss(options.dataDir, after.path(),
+                                            PowerLossVfs::Lost::EverythingUnsynced));
         }
-        const QTemporaryDir after; // what the disk holds if the power goes now
-        QVERIFY(disk.saveAfterPowerLoss(options.dataDir, after.path(),
-                                        PowerLossVfs::Lost::EverythingUnsynced));
         EngineOptions reopened;
         reopened.dataDir = after.path();
         auto found = Engine::open(reopened);
