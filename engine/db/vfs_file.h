@@ -26,7 +26,7 @@ public:
     Q_DISABLE_COPY_MOVE(VfsFile)
 
     Result<void> write(qint64 offset, QByteArrayView bytes);
-    /// Makes the content and the name durable.
+    /// Makes the content and the name durable. Another thread may call write() meanwhile.
     Result<void> sync();
 
 private:

@@ -10,6 +10,7 @@
 #include "engine/store/batch_handler.h"
 
 #include <algorithm>
+#include <atomic>
 #include <unordered_map>
 
 namespace millrace {
@@ -20,7 +21,7 @@ namespace {
 constexpr std::chrono::milliseconds busyInterval{200};
 // A batch that nobody waits for is committed after one or two of these.
 constexpr std::chrono::milliseconds journalTick{5};
-constexpr std::chrono::milliseconds applyInterval{50};
+constexpr std::chrono::milliseconds applyInterval{100};
 constexpr std::chrono::milliseconds applyRetryInterval{500};
 constexpr std::chrono::seconds idleFileLifetime{1};
 constexpr std::chrono::minutes pauseAfterFileFailure{1};
@@ -71,7 +72,9 @@ struct Journal::Entry final : CommitTicket::Commit
     std::optional<WriteBatch> batch;
     qint64 start = 0;
     qint64 end = 0;
-    Result<void> result; // Valid once the journal has committed up to `end`.
+    qint64 needsSynced = 0; // The end of the last durable batch of its series, or its own.
+    Result<void> result; // Valid once isDone is set.
+    std::atomic<bool> isDone = false;
 };
 
 Journal::Suspension::Suspension(Journal &journal) : m_journal(journal)
@@ -118,6 +121,9 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
         auto entry = std::make_shared<Entry>(*this, channel, batchToRecord(batch), durability);
         lock.lock();
         if (isOpenFor(*series) && append(entry)) {
+            if (durability == Durability::Durable)
+                series->durableEnd = entry->end;
+            entry->needsSynced = series->durableEnd;
             entry->batch = std::move(batch);
             state.end = entry->end;
             return std::optional(CommitTicket(std::move(entry)));
@@ -192,66 +198,114 @@ bool Journal::append(const std::shared_ptr<Entry> &entry)
     return true;
 }
 
+// A relaxed batch need not wait for the sync of other messages.
 Result<void> Journal::waitFor(const Entry &entry)
 {
-    if (m_committedEnd < entry.end) {
-        Lock lock(m_mutex);
-        commitUpTo(lock, entry.end);
+    if (entry.isDone)
+        return entry.result;
+    Lock lock(m_mutex);
+    if (!entry.isDone && entry.needsSynced <= m_committedEnd) {
+        writeWaiting();
+        if (!m_isSyncing) // The one that was to sync next may be done now.
+            wakeSleepers(lock);
     }
+    if (!entry.isDone)
+        commitUpTo(lock, entry.end);
     return entry.result;
 }
 
-// Whichever thread finds the file free commits for all, so concurrent messages share a sync. Each
-// of the others is woken only when it is done or next in turn.
+// Whichever thread finds no sync under way commits for all, so concurrent messages share a sync.
+// Each of the others is woken only when it is done or next in turn.
 void Journal::commitUpTo(Lock &lock, qint64 position)
 {
     while (m_committedEnd < position) {
-        if (m_isWriting) {
+        if (m_isSyncing) {
             const auto woken = std::make_shared<std::condition_variable>();
             const auto place = m_sleepers.emplace(position, woken);
             woken->wait(lock);
             m_sleepers.erase(place);
         } else {
-            commitWaiting(lock);
+            writeWaiting();
+            if (m_committedEnd < position)
+                syncWritten(lock);
+            wakeSleepers(lock);
         }
     }
 }
 
 // Going on without memory would lose track of what is in the file, whereas a restart reads it.
-void Journal::commitWaiting(Lock &lock) noexcept
+void Journal::writeWaiting() noexcept
 {
+    if (m_waiting.empty())
+        return;
     const Entries entries = std::exchange(m_waiting, {});
-    const bool isDurable = std::ranges::any_of(
-        entries, [](const auto &entry) { return entry->durability == Durability::Durable; });
-    Result<void> written = Error{ErrorCode::Io, u"an earlier write to the journal failed"_s};
-    if (!m_hasFileFailed) {
-        m_isWriting = true;
-        lock.unlock();
-        written = unlessOutOfMemory(
-            [&] { return write(entries, isDurable ? Durability::Durable : Durability::Relaxed); });
-        // The senders are about to be refused, so a restart must not find their messages intact.
-        if (!written && m_file
-            && m_file->write(entries.front()->start % journalBytes, QByteArrayView(noRecord)))
-            (void)m_file->sync();
-        lock.lock();
-        m_isWriting = false;
-    }
+    const Result<void> written = m_hasFileFailed
+        ? Error{ErrorCode::Io, u"an earlier write to the journal failed"_s}
+        : unlessOutOfMemory([&] { return write(entries); });
+    // A second sync could take the error that belongs to the one that earlier entries wait for.
+    if (!written && !m_hasFileFailed && invalidateFrom(*entries.front()) && m_written.empty())
+        (void)m_file->sync();
     for (const std::shared_ptr<Entry> &entry : entries) {
-        if (written) {
-            const std::lock_guard countersLock(entry->channel->mutex);
-            countBatch(*entry->batch, entry->channel->statistics);
-            m_unapplied.push_back(entry);
-        } else {
-            entry->result = written;
-            entry->batch->series()->route = BatchSeries::Route::Failed;
+        m_written.push_back(entry);
+        if (!written)
+            finish(*entry, written);
+    }
+    advance(m_committedEnd);
+}
+
+void Journal::syncWritten(Lock &lock) noexcept
+{
+    const qint64 covered = m_written.back()->end;
+    m_isSyncing = true;
+    lock.unlock();
+    const Result<void> synced = m_file->sync();
+    lock.lock();
+    m_isSyncing = false;
+    if (!synced) {
+        if (invalidateFrom(*m_written.front()))
+            (void)m_file->sync();
+        for (const std::shared_ptr<Entry> &entry : m_written) {
+            if (!entry->isDone)
+                finish(*entry, synced);
         }
     }
-    if (!written) {
+    advance(covered);
+}
+
+// The senders are about to be refused, so a restart must not find their messages intact.
+bool Journal::invalidateFrom(const Entry &entry)
+{
+    return m_file && m_file->write(entry.start % journalBytes, QByteArrayView(noRecord));
+}
+
+void Journal::finish(Entry &entry, const Result<void> &result)
+{
+    if (result) {
+        const std::lock_guard countersLock(entry.channel->mutex);
+        countBatch(*entry.batch, entry.channel->statistics);
+    } else {
+        entry.result = result;
+        entry.batch->series()->route = BatchSeries::Route::Failed;
         m_hasFileFailed = true;
         m_closedUntil = Clock::now() + pauseAfterFileFailure;
     }
-    m_committedEnd = entries.back()->end;
-    wakeSleepers(lock);
+    entry.isDone = true;
+}
+
+// Commits the written entries up to the first durable one that lies beyond `syncedEnd`. Of those
+// behind it, the ones that depend on no sync are done too.
+void Journal::advance(qint64 syncedEnd)
+{
+    for (const std::shared_ptr<Entry> &entry : m_written) {
+        if (!entry->isDone && entry->needsSynced <= syncedEnd)
+            finish(*entry, {});
+    }
+    for (; !m_written.empty() && m_written.front()->isDone; m_written.pop_front()) {
+        const std::shared_ptr<Entry> &entry = m_written.front();
+        if (entry->result)
+            m_unapplied.push_back(entry);
+        m_committedEnd = entry->end;
+    }
 }
 
 void Journal::wakeSleepers(Lock &lock)
@@ -270,7 +324,7 @@ void Journal::wakeSleepers(Lock &lock)
     lock.lock();
 }
 
-Result<void> Journal::write(const Entries &entries, Durability durability)
+Result<void> Journal::write(const Entries &entries)
 {
     if (!m_file) {
         auto opened = VfsFile::open(m_path);
@@ -286,7 +340,7 @@ Result<void> Journal::write(const Entries &entries, Durability durability)
         if (const Result<void> written = m_file->write(offset, bytes); !written)
             return written;
     }
-    return durability == Durability::Durable ? m_file->sync() : Result<void>();
+    return {};
 }
 
 Result<void> Journal::apply()

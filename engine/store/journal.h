@@ -3,9 +3,9 @@
 
 #include "engine/store/journal_applier.h"
 
-#include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <deque>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -78,12 +78,16 @@ private:
     bool isOpenFor(const BatchSeries &series) const;
     bool append(const std::shared_ptr<Entry> &entry);
     void commitUpTo(Lock &lock, qint64 position);
-    void commitWaiting(Lock &lock) noexcept;
+    void writeWaiting() noexcept;
+    Result<void> write(const Entries &entries);
+    void syncWritten(Lock &lock) noexcept;
+    bool invalidateFrom(const Entry &entry);
+    void finish(Entry &entry, const Result<void> &result);
+    void advance(qint64 syncedEnd);
     void wakeSleepers(Lock &lock);
     void maintain(Lock &lock);
 
     Result<void> waitFor(const Entry &entry);
-    Result<void> write(const Entries &entries, Durability durability);
     void merge(const Entries &entries);
     void run();
 
@@ -98,9 +102,11 @@ private:
     // The threads that wait for a commit, by its position.
     std::multimap<qint64, std::shared_ptr<std::condition_variable>> m_sleepers;
     Entries m_waiting; // Not yet in the file.
+    // In the file. The first is durable and not yet synced; some of the others may be done.
+    std::deque<std::shared_ptr<Entry>> m_written;
     Entries m_unapplied; // Committed to the file.
     qint64 m_end; // The positions up to which records are appended, committed and applied.
-    std::atomic<qint64> m_committedEnd; // May be read without the mutex.
+    qint64 m_committedEnd;
     qint64 m_appliedEnd;
     std::optional<qint64> m_oldestNeeded; // The ring is free before it. Unset without a file.
     qint64 m_epoch = 0;
@@ -109,10 +115,10 @@ private:
     Clock::time_point m_closedUntil; // After the file has failed.
     bool m_hasFileFailed = false; // Until the database has a position beyond the failed records.
     bool m_hasApplyFailed = false;
-    bool m_isWriting = false;
+    bool m_isSyncing = false;
     bool m_isStopping = false;
+    std::unique_ptr<VfsFile> m_file; // The thread that set m_isSyncing syncs it without the mutex.
 
-    std::unique_ptr<VfsFile> m_file; // Owned by the thread that set m_isWriting.
     std::vector<JournaledBatch> m_merged; // Used only in tasks of the writers.
     std::thread m_thread;
 };

@@ -30,6 +30,7 @@ struct BatchSeries : WriteSeries
     enum class Route { Undecided, Journal, Database, Failed };
     Route route = Route::Undecided;
     qint64 journalEpoch = 0;
+    qint64 durableEnd = 0;
 
 private:
     std::mutex m_mutex;

@@ -6,8 +6,10 @@
 #include "engine/store/database_check.h"
 #include "engine/store/journal_record.h"
 #include "tests/store/store_samples.h"
+#include "tests/support/need.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QSqlRecord>
 #include <QTemporaryDir>
@@ -18,19 +20,11 @@
 namespace tst_journal {
 
 using namespace millrace;
+using namespace millrace::test;
 using Lost = PowerLossVfs::Lost;
 
 constexpr int never = std::numeric_limits<int>::max();
 const std::vector<MetaDataColumn> columns{{u"WARD"_s, MetaDataColumnType::String, {}}};
-
-template<typename T>
-T need(Result<T> result)
-{
-    if (!result)
-        qFatal("%s", qPrintable(result.error().message));
-    if constexpr (!std::is_void_v<T>)
-        return std::move(*result);
-}
 
 QByteArray rawOf(MessageId id, qsizetype size = 100)
 {
@@ -339,6 +333,63 @@ private Q_SLOTS:
         recovered.open();
         QCOMPARE(rowsOf(recovered), rowsOf(workspace));
         QVERIFY(recovered.isConsistent(2));
+    }
+
+    void aRelaxedCommitWaitsOnlyForItsOwnMessage_data()
+    {
+        QTest::addColumn<bool>("syncSucceeds");
+        QTest::newRow("synced") << true;
+        QTest::newRow("failed") << false;
+    }
+    void aRelaxedCommitWaitsOnlyForItsOwnMessage()
+    {
+        QFETCH(bool, syncSucceeds);
+        PowerLossVfs disk;
+        Workspace workspace;
+        BusyWriter busy(*workspace.store);
+        Waitable<int> stage;
+        disk.beforeNextSync([&stage] {
+            stage = 1;
+            (void)stage.waitFor(2);
+        });
+        std::vector<WriteBatch> first = batchesOf(1);
+        auto durable = std::async(std::launch::async, [&] { return workspace.commit({first[0]}); });
+        QVERIFY(stage.waitFor(1));
+        const CommitTicket dependent = workspace.store->submit(first[1], Durability::Relaxed);
+        QVERIFY_OK(workspace.commit(batchesOf(2), Durability::Relaxed));
+        QCOMPARE(workspace.totals().received, 1);
+        Workspace killed(disk, workspace, Lost::Nothing);
+
+        disk.setFault(syncSucceeds ? PowerLossVfs::Fault::None : PowerLossVfs::Fault::SyncFails);
+        stage = 2;
+        QCOMPARE(durable.get().ok(), syncSucceeds);
+        QCOMPARE(workspace.store->wait(dependent).ok(), syncSucceeds);
+        disk.setFault(PowerLossVfs::Fault::None);
+        busy.release();
+        QCOMPARE(workspace.ids(),
+                 (syncSucceeds ? std::vector<MessageId>{1, 2} : std::vector<MessageId>{2}));
+        QVERIFY(workspace.load(2).processed);
+        killed.open();
+        QVERIFY(killed.load(2).processed);
+    }
+
+    void aDurableCommitNeedsASyncThatBeginsAfterIt()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        CommitTicket later;
+        Waitable<int> written;
+        const std::uint64_t before = disk.syncs();
+        disk.beforeNextSync([&] {
+            later = workspace.store->submit(batchesOf(2).front(), Durability::Durable);
+            need(workspace.commit(batchesOf(3), Durability::Relaxed)); // Writes both.
+            written = 1;
+        });
+        QVERIFY_OK(workspace.commit({batchesOf(1).front()}));
+        QVERIFY(written.waitFor(1));
+        QVERIFY_OK(workspace.store->wait(later));
+        QCOMPARE(disk.syncs() - before, 2u);
     }
 
     void aRefusedMessageDoesNotComeBack()

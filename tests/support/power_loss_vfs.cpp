@@ -15,6 +15,7 @@
 #include <mutex>
 #include <new>
 #include <random>
+#include <utility>
 #include <vector>
 
 namespace {
@@ -51,6 +52,7 @@ struct PowerLossVfs::Private
     sqlite3_vfs *real = nullptr;
     mutable std::mutex mutex;
     std::map<QString, std::shared_ptr<FileState>> files; // guarded by mutex, as are the states
+    std::function<void()> syncHook; // guarded by mutex
     std::atomic<Fault> fault = Fault::None;
     std::atomic<std::uint64_t> syncs = 0;
 };
@@ -125,6 +127,11 @@ int syncFile(sqlite3_file *file, int flags)
     ShimFile *const self = shim(file);
     if (!self->state)
         return methodsOf(file)->xSync(self->real(), flags);
+    std::unique_lock hookLock(self->disk->mutex);
+    const std::function<void()> hook = std::exchange(self->disk->syncHook, {});
+    hookLock.unlock();
+    if (hook)
+        hook();
     if (self->disk->fault == PowerLossVfs::Fault::SyncFails)
         return SQLITE_IOERR_FSYNC;
     // The real sync is left out: what is on this pretended disk is only what is remembered here,
@@ -309,6 +316,12 @@ bool PowerLossVfs::saveAfterPowerLoss(const QString &folder, const QString &targ
 void PowerLossVfs::setFault(Fault fault)
 {
     d->fault = fault;
+}
+
+void PowerLossVfs::beforeNextSync(std::function<void()> hook)
+{
+    const std::lock_guard lock(d->mutex);
+    d->syncHook = std::move(hook);
 }
 
 std::uint64_t PowerLossVfs::syncs() const

@@ -4,6 +4,7 @@
 #include <QString>
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 
 /// An SQLite VFS that simulates power loss and disk faults. It wraps the default VFS and records
@@ -27,6 +28,8 @@ public:
     bool saveAfterPowerLoss(const QString &folder, const QString &target, Lost lost,
                             std::uint32_t seed = 0) const;
     void setFault(Fault fault);
+    /// Calls `hook` at the beginning of the next sync, on the thread that syncs.
+    void beforeNextSync(std::function<void()> hook);
     /// Returns the number of syncs so far.
     std::uint64_t syncs() const;
 
