@@ -156,7 +156,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
         return endRefused(properties.error().message);
     if (!m_destination.sendsDirectly())
         return queueUnsent();
-    if (const auto settled = m_pending.waitForAll(); !settled)
+    if (!m_destination.connector().discards(**properties) && !m_pending.waitForAll())
         return {Outcome::Lost, std::nullopt};
     Response response;
     {

@@ -70,6 +70,9 @@ public:
     /// retry may help, otherwise ERROR. Must return promptly when `stop` is requested. Called from
     /// several threads at once.
     virtual Response send(const OutgoingMessage &message, std::stop_token stop) = 0;
+    /// Returns whether send() does nothing at all with these settings. The message's earlier steps
+    /// then need not be committed first. Thread-safe.
+    virtual bool discards(const PropertyTree &) const { return false; }
 };
 
 } // namespace millrace

@@ -124,12 +124,17 @@ ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
     return map;
 }
 
+bool ChannelWriter::discards(const PropertyTree &settings) const
+{
+    return settings.trimmed("channelId", u"none"_s) == QLatin1String("none");
+}
+
 Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
 {
     const QString target = message.properties->trimmed("channelId", u"none"_s);
     Response response;
     response.statusMessage = routedText(target);
-    if (target == QLatin1String("none"))
+    if (discards(*message.properties))
         return response;
 
     RawMessage raw;

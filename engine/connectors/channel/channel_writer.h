@@ -18,6 +18,7 @@ public:
 
     using DestinationConnector::DestinationConnector;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
+    bool discards(const PropertyTree &settings) const override;
     QString endpoint() const override { return properties().trimmed("channelId"); }
 
 private:
