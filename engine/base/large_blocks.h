@@ -13,11 +13,14 @@ namespace millrace {
 /// thread. Does nothing with other C libraries and cannot fail.
 ///
 /// By default glibc raises this threshold up to 32 MiB. Below it, a growing buffer is copied rather
-/// than remapped, which blocked the UI for up to 384 ms while showing a 20 MB message.
+/// than remapped, which blocked the UI for up to 384 ms while showing a 20 MB message. A
+/// fixed threshold also makes glibc return small amounts of memory at once, only to ask for them
+/// again, so each arena keeps a reserve.
 inline void pinMmapThreshold()
 {
 #ifdef __GLIBC__
     mallopt(M_MMAP_THRESHOLD, 4 << 20);
+    mallopt(M_TOP_PAD, 1 << 20);
 #endif
 }
 

@@ -137,10 +137,14 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
     if (!QFileInfo::exists(path))
         preparePrivateFile(path);
 
-    // Memory statistics take a global lock and are not needed. This has no effect once SQLite is
+    // Memory statistics take a global lock and are not needed. Each IN list gets a page cache,
+    // which by default begins with 20 pages. These settings have no effect once SQLite is
     // initialized.
-    static std::once_flag memoryCounting;
-    std::call_once(memoryCounting, [] { sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); });
+    static std::once_flag memorySettings;
+    std::call_once(memorySettings, [] {
+        sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+        sqlite3_config(SQLITE_CONFIG_PAGECACHE, nullptr, 0, 0);
+    });
 
     auto connection = std::unique_ptr<SqliteConnection>(new SqliteConnection(
         QSqlDatabase::addDatabase(u"QSQLITE"_s, QUuid::createUuid().toString()), path));

@@ -7,8 +7,13 @@ namespace millrace {
 
 BytecodeCompiler::BytecodeCompiler(size_t memoryBytes)
     : m_heap(memoryBytes), m_runtime(m_heap.newRuntime()),
-      m_context(m_runtime ? JS_NewContext(m_runtime) : nullptr)
-{}
+      m_context(m_runtime ? JS_NewContextRaw(m_runtime) : nullptr)
+{
+    if (m_context) {
+        JS_AddIntrinsicEval(m_context);
+        JS_AddIntrinsicRegExpCompiler(m_context);
+    }
+}
 
 BytecodeCompiler::~BytecodeCompiler()
 {
