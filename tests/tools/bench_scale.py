@@ -3,11 +3,14 @@
 """Measures a message of 60,000 segments and the start of 100 channels; see docs/performance.md.
 
     bench_scale.py --millrace BIN [--baseline BIN]
+    bench_scale.py --millrace BIN --stored COUNT --fill-store BIN
+
+The second form compares the throughput with that many stored messages to that of an empty store.
 """
-import argparse, contextlib, pathlib, tempfile, time
+import argparse, contextlib, pathlib, statistics, subprocess, tempfile, time
 import xml.etree.ElementTree as ET
 
-from bench import cpu_seconds, proc_field
+from bench import Cell, build_client, cpu_seconds, measure, proc_field
 from rig import Millrace, Mllp, accepted, adt, load_channel, reserve_port
 
 LOOP = "for (var i = 0; i < msg.OBX.length(); i++) msg.OBX[i]['OBX.5']['OBX.5.1'] = i;"
@@ -59,12 +62,45 @@ def many_channels(binary):
         print("  after one message each: %.2f CPU seconds, %.0f MB" % usage(), flush=True)
 
 
+def full_store(binary, fill_store, count, runs=5):
+    """The stored messages are in Raw mode, since five million in Development need 45 GB."""
+    channel_id = "00000000-0000-4000-8000-000000000001"
+    with tempfile.TemporaryDirectory(prefix="millrace-bench-") as scratch:
+        tools, full = pathlib.Path(scratch), pathlib.Path(scratch) / "full"
+        build_client(tools)
+        full.mkdir()
+        subprocess.run([fill_store, "--data-dir", full, "--channel", channel_id, "--count", str(count), "--mode", "raw"],
+                       check=True, stderr=subprocess.DEVNULL)
+        print(f"  {count} messages, {(full / 'millrace.db').stat().st_size / 1e9:.1f} GB", flush=True)
+
+        def rate(mode, connections, data=None):
+            cell = Cell(tools, "adt", mode, connections, http=False)
+            channel = ET.parse(cell.channel)
+            channel.find("id").text = channel_id
+            channel.write(cell.channel)
+            cell.data = data or cell.data
+            result = measure(binary, cell, 2)
+            assert not result["bad"]
+            return result["msg/s"]
+
+        for mode, connections in ("development", 1), ("development", 8), ("raw", 8), ("metadata", 8):
+            ratios = [rate(mode, connections, full) / rate(mode, connections) for _ in range(runs)]
+            print(f"  {mode}, {connections} connections: {statistics.median(ratios):.2f} times the rate of an empty store "
+                  f"({min(ratios):.2f} to {max(ratios):.2f})", flush=True)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--millrace", required=True)
     parser.add_argument("--baseline")
+    parser.add_argument("--stored", metavar="COUNT", type=int)
+    parser.add_argument("--fill-store")
     args = parser.parse_args()
+    if bool(args.stored) != bool(args.fill_store):
+        parser.error("--stored and --fill-store go together")
     print(args.millrace)
+    if args.stored:
+        return full_store(args.millrace, args.fill_store, args.stored)
     many_channels(args.millrace)
     for segments, script in (60_000, None), (15_000, LOOP), (30_000, LOOP), (60_000, LOOP):
         large_message(args.millrace, segments, script)
