@@ -6,6 +6,7 @@ millrace_add_module(millrace_store
         millrace_db
     PRIVATE_DEPENDS
         millrace_datatype
+        PkgConfig::libcrypto
         PkgConfig::zlib
         PkgConfig::zstd
     SOURCES
@@ -28,7 +29,10 @@ millrace_add_module(millrace_store
         message_rows.cpp
         queue_queries.cpp
         schema.cpp
+        search_index.cpp
+        search_indexer.cpp
         search_queries.cpp
+        search_terms.cpp
         spool.cpp
         spool_copy.cpp
         spooled_attachments.cpp

@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
 #include "engine/store/schema.h"
+#include "engine/store/search_index.h"
 #include "engine/store/spool.h"
 #include "engine/store/spool_copy.h"
 #include "engine/store/sql_configuration_store.h"
@@ -56,6 +57,7 @@ public:
 private:
     // Later versions have only added optional columns and new tables, which a copy leaves empty.
     static constexpr int oldestCopiedVersion = 2;
+    static constexpr int oldestIndexedVersion = 6;
 
     static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
                                        const QString &problem)
@@ -78,12 +80,15 @@ private:
             return version.error();
         Result<void> state = Schema::createWorkspaceTables(m_target, {});
         for (const QString &table : Schema::workspaceTableNames(*version)) {
-            if (state && table != u"removed_channels") // Their tables are about to be dropped.
+            // Removed channels are about to be dropped, and a search index is rebuilt.
+            if (state && table != u"removed_channels" && table != u"indexed_channels")
                 state = copyTable(table);
         }
         for (const auto &[id, local] : *channels) {
             if (state)
                 state = copyChannel(id, local);
+            if (state && *version >= oldestIndexedVersion)
+                state = enableIndexLikeSource(local);
         }
         if (state)
             state = m_target.execute("UPDATE schema_version SET version = "
@@ -107,6 +112,15 @@ private:
                 m_messages += m_rows - rowsBefore;
         }
         return state;
+    }
+
+    Result<void> enableIndexLikeSource(LocalChannelId local)
+    {
+        const Result<bool> isIndexed = SearchIndex::isEnabled(m_source, local);
+        if (!isIndexed || !*isIndexed)
+            return isIndexed ? Result<void>() : isIndexed.error();
+        const Result<void> created = SearchIndex::createTables(m_target, local);
+        return created ? SearchIndex::enable(m_target, local) : created;
     }
 
     Result<QByteArrayList> quotedColumnNames(const QString &table)

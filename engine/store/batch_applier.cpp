@@ -3,12 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/search_index.h"
 #include "engine/store/spooled_attachments.h"
 #include "engine/store/statistics.h"
 
 #include <QVariant>
 
 #include <algorithm>
+#include <set>
 #include <variant>
 
 namespace millrace {
@@ -59,7 +61,28 @@ void bindValue(SqlStatement &statement, int parameter, const Value &value)
         statement.bindCopy(parameter, value.toText());
 }
 
+template<typename Operation>
+constexpr bool changesSearchedValues = std::is_same_v<Operation, WriteBatch::StoreContent>
+    || std::is_same_v<Operation, WriteBatch::DeleteContent>
+    || std::is_same_v<Operation, WriteBatch::RemoveContent>
+    || std::is_same_v<Operation, WriteBatch::StoreMetaData>
+    || std::is_same_v<Operation, WriteBatch::ReopenMessage>;
+
 } // namespace
+
+Result<std::shared_ptr<const ChannelTables>> ChannelTables::load(SqlConnection &connection,
+                                                                 LocalChannelId local,
+                                                                 const QByteArray &serverId,
+                                                                 const ChannelId &channelId,
+                                                                 const ContentCodec &codec)
+{
+    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection, local);
+    const auto isIndexed = columns ? SearchIndex::isEnabled(connection, local) : columns.error();
+    if (!isIndexed)
+        return isIndexed.error();
+    return std::make_shared<const ChannelTables>(
+        ChannelTables{local, *columns, serverId, channelId, codec, *isIndexed});
+}
 
 Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec)
 {
@@ -98,6 +121,28 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
         const Result<void> ran = std::visit([this](auto &which) { return run(which); }, operation);
         if (!ran)
             return ran;
+    }
+    return m_tables->isIndexed ? markPending(batch) : Result<void>();
+}
+
+Result<void> BatchApplier::markPending(const WriteBatch &batch)
+{
+    std::set<SearchIndex::Block> blocks;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        std::visit(
+            [&blocks]<typename Operation>(const Operation &each) {
+                if constexpr (changesSearchedValues<Operation>)
+                    blocks.insert(each.messageId / SearchIndex::blockMessages);
+            },
+            operation);
+    }
+    for (const SearchIndex::Block block : blocks) {
+        const Result<SqlStatement *> sql = statement(Sql::MarkPending);
+        if (!sql)
+            return sql.error();
+        (*sql)->bind(1, block);
+        if (const Result<void> marked = (*sql)->post(); !marked)
+            return marked;
     }
     return {};
 }
@@ -565,6 +610,7 @@ QByteArray BatchApplier::templateText(Sql which) const
                " error = GREATEST(0, s.error + excluded.error), error_lifetime = GREATEST(0, "
                "s.error_lifetime + excluded.error_lifetime)";
     case Sql::StoreNextId: return "UPDATE d_msq@ SET id = GREATEST(id, ?1)";
+    case Sql::MarkPending: return SearchIndex::markingSql(m_local);
     case Sql::StoreMetaData:
     case Sql::Count: break;
     }

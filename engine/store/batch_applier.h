@@ -16,11 +16,19 @@ namespace millrace {
 /// Describes one channel's tables. Immutable: a schema change replaces the whole object.
 struct ChannelTables
 {
+    /// Reads the description from the database. Fails with Io, Busy or Corrupt.
+    static Result<std::shared_ptr<const ChannelTables>> load(SqlConnection &connection,
+                                                             LocalChannelId local,
+                                                             const QByteArray &serverId,
+                                                             const ChannelId &channelId,
+                                                             const ContentCodec &codec);
+
     LocalChannelId local = 0;
     std::vector<MetaDataColumn> columns;
     QByteArray serverId;
     ChannelId channelId;
     ContentCodec codec;
+    bool isIndexed = false; ///< It has a SearchIndex.
 };
 
 /// Replaces the batch's content with its stored form, unless that has been done already. Fails like
@@ -72,6 +80,7 @@ private:
         RemoveBatchPosition,
         AddStatistics,
         StoreNextId,
+        MarkPending,
         Count
     };
 
@@ -94,6 +103,7 @@ private:
     Result<void> addStatistics(std::optional<MetaDataId> connector,
                                const ConnectorStatistics &difference);
     Result<void> storeNextId(MessageId next);
+    Result<void> markPending(const WriteBatch &batch);
     Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);
 
     Result<SqlStatement *> statement(Sql which);

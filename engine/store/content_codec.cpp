@@ -177,6 +177,11 @@ qint64 ContentCodec::originalSize(const QByteArray &header)
                                        : qint64(qFromLittleEndian<quint32>(header.constData() + 1));
 }
 
+bool ContentCodec::isEncrypted(const QByteArray &header)
+{
+    return !header.isEmpty() && (header.front() & encryptedFlag);
+}
+
 Result<QByteArray> decompressContent(const QByteArray &stored)
 {
     thread_local const std::unique_ptr<ZSTD_DCtx, FreeWith<ZSTD_freeDCtx>> context{

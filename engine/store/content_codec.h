@@ -78,6 +78,8 @@ public:
     Result<QByteArray> decode(const QByteArray &stored, const RowIdentity &row) const;
     /// Returns the unverified size of the value in bytes, or -1 if `header` is too short.
     static qint64 originalSize(const QByteArray &header);
+    /// Returns whether the header, unverified, is that of an encrypted value.
+    static bool isEncrypted(const QByteArray &header);
 
 private:
     SecretKey m_key;

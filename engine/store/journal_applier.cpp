@@ -203,11 +203,10 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
             continue;
         const auto &[id, local] = *channel;
         if (!tables.contains(id)) {
-            const auto columns = Schema::metaDataColumns(connection, local);
-            if (!columns)
-                return columns.error();
-            tables[id] = std::make_shared<const ChannelTables>(
-                ChannelTables{local, *columns, serverId, id, codec});
+            const auto loaded = ChannelTables::load(connection, local, serverId, id, codec);
+            if (!loaded)
+                return loaded.error();
+            tables[id] = *loaded;
         }
         batches.push_back({tables[id], std::move(*batch)});
     }

@@ -2,6 +2,7 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/search_index.h"
 
 #include <QVariant>
 
@@ -128,6 +129,9 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
         if (qstrcmp(step.table, "d_mc") == 0)
             slice.counts.contents = *deleted;
     }
+    if (const Result<void> marked = SearchIndex::markPending(connection, local, *removable);
+        !marked)
+        return marked.error();
     const Result<void> committed = transaction.commit();
     return committed ? Result<RemovedSlice>(std::move(slice))
                      : Result<RemovedSlice>(committed.error());

@@ -2,6 +2,7 @@
 #include "engine/store/schema.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/search_index.h"
 
 #include <QRegularExpression>
 #include <QVariant>
@@ -134,11 +135,12 @@ CREATE TABLE IF NOT EXISTS as4_outbox (id KEY PRIMARY KEY, transfer BIGINT NOT N
     created BIGINT NOT NULL, content BYTES NOT NULL);
 )sql";
 
-// Added in version 6. The position is where the journal continues after what has been applied.
-constexpr const char *journalTables = R"sql(
+// The position is where the journal continues after what has been applied.
+constexpr const char *version6Tables = R"sql(
 CREATE TABLE IF NOT EXISTS journal_position (position BIGINT NOT NULL);
 INSERT INTO journal_position (position) SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM journal_position);
 CREATE TABLE IF NOT EXISTS journal_rejected (id KEY PRIMARY KEY, local_channel_id BIGINT NOT NULL, content BYTES NOT NULL);
+CREATE TABLE IF NOT EXISTS indexed_channels (local_channel_id KEY PRIMARY KEY);
 )sql";
 
 // The changes from version 1 to version 2, for the workspace and for each channel.
@@ -248,7 +250,7 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
     if (const Result<void> created = connection.execute(
             withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
             + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-            + withTypes(journalTables, dialect));
+            + withTypes(version6Tables, dialect));
         !created)
         return created;
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
@@ -301,7 +303,7 @@ Result<void> alterToVersion5(SqlConnection &connection)
 
 Result<void> alterToVersion6(SqlConnection &connection)
 {
-    return connection.execute(withTypes(journalTables, connection.dialect())
+    return connection.execute(withTypes(version6Tables, connection.dialect())
                               + "UPDATE schema_version SET version = 6;");
 }
 
@@ -318,7 +320,7 @@ QStringList workspaceTableNames(int version)
     return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
         + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
         + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
-        + (version >= 6 ? tablesCreatedBy(journalTables) : QStringList());
+        + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)
@@ -384,6 +386,8 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
         return local.error();
     if (!local->has_value())
         return {};
+    if (const Result<void> disabled = SearchIndex::disable(connection, **local); !disabled)
+        return disabled;
     const QByteArray number = QByteArray::number(**local);
     return connection.execute(QByteArray("INSERT INTO removed_channels VALUES (@);"
                                          "DELETE FROM journal_rejected WHERE local_channel_id = @;"
@@ -402,6 +406,9 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
     const Result<std::vector<MetaDataColumn>> columns = metaDataColumns(connection, **old);
     if (!columns)
         return columns.error();
+    const Result<bool> isIndexed = SearchIndex::isEnabled(connection, **old);
+    if (!isIndexed)
+        return isIndexed.error();
     if (const Result<void> removed = removeChannelNumber(connection, channelId); !removed)
         return removed.error();
     const Result<LocalChannelId> renewed = createChannelTables(connection, channelId);
@@ -409,6 +416,12 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
         return renewed.error();
     if (const Result<void> made = reconcileMetaDataColumns(connection, *renewed, *columns); !made)
         return made.error();
+    Result<void> indexed = *isIndexed ? SearchIndex::createTables(connection, *renewed)
+                                      : Result<void>();
+    if (*isIndexed && indexed)
+        indexed = SearchIndex::enable(connection, *renewed);
+    if (!indexed)
+        return indexed.error();
     const QByteArray number = QByteArray::number(*renewed);
     const Result<void> copied = connection.execute(
         "INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(**old)
@@ -446,7 +459,13 @@ Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
     SqlTransaction transaction(connection);
     if (const Result<void> begun = transaction.begin(); !begun)
         return begun.error();
-    if (const Result<void> freed = connection.execute(sql); !freed)
+    // The indexer, too, locks its tables before those of the messages.
+    const Result<bool> hasIndexLeft = oldest->has_value()
+        ? false
+        : SearchIndex::freeSlice(connection, **local, messagesPerSlice);
+    if (!hasIndexLeft)
+        return hasIndexLeft;
+    if (const auto freed = *hasIndexLeft ? Result<void>() : connection.execute(sql); !freed)
         return freed.error();
     const Result<void> committed = transaction.commit();
     return committed ? Result<bool>(true) : Result<bool>(committed.error());

@@ -12,6 +12,7 @@
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals
 /// - d_msqN: the next message ID
+/// - d_mxN, d_mxfN, d_mxpN: the optional SearchIndex
 ///
 /// Times are milliseconds since the Unix epoch. Call these functions on the connection's thread.
 /// They can all fail with Io, Busy or Corrupt.
@@ -48,7 +49,7 @@ Result<void> alterToVersion3(SqlConnection &connection);
 Result<void> alterToVersion4(SqlConnection &connection);
 /// Adds the tables of AS4 to those of version 4.
 Result<void> alterToVersion5(SqlConnection &connection);
-/// Adds the tables of the journal to those of version 5.
+/// Adds the tables of the journal, and the list of search indexes, to those of version 5.
 Result<void> alterToVersion6(SqlConnection &connection);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);

@@ -8,8 +8,10 @@
 #include "engine/store/message_removal.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
+#include "engine/store/search_index.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace millrace::SearchQueries {
 
@@ -321,6 +323,27 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
         : Result<void>();
 }
 
+// Appends the newest matches until `found` has `limit` of them.
+Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
+                        const MessageMatcher &matcher, size_t limit, std::vector<MessageId> &found)
+{
+    const size_t slice = matcher.readsContents() || matcher.readsColumns() ? size_t(searchSlice)
+                                                                           : limit;
+    for (bool atEnd = false; !atEnd && found.size() < limit;) {
+        Result<std::vector<MessageId>> ids = candidates(channel, query, matcher, int(slice));
+        if (!ids)
+            return ids.error();
+        atEnd = ids->size() < slice;
+        if (!ids->empty())
+            query.before = ids->back();
+        if (const Result<void> kept = keepMatching(channel, matcher, *ids); !kept)
+            return kept;
+        found.insert(found.end(), ids->begin(),
+                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+    }
+    return {};
+}
+
 Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery query,
                                         size_t limit)
 {
@@ -336,20 +359,27 @@ Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery
         query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
     if (!matcher)
         return matcher.error();
-    const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice)
-                                                                             : limit;
+    constexpr MessageId unlimited = std::numeric_limits<MessageId>::max() / 2;
+    IdRange rest{std::max<MessageId>(0, query.since.value_or(0)),
+                 std::clamp<MessageId>(query.before.value_or(unlimited), 0, unlimited) - 1};
     std::vector<MessageId> found;
-    for (bool atEnd = false; !atEnd && found.size() < limit;) {
-        Result<std::vector<MessageId>> ids = candidates(channel, query, *matcher, int(slice));
-        if (!ids)
-            return ids.error();
-        atEnd = ids->size() < slice;
-        if (!ids->empty())
-            query.before = ids->back();
-        if (const Result<void> kept = keepMatching(channel, *matcher, *ids); !kept)
-            return kept.error();
-        found.insert(found.end(), ids->begin(),
-                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+    while (found.size() < limit) {
+        const std::vector<IdRange> ranges = SearchIndex::candidates(channel, query, rest);
+        if (ranges.empty())
+            break;
+        for (const IdRange &range : ranges) {
+            // A needless bound could make the database prefer the primary key to a better index.
+            if (range.lowest > 0)
+                query.since = range.lowest;
+            else
+                query.since.reset();
+            if (range.highest + 1 < unlimited)
+                query.before = range.highest + 1;
+            if (const Result<void> added = addMatches(channel, query, *matcher, limit, found);
+                !added)
+                return added.error();
+        }
+        rest.highest = ranges.back().lowest - 1;
     }
     return found;
 }

@@ -13,6 +13,8 @@
 #include "engine/store/journal_applier.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
+#include "engine/store/search_index.h"
+#include "engine/store/search_indexer.h"
 #include "engine/store/spooled_attachments.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
@@ -240,6 +242,28 @@ Result<bool> freeRemovedTables(SqlConnection &connection)
     });
 }
 
+template<typename Change>
+Result<void> inTransaction(SqlConnection &connection, const Change &change)
+{
+    SqlTransaction transaction(connection);
+    Result<void> state = transaction.begin();
+    if (state)
+        state = change();
+    return state ? transaction.commit() : state;
+}
+
+enum class Marking { Off, On };
+
+// Sets whether the batches of an open channel mark their changes for the SearchIndex.
+void setMarking(OpenChannel *channel, Marking marking)
+{
+    if (!channel || !channel->tables)
+        return;
+    ChannelTables tables = *channel->tables;
+    tables.isIndexed = marking == Marking::On;
+    channel->tables = std::make_shared<const ChannelTables>(std::move(tables));
+}
+
 void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 count)
 {
     for (ConnectorStatistics *row : {&statistics.connectors[connector], &statistics.channel}) {
@@ -353,6 +377,12 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         if (!SqlConnection::isAddress(options.database))
             store->m_journal = std::make_unique<Journal>(
                 options.database, position, *store->m_writers, options.journalAfterMessages);
+        (void)store->m_writers->read([&store](SqlConnection &connection) {
+            const auto indexed = SearchIndex::enabledChannels(connection);
+            if (!indexed || !indexed->empty()) // The indexer reports an error.
+                store->m_indexer->start();
+            return Result<void>();
+        });
     }
     if (inspected->hasLostLog)
         reportLostLog(*store);
@@ -377,8 +407,9 @@ SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<Writer
       m_attachments(m_options.access == DatabaseAccess::ReadWrite
                         ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
                         : nullptr),
-      m_writers(std::move(writers)), m_configuration(*m_writers, m_codec),
-      m_events(*m_writers, m_serverId)
+      m_writers(std::move(writers)),
+      m_indexer(std::make_unique<SearchIndexer>(m_options.database, m_codec, *m_writers)),
+      m_configuration(*m_writers, m_codec), m_events(*m_writers, m_serverId)
 {}
 
 QString SqlMessageStore::databaseVersion()
@@ -388,6 +419,7 @@ QString SqlMessageStore::databaseVersion()
 
 SqlMessageStore::~SqlMessageStore()
 {
+    m_indexer.reset();
     m_journal.reset();
     // A failure only causes a needless warning from reportLostLog() at the next start.
     if (!SqlConnection::isAddress(m_options.database))
@@ -427,10 +459,9 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
             !reconciled)
             return Error{reconciled.error().code,
                          u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
-        const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
-                                                                                   *local);
-        if (!stored)
-            return stored.error();
+        const auto tables = ChannelTables::load(connection, *local, m_serverId, channelId, m_codec);
+        if (!tables)
+            return tables.error();
 
         std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (!channel) { // a channel that is open already keeps its counters and its next id
@@ -445,8 +476,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
         }
         if (const Result<void> committed = transaction.commit(); !committed)
             return committed;
-        channel->tables = std::make_shared<const ChannelTables>(
-            ChannelTables{*local, *stored, m_serverId, channelId, m_codec});
+        channel->tables = *tables;
         const std::unique_lock lock(m_mutex);
         m_channels[channelId] = channel;
         m_closedStatistics.erase(channelId);
@@ -502,16 +532,14 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
                                                                            *nextId);
         if (!local)
             return local.error();
-        const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection,
-                                                                                    *local);
-        if (!columns)
-            return columns.error();
+        const auto tables = ChannelTables::load(connection, *local, m_serverId, channelId, m_codec);
+        if (!tables)
+            return tables.error();
         if (const Result<void> committed = transaction.commit(); !committed)
             return committed;
 
         if (const std::shared_ptr<OpenChannel> channel = openedChannel(channelId))
-            channel->tables = std::make_shared<const ChannelTables>(
-                ChannelTables{*local, *columns, m_serverId, channelId, m_codec});
+            channel->tables = *tables;
         changeStatistics(channelId, [](ChannelStatistics &statistics) {
             for (auto &[connector, row] : statistics.connectors)
                 takeFromQueue(statistics, connector, row.current.queued);
@@ -563,6 +591,92 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                              removal.channelId, removed.error().message)};
     }
     return counts;
+}
+
+// The outcome of a failed commit can be unknown. So batches begin to mark their changes before the
+// index is enabled, and stop only after it has been disabled.
+Result<void> SqlMessageStore::enableSearchIndex(const ChannelId &channelId)
+{
+    const std::unique_lock turn = m_indexer->takeTurn();
+    m_indexer->start();
+    const auto indexes = searchIndexes();
+    if (!indexes || indexes->contains(channelId))
+        return indexes ? Result<void>() : indexes.error();
+    if (const Result<void> removed = removeSearchIndex(channelId); !removed) // Left by a crash.
+        return removed;
+    return changeChannels([&](SqlConnection &connection) -> Result<void> {
+        LocalChannelId local = 0;
+        const Result<void> created = inTransaction(connection, [&]() -> Result<void> {
+            const Result<LocalChannelId> number = Schema::createChannelTables(connection,
+                                                                              channelId);
+            local = number ? *number : 0;
+            return number ? SearchIndex::createTables(connection, local) : number.error();
+        });
+        if (!created)
+            return created;
+        setMarking(openedChannel(channelId).get(), Marking::On);
+        return inTransaction(connection, [&] { return SearchIndex::enable(connection, local); });
+    });
+}
+
+Result<void> SqlMessageStore::disableSearchIndex(const ChannelId &channelId)
+{
+    const std::unique_lock turn = m_indexer->takeTurn();
+    return removeSearchIndex(channelId);
+}
+
+Result<void> SqlMessageStore::removeSearchIndex(const ChannelId &channelId)
+{
+    size_t rowsPerSlice = 500;
+    Result<void> state;
+    for (bool hasMore = true; state && hasMore;) {
+        state = changeChannels([&](SqlConnection &connection) -> Result<void> {
+            hasMore = false;
+            const auto local = Schema::localChannelId(connection, channelId);
+            if (!local || !*local)
+                return local ? Result<void>() : local.error();
+            return removeWhatFits(connection, rowsPerSlice, [&](size_t rows) -> Result<void> {
+                if (const auto disabled = SearchIndex::disable(connection, **local); !disabled)
+                    return disabled;
+                setMarking(openedChannel(channelId).get(), Marking::Off);
+                return inTransaction(connection, [&]() -> Result<void> {
+                    const Result<bool> more = SearchIndex::freeSlice(connection, **local,
+                                                                     int(rows));
+                    hasMore = more && *more;
+                    return more ? Result<void>() : more.error();
+                });
+            });
+        });
+    }
+    return state;
+}
+
+// Uses a connection of its own, because counting can take long enough to delay messages.
+Result<std::map<ChannelId, qint64>> SqlMessageStore::searchIndexes() const
+{
+    const auto opened = SqlConnection::open(m_options.database, DatabaseAccess::ReadOnly);
+    if (!opened)
+        return opened.error();
+    SqlConnection &connection = **opened;
+    SqlTransaction snapshot(connection);
+    const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read);
+    const auto channels = begun ? SearchIndex::enabledChannels(connection) : begun.error();
+    if (!channels)
+        return channels.error();
+    std::map<ChannelId, qint64> pending;
+    for (const auto &[id, local] : *channels) {
+        const auto blocks = SearchIndex::pendingBlocks({connection, m_codec, id, local, {}});
+        if (!blocks)
+            return blocks.error();
+        pending[id] = *blocks * SearchIndex::blockMessages;
+    }
+    return pending;
+}
+
+Result<void> SqlMessageStore::updateSearchIndexes(const std::stop_token &stop)
+{
+    const Result<void> applied = applyJournal();
+    return applied ? m_indexer->update(stop) : applied;
 }
 
 Result<qint64> SqlMessageStore::reclaimSpace()

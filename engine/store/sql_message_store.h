@@ -9,10 +9,12 @@
 
 #include <map>
 #include <shared_mutex>
+#include <stop_token>
 
 namespace millrace {
 
 class Journal;
+class SearchIndexer;
 class SpooledAttachments;
 struct OpenChannel;
 
@@ -69,6 +71,14 @@ public:
     /// have left for new ones. For SQLite only.
     Result<qint64> reclaimSpace();
 
+    /// Creates a channel's SearchIndex, which is then filled in the background, or drops it.
+    Result<void> enableSearchIndex(const ChannelId &channelId);
+    Result<void> disableSearchIndex(const ChannelId &channelId);
+    /// Returns the channels that have an index, with about how many messages it does not cover yet.
+    Result<std::map<ChannelId, qint64>> searchIndexes() const;
+    /// Blocks until the indexes cover all committed messages, or `stop` is requested.
+    Result<void> updateSearchIndexes(const std::stop_token &stop = {});
+
     Result<void> openChannel(const ChannelId &channelId,
                              const std::vector<MetaDataColumn> &columns) override;
     Result<void> removeChannel(const ChannelId &channelId) override;
@@ -88,6 +98,7 @@ private:
     std::shared_ptr<OpenChannel> openedChannel(const ChannelId &channelId) const;
     // Runs a task that changes rows or tables of channels, after applying the journal.
     Result<void> changeChannels(const std::function<Result<void>(SqlConnection &)> &task);
+    Result<void> removeSearchIndex(const ChannelId &channelId);
     // Changes the in-memory counters of a channel, open or not. Call it only from a task.
     void changeStatistics(const ChannelId &channelId,
                           const std::function<void(ChannelStatistics &)> &change);
@@ -101,6 +112,7 @@ private:
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
     const std::unique_ptr<WriterPool> m_writers;
+    std::unique_ptr<SearchIndexer> m_indexer;
     std::unique_ptr<Journal> m_journal; // Null if read-only, and on PostgreSQL.
     SqlConfigurationStore m_configuration;
     SqlEventStore m_events;
