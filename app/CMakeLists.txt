@@ -51,6 +51,7 @@ millrace_add_module(millrace_app AUTOMOC
         desktop_keyring.cpp
         engine_process.cpp
         history_requests.cpp
+        index_requests.cpp
         message_selection.cpp
         monitor_json.cpp
         publisher_requests.cpp

@@ -3,6 +3,7 @@
 
 #include "app/as4_requests.h"
 #include "app/broker_requests.h"
+#include "app/index_requests.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
@@ -249,6 +250,11 @@ CommandParser::CommandParser()
         .app->footer("Actions:\n  " + as4ActionHelp().join(u"\n  "_s).toStdString()
                      + "\n\nTransfers are filtered by direction, state, profile, before (an ID) "
                        "and limit.");
+    add("index", "List, enable or disable the search indexes of channels",
+        {" ACTION [CHANNEL]", 1, fileList.max})
+        .app->footer("Actions:\n  " + indexActionHelp().join(u"\n  "_s).toStdString()
+                     + "\n\nA running engine builds an index in the background. Otherwise, enable "
+                       "waits until it is built.");
     addHistoryCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});

@@ -163,7 +163,7 @@ std::map<QString, RequestMembers> membersByCommand()
         add(command, {});
     for (const char *command : {"link-folder", "take-folder", "keep-folder"})
         add(command, {{"argument", name, required}});
-    for (const char *command : {"as4", "broker"})
+    for (const char *command : {"as4", "broker", "index"})
         add(command, {{"arguments", nonEmptyListOf(text), required}, {"content", isBase64Text}});
     const auto among = [](const QStringList &names) -> JsonTest {
         return [names](const QJsonValue &value) { return names.contains(value.toString()); };

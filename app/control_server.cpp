@@ -7,6 +7,7 @@
 #include "app/control_protocol.h"
 #include "app/control_request.h"
 #include "app/history_requests.h"
+#include "app/index_requests.h"
 #include "app/message_selection.h"
 #include "app/monitor_json.h"
 #include "app/publisher_requests.h"
@@ -207,12 +208,12 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
             reply(queues ? successResponse(queuesJson(*queues, m_services.channels.snapshots()))
                          : errorResponse(queues.error()));
         });
-    } else if (command == QLatin1String("broker") || command == QLatin1String("as4")) {
+    } else if (command == u"broker" || command == u"as4" || command == u"index") {
         const auto work = [&services = m_services, command, request, actor = Actor::current()] {
             const ActorScope scope(actor);
-            const ActionAnswer result = command == QLatin1String("as4")
-                ? answerAs4Request(services.as4, request)
-                : answerBrokerRequest(services.broker, request);
+            const ActionAnswer result = command == u"as4" ? answerAs4Request(services.as4, request)
+                : command == u"index" ? answerIndexRequest(services.storage, request)
+                                      : answerBrokerRequest(services.broker, request);
             return result ? successResponse(*result) : errorResponse(result.error());
         };
         whenReady(this, QtConcurrent::run(&m_blockingRequests, work), reply);

@@ -53,6 +53,7 @@ Command findCommand(const QString &name)
         {u"redeploy"_s, commands::redeploy},
         {u"events"_s, commands::events},
         {u"as4"_s, commands::administerAs4},
+        {u"index"_s, commands::administerIndexes},
         {u"broker"_s, commands::administerBroker},
         {u"alerts"_s, commands::alerts},
         {u"settings"_s, commands::settings},

@@ -14537,6 +14537,33 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SearchIndexPanel</name>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>About %1 messages left</source>
+        <translation>Noch etwa %1 Nachrichten</translation>
+    </message>
+    <message>
+        <source>Indexed channels</source>
+        <translation>Indizierte Kanäle</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SearchPage</name>
     <message>
         <source>%1 was not saved.</source>
@@ -15250,6 +15277,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Changes apply at once, to all workspaces.</source>
         <translation>Änderungen gelten sofort und für alle Arbeitsbereiche.</translation>
+    </message>
+    <message>
+        <source>Search index</source>
+        <translation>Suchindex</translation>
+    </message>
+    <message>
+        <source>An index finds a text or a custom metadata value quickly among millions of messages. It needs disk space and processor time. Changes apply at once.</source>
+        <translation>Ein Index findet einen Text oder einen Wert eigener Metadaten schnell unter Millionen von Nachrichten. Er braucht Speicherplatz und Rechenzeit. Änderungen gelten sofort.</translation>
     </message>
 </context>
 <context>

@@ -6,6 +6,7 @@
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
+#include "app/index_requests.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -58,6 +59,20 @@ ExitCode administerAs4(const CommandLine &line)
     return runTableAction(line, u"as4"_s, checkAs4Action(line.files),
                           [](const EngineServices &services, const QJsonObject &request) {
                               return answerAs4Request(services.as4, request);
+                          });
+}
+
+ExitCode administerIndexes(const CommandLine &line)
+{
+    return runTableAction(line, u"index"_s, checkIndexAction(line.files),
+                          [](const EngineServices &services, const QJsonObject &request) {
+                              // The engine that builds the index ends with this command.
+                              const ActionAnswer answer = answerIndexRequest(services.storage,
+                                                                             request);
+                              if (!answer || ActionArguments::of(request).front() != u"enable")
+                                  return answer;
+                              const Result<void> built = services.storage.updateIndexes().result();
+                              return built ? answer : built.error();
                           });
 }
 

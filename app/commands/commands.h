@@ -33,6 +33,7 @@ ExitCode testSend(const CommandLine &line);
 ExitCode testListen(const CommandLine &line);
 ExitCode administerBroker(const CommandLine &line);
 ExitCode administerAs4(const CommandLine &line);
+ExitCode administerIndexes(const CommandLine &line);
 ExitCode clearStatistics(const CommandLine &line);
 ExitCode prune(const CommandLine &line);
 ExitCode prunerSettings(const CommandLine &line);

@@ -279,7 +279,7 @@ struct Engine::Components
     LocalMonitorService monitorService{
         runner, reader, status,       deployer, globalMap, connections, store->eventStore(),
         alerts, tracer, reservedFiles};
-    LocalStorageService storageService{runner, *store, options.dataDir};
+    LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,
                                  testRepository, previews, *store};

@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_settings AUTOMOC
         editor_settings_form.cpp
         resource_dialog.cpp
         resources_page.cpp
+        search_index_panel.cpp
         settings_page.cpp
         storage_panel.cpp
         tool_command.cpp

@@ -8,6 +8,7 @@
 #include "ui/core/write_file.h"
 #include "ui/forms/metadata_columns.h"
 #include "ui/settings/editor_settings_form.h"
+#include "ui/settings/search_index_panel.h"
 #include "ui/settings/storage_panel.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
@@ -101,6 +102,10 @@ SettingsPage::SettingsPage(MessageService &messageService,
     addSection(sections, tr("Script editor"), tr("Changes apply at once, to all workspaces."));
     sections->addWidget(new EditorSettingsForm(this));
     makePrunerSection(sections);
+    addSection(sections, tr("Search index"),
+               tr("An index finds a text or a custom metadata value quickly among millions of "
+                  "messages. It needs disk space and processor time. Changes apply at once."));
+    sections->addWidget(new SearchIndexPanel(storageService, this));
     makeEmailSection(sections);
     makeBackupSection(sections, storageService);
     sections->addStretch();
