@@ -51,7 +51,9 @@ Result<QRegularExpression> patternOf(const QString &text)
 // wrong messages for deletion.
 Result<bool> isFound(const QRegularExpression &pattern, const QString &written, const QString &text)
 {
-    const QRegularExpressionMatch match = pattern.match(text);
+    // PCRE refuses a text with a lone surrogate, which a JSON escape can produce.
+    const QRegularExpressionMatch match = pattern.match(
+        text.isValidUtf16() ? text : QString::fromUtf8(text.toUtf8()));
     if (!match.isValid())
         return Error{
             ErrorCode::Invalid,
@@ -267,11 +269,15 @@ Result<bool> MessageMatcher::Column::isMet(const Value &value) const
 
 Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
 {
+    // Encoded content is often the same as Raw, and the same at each connector.
+    const bool recurs = type == ContentType::Raw || type == ContentType::Encoded;
     for (size_t i = 0; i < m_found.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
         const std::vector<ContentType> &types = text.condition.types;
         if (m_found[i]
             || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
+            continue;
+        if (recurs && std::exchange(m_lastScanned[i], content) == content)
             continue;
         const Result<bool> found = text.isIn(type, content);
         if (!found)

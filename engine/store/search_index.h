@@ -21,7 +21,7 @@ namespace millrace::SearchIndex {
 
 /// The number of a block is the ID of any of its messages, divided by blockMessages.
 using Block = qint64;
-inline constexpr qint64 blockMessages = 8;
+inline constexpr qint64 blockMessages = 4;
 
 Result<bool> isEnabled(SqlConnection &connection, LocalChannelId local);
 Result<std::map<ChannelId, LocalChannelId>> enabledChannels(SqlConnection &connection);

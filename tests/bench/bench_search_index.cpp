@@ -2,6 +2,8 @@
 // Measures what the search index gains and costs; see docs/performance.md.
 //
 // bench_search_index FOLDER COUNT MODE [POSTGRESQL_URI]
+//
+// A second run on the same database reuses its messages and its index.
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "engine/store/sql_message_store.h"
@@ -60,6 +62,21 @@ void search(SqlMessageStore &store, const char *title, int count, const QString 
     std::fflush(stdout);
 }
 
+void buildIndex(SqlMessageStore &store, qint64 count)
+{
+    const double before = storedBytes(store);
+
+    QElapsedTimer timer;
+    timer.start();
+    const std::clock_t start = std::clock();
+    need(store.enableSearchIndex(channel));
+    need(store.updateSearchIndexes());
+    std::printf("index: %.0f s, %.0f us of CPU and %.0f bytes for each message of %.0f bytes\n",
+                double(timer.elapsed()) / 1e3,
+                double(std::clock() - start) / CLOCKS_PER_SEC * 1e6 / double(count),
+                (storedBytes(store) - before) / double(count), before / double(count));
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -77,19 +94,12 @@ int main(int argc, char *argv[])
                                DatabaseAccess::ReadWrite,
                                {arguments[1]}}));
     need(store->openChannel(channel, {}));
-    need(fillStore(*store, {.channelId = channel, .mode = *mode, .count = count}));
-    const double before = storedBytes(*store);
-    search(*store, "without an index", 1);
-
-    QElapsedTimer timer;
-    timer.start();
-    const std::clock_t start = std::clock();
-    need(store->enableSearchIndex(channel));
-    need(store->updateSearchIndexes());
-    std::printf("index: %.0f s, %.0f us of CPU and %.0f bytes for each message of %.0f bytes\n",
-                double(timer.elapsed()) / 1e3,
-                double(std::clock() - start) / CLOCKS_PER_SEC * 1e6 / double(count),
-                (storedBytes(*store) - before) / double(count), before / double(count));
+    if (need(store->openReader()->highestId(channel)) == 0) {
+        need(fillStore(*store, {.channelId = channel, .mode = *mode, .count = count}));
+        search(*store, "without an index", 1);
+    }
+    if (need(store->searchIndexes()).empty())
+        buildIndex(*store, count);
     search(*store, "text", 200);
     search(*store, "PID-3.1", 200, u"PID-3.1"_s);
 }

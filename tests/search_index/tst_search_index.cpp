@@ -162,6 +162,7 @@ private Q_SLOTS:
             {"<a id='first\nsecond'/>", withText(u"first second"_s, u"/a/@id"_s)},
             {"<a>mix<b/>ture<![CDATA[s]]></a>", withText(u"mixtures"_s, u"/a"_s)},
             {R"({"name":"Z\u00fcrichsee"})", withText(u"zürichsee"_s, u"$.name"_s)},
+            {R"({"name":"lone\ud800half"})", withText(u"lone*half"_s, u"$.name"_s)},
             {R"({"ref":"Patient\/4711"})", withText(u"Patient/4711"_s, u"$.ref"_s)},
             {QByteArray(5 << 20, ' ') + "enormous", withText(u"enormous"_s)},
         };
