@@ -573,7 +573,7 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
 {
     const auto &[app, operands] = m_commands.at(line.command);
     if (line.files.size() < operands.min)
-        return usageError(u"%1 needs a file"_s.arg(line.command));
+        return usageError(u"%1 needs%2"_s.arg(line.command, QLatin1String(operands.usage)));
     if (line.files.size() > operands.max) {
         return usageError(
             u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));

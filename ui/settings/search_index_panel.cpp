@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
 #include <QHeaderView>
@@ -29,25 +30,26 @@ QString indexStateText(const SearchIndexStatus &channel)
 
 SearchIndexPanel::SearchIndexPanel(StorageService &storage, QWidget *parent)
     : QWidget(parent), m_storage(storage), m_list(new QTreeWidget(this)),
-      m_error(new ErrorLine(this)), m_progressTimer(new QTimer(this))
+      m_error(new ErrorLine(this)), m_refreshTimer(new QTimer(this))
 {
     m_list->setObjectName(u"searchIndexes"_s);
     m_list->setAccessibleName(tr("Indexed channels"));
     m_list->setHeaderLabels({tr("Channel"), tr("Index")});
     m_list->setRootIsDecorated(false);
+    m_list->setItemDelegate(new SmallRowDelegate(m_list));
     m_list->setFixedHeight(scaled(160, this));
     m_list->header()->setSectionResizeMode(QHeaderView::Stretch);
     m_error->setObjectName(u"searchIndexError"_s);
     m_error->hide();
-    m_progressTimer->setSingleShot(true);
-    m_progressTimer->setInterval(1000);
+    m_refreshTimer->setSingleShot(true);
+    m_refreshTimer->setInterval(2000);
 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_list);
     layout->addWidget(m_error);
     connect(m_list, &QTreeWidget::itemChanged, this, &SearchIndexPanel::applyCheck);
-    connect(m_progressTimer, &QTimer::timeout, this, &SearchIndexPanel::refresh);
+    connect(m_refreshTimer, &QTimer::timeout, this, &SearchIndexPanel::refresh);
 }
 
 void SearchIndexPanel::showEvent(QShowEvent *event)
@@ -63,6 +65,8 @@ void SearchIndexPanel::refresh()
                   // An outdated answer would undo the user's click for a moment.
                   if (request != m_latestRequest || m_changesUnderWay > 0)
                       return;
+                  if (isVisible()) // No signal announces progress, or changes by others.
+                      m_refreshTimer->start();
                   if (channels)
                       showChannels(*channels);
                   else
@@ -83,8 +87,6 @@ void SearchIndexPanel::showChannels(const std::vector<SearchIndexStatus> &channe
         item->setData(0, Qt::UserRole, channel.channelId);
         item->setCheckState(0, channel.indexing == Indexing::Enabled ? Qt::Checked : Qt::Unchecked);
         item->setText(1, indexStateText(channel));
-        if (channel.pendingMessages > 0 && isVisible())
-            m_progressTimer->start();
     }
     while (m_list->topLevelItemCount() > row)
         delete m_list->takeTopLevelItem(row);

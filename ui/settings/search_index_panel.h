@@ -35,7 +35,7 @@ private:
     StorageService &m_storage;
     QTreeWidget *m_list;
     ErrorLine *m_error;
-    QTimer *m_progressTimer;
+    QTimer *m_refreshTimer;
     int m_changesUnderWay = 0;
     int m_latestRequest = 0;
 };
