@@ -572,8 +572,11 @@ Result<CommandLine> CommandParser::parse(const QStringList &arguments)
 Result<void> CommandParser::checkRequirements(const CommandLine &line) const
 {
     const auto &[app, operands] = m_commands.at(line.command);
-    if (line.files.size() < operands.min)
-        return usageError(u"%1 needs%2"_s.arg(line.command, QLatin1String(operands.usage)));
+    if (line.files.size() < operands.min) {
+        const bool isAction = QByteArrayView(operands.usage).startsWith(" ACTION");
+        return usageError(
+            u"%1 needs %2"_s.arg(line.command, isAction ? u"an action"_s : u"a file"_s));
+    }
     if (line.files.size() > operands.max) {
         return usageError(
             u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));
