@@ -60,14 +60,14 @@ private Q_SLOTS:
         QCOMPARE(run({u"test"_s, u"--allow"_s, u"all"_s}), 2);
         QCOMPARE(run({u"test"_s, u"--channel-file"_s, channelFile(brokenStep)}), 1);
 
-        required(m_lab->engine().channels().saveChannel(m_lab->channel(brokenStep)).result());
+        need(m_lab->engine().channels().saveChannel(m_lab->channel(brokenStep)).result());
         QCOMPARE(run({u"test"_s, u"--channel"_s, u"Lab"_s, u"--junit"_s, m_lab->path("junit.xml")}),
                  1);
         const QByteArray reason = "source/encoded/PID-8: expected 'U', got '<'";
         QVERIFY2(m_output.startsWith("FAIL Lab: Admission\n  " + reason), m_output.constData());
         QFile file(m_lab->path("junit.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const PropertyTree report = required(authoring::readElement(file.readAll()));
+        const PropertyTree report = need(authoring::readElement(file.readAll()));
         QCOMPARE(report.find("testsuite")->attribute("failures"), "1");
         QCOMPARE(report.find("testsuite/testcase")->attribute("name"), "Admission");
         QCOMPARE(report.find("testsuite/testcase/failure")->attribute("message"), reason);

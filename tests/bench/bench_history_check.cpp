@@ -30,8 +30,8 @@ ChannelConfig benchChannel(const LabWorkspace &lab, const QByteArray &script,
         qFatal("no template");
     PropertyTree document = lab.channel(script, {{"properties/messageStorageMode", mode}}).document;
     *document.find("destinationConnectors") =
-        *required(authoring::readElement(file.readAll())).find("destinationConnectors");
-    return required(authoring::readChannel(document));
+        *need(authoring::readElement(file.readAll())).find("destinationConnectors");
+    return need(authoring::readChannel(document));
 }
 
 // About 1 KB.
@@ -59,7 +59,7 @@ double checkRate(LabWorkspace &lab, const QByteArray &script, int count, int cha
     const HistoryCheckRequest request{{benchChannel(lab, script, "DEVELOPMENT")}, count};
     QElapsedTimer timer;
     timer.start();
-    const HistoryCheckReport report = required(lab.tests().checkHistory(request).result());
+    const HistoryCheckReport report = need(lab.tests().checkHistory(request).result());
     if (report.checked != count || report.changed != changed)
         qFatal("%lld checked, %lld changed", report.checked, report.changed);
     return count * 1e9 / double(timer.nsecsElapsed());

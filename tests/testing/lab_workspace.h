@@ -4,21 +4,12 @@
 #include "engine/authoring/documents.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/need.h"
 
 #include <QFile>
 #include <QTemporaryDir>
 
 namespace millrace::test {
-
-/// Returns the value of a result. Ends the process if there is none.
-template<typename T>
-T required(Result<T> result)
-{
-    if (!result)
-        qFatal("%s", qPrintable(result.error().message));
-    if constexpr (!std::is_void_v<T>)
-        return std::move(*result);
-}
 
 /// A workspace with the channel "Lab": an HL7 listener with one step, and one File Writer. Failures
 /// end the process.
@@ -27,7 +18,7 @@ class LabWorkspace
 public:
     static inline const ChannelId id = u"lab"_s;
 
-    LabWorkspace() : m_engine(required(Engine::open({.dataDir = path("data")}))) {}
+    LabWorkspace() : m_engine(need(Engine::open({.dataDir = path("data")}))) {}
 
     /// Returns an admission with two observations.
     static QByteArray message(int number, const QByteArray &family = "Sampleson")
@@ -49,7 +40,7 @@ public:
         xml.replace("{{id}}", id.toUtf8()).replace("{{name}}", "Lab").replace("{{ending}}", "hl7");
         xml.replace("{{port}}", QByteArray::number(m_port))
             .replace("{{folder}}", path("out").toUtf8());
-        PropertyTree document = required(authoring::readElement(xml));
+        PropertyTree document = need(authoring::readElement(xml));
         PropertyTree step{"com.mirth.connect.plugins.javascriptstep.JavaScriptStep", {}, {}, {}};
         step.set("sequenceNumber", "0");
         step.set("enabled", "true");
@@ -57,14 +48,14 @@ public:
         document.find("sourceConnector/transformer/elements")->children.push_back(step);
         for (const auto &[key, text] : settings)
             document.set(key, text);
-        return required(authoring::readChannel(document));
+        return need(authoring::readChannel(document));
     }
 
     /// Saves and deploys `channel`.
     void deploy(const ChannelConfig &channel)
     {
-        required(m_engine->channels().saveChannel(channel).result());
-        required(m_engine->deployment().apply(ChannelAction::Deploy, channel.id).result());
+        need(m_engine->channels().saveChannel(channel).result());
+        need(m_engine->deployment().apply(ChannelAction::Deploy, channel.id).result());
     }
 
     /// Sends a message to the deployed channel and returns its ID.
@@ -73,19 +64,19 @@ public:
         RawMessage raw;
         raw.content = content;
         raw.sourceMap = sourceMap;
-        return required(m_engine->messages().send(id, raw).result()).messageId;
+        return need(m_engine->messages().send(id, raw).result()).messageId;
     }
 
     /// Saves a test whose expected results and rules are recorded from `channel`, and returns it.
     ChannelTest saveTest(const ChannelConfig &channel, ChannelTest test)
     {
-        required(m_engine->channels().saveChannel(channel).result());
-        const TestRecording recording = required(tests().recordTest({channel}, test).result());
+        need(m_engine->channels().saveChannel(channel).result());
+        const TestRecording recording = need(tests().recordTest({channel}, test).result());
         if (!recording.obstacle.text.isEmpty())
             qFatal("%s", qPrintable(recording.obstacle.text));
         test.expected = recording.results;
         test.ignored += recording.proposedRules;
-        test.folder = required(tests().saveTest(id, test).result());
+        test.folder = need(tests().saveTest(id, test).result());
         return test;
     }
 

@@ -21,7 +21,7 @@ class HistoryCheckTest : public QObject
     // Returns the fields that are not ignored, with their counts.
     QStringList check(const ChannelConfig &channel, int count = 1000, const QStringList &rules = {})
     {
-        m_report = required(m_lab->tests().checkHistory({{channel}, count, rules}).result());
+        m_report = need(m_lab->tests().checkHistory({{channel}, count, rules}).result());
         QStringList fields;
         for (const HistoryDifference &each : m_report.differences) {
             if (!each.isIgnored)
@@ -81,8 +81,7 @@ private Q_SLOTS:
 
         m_lab->engine().flushEvents();
         QStringList read;
-        for (const ServerEvent &event :
-             required(m_lab->engine().monitor().serverEvents({}).result())) {
+        for (const ServerEvent &event : need(m_lab->engine().monitor().serverEvents({}).result())) {
             if (event.name == u"Check against history")
                 read += event.attributes[u"messageIds"_s];
         }
@@ -101,14 +100,14 @@ private Q_SLOTS:
         QFile defaults(
             QStringLiteral(MILLRACE_TEST_DATA "/connectors/data/TcpDispatcherProperties.xml"));
         QVERIFY(defaults.open(QIODevice::ReadOnly));
-        PropertyTree properties = required(authoring::readElement(defaults.readAll()));
+        PropertyTree properties = need(authoring::readElement(defaults.readAll()));
         properties.attributes.emplace_back("class", std::exchange(properties.name, "properties"));
         properties.set("remotePort", QByteArray::number(peer.port()));
         properties.set("destinationConnectorProperties/validateResponse", "true");
         PropertyTree document = m_lab->channel({}).document;
         document.set("destinationConnectors/connector/transportName", "TCP Sender");
         *document.find("destinationConnectors/connector/properties") = properties;
-        const ChannelConfig channel = required(authoring::readChannel(document));
+        const ChannelConfig channel = need(authoring::readChannel(document));
         m_lab->deploy(channel);
         for (const int number : {1, 2, 3})
             m_lab->send(LabWorkspace::message(number));
@@ -161,7 +160,7 @@ private Q_SLOTS:
                                   "return message.replace('Robin', addAttachment('Robin', "
                                   "'text/plain').getAttachmentId());",
                                   {}});
-        const ChannelConfig extracting = required(authoring::readChannel(document));
+        const ChannelConfig extracting = need(authoring::readChannel(document));
         m_lab->deploy(extracting);
         m_lab->send(LabWorkspace::message(1));
         QCOMPARE(check(extracting), QStringList());

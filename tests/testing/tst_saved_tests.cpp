@@ -20,7 +20,7 @@ class SavedTestsTest : public QObject
 
     QStringList failures(const ChannelConfig &channel, const ChannelTest &test)
     {
-        m_outcome = required(m_lab->tests().runTest({channel}, test).result());
+        m_outcome = need(m_lab->tests().runTest({channel}, test).result());
         QStringList found;
         for (const TestDifference &each : m_outcome.differences) {
             if (!each.isIgnored)
@@ -29,7 +29,7 @@ class SavedTestsTest : public QObject
         }
         return m_outcome.obstacle.text.isEmpty() ? found : QStringList(m_outcome.obstacle.text);
     }
-    std::vector<ChannelTest> stored() { return required(m_lab->tests().tests(m_lab->id).result()); }
+    std::vector<ChannelTest> stored() { return need(m_lab->tests().tests(m_lab->id).result()); }
 
     std::unique_ptr<LabWorkspace> m_lab;
     TestOutcome m_outcome;
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(m_lab->path("trace")));
         const PreviewSetup allowing{.channel = m_lab->channel(writing),
                                     .allowed = SideEffect::Files};
-        QVERIFY(required(m_lab->tests().runTest(allowing, test).result()).passed());
+        QVERIFY(need(m_lab->tests().runTest(allowing, test).result()).passed());
 
         // The message does not need what the deploy script is denied.
         QCOMPARE(
@@ -151,7 +151,7 @@ private Q_SLOTS:
         const MessageId id = m_lab->send(
             LabWorkspace::message(1),
             {{u"Authorization"_s, u"Bearer 0123456789"_s}, {u"ward"_s, u"W2"_s}});
-        const TestDraft draft = required(m_lab->tests().draftTest(m_lab->id, id).result());
+        const TestDraft draft = need(m_lab->tests().draftTest(m_lab->id, id).result());
         QCOMPARE(draft.test.input, LabWorkspace::message(1));
         QCOMPARE(mapToStored(draft.test.sourceMap), R"({"Authorization":"********","ward":"W2"})");
         QCOMPARE(m_lab->tests().draftTest(m_lab->id, id + 1).result().error().code,
@@ -165,14 +165,14 @@ private Q_SLOTS:
                  ErrorCode::NotFound);
         m_lab->saveTest(channel, m_admission);
         const ChannelTest second = m_lab->saveTest(channel, {.name = u"B"_s, .input = "x"});
-        required(m_lab->tests().removeTest(m_lab->id, second.folder).result());
+        need(m_lab->tests().removeTest(m_lab->id, second.folder).result());
         QCOMPARE(stored().size(), 1u);
         for (QDirIterator files(m_lab->path("data"), QDir::Files); files.hasNext();) {
             QFile file(files.next());
             QVERIFY(file.open(QIODevice::ReadOnly));
             QVERIFY2(!file.readAll().contains("admission/"), qPrintable(file.fileName()));
         }
-        required(m_lab->engine().channels().removeChannel(m_lab->id).result());
+        need(m_lab->engine().channels().removeChannel(m_lab->id).result());
         QCOMPARE(stored().size(), 0u);
     }
 };
