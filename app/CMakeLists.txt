@@ -1,14 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The program: the command line, and the composition root of the engine and the UI.
+# The programs. millrace-server has the commands; millrace has the commands and the UI.
 
 add_compile_options(${MILLRACE_UI_OPTIMIZATION})
-millrace_use_precompiled_header(ui)
 
-millrace_add_module(millrace_app AUTOMOC
+millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
     DEPENDS
         millrace_authoring
         millrace_services
-        millrace_ui_shell
         Qt6::Network
     PRIVATE_DEPENDS
         CLI11::CLI11
@@ -17,7 +15,6 @@ millrace_add_module(millrace_app AUTOMOC
     SOURCES
         action_request.cpp
         action_table.cpp
-        application.cpp
         as4_requests.cpp
         broker_json.cpp
         broker_requests.cpp
@@ -54,12 +51,24 @@ millrace_add_module(millrace_app AUTOMOC
         index_requests.cpp
         message_selection.cpp
         monitor_json.cpp
+        program.cpp
         publisher_requests.cpp
         workspace_actions.cpp
 )
 
+add_executable(millrace-server server_main.cpp)
+target_link_libraries(millrace-server PRIVATE millrace_commands)
+
+millrace_use_precompiled_header(ui)
+millrace_add_module(millrace_app AUTOMOC
+    DEPENDS
+        millrace_commands
+        millrace_ui_shell
+    SOURCES
+        application.cpp
+)
+
 add_executable(millrace main.cpp)
 target_link_libraries(millrace PRIVATE millrace_app)
-millrace_precompile(millrace)
 
 add_subdirectory(render)

@@ -2,6 +2,7 @@
 #include "app/action_request.h"
 
 #include "app/commands/open_workspace.h"
+#include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/actor.h"
@@ -9,7 +10,6 @@
 #include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/property_values.h"
-#include "ui/document/channel_edits.h"
 
 #include <QRegularExpression>
 
@@ -78,7 +78,7 @@ QFuture<Result<void>> saveActionChanges(ChannelService &channels, const ChannelC
 {
     PropertyTree document = channel.document;
     const Result<ChannelConfig> stored = channels.channelConfig(channel.id);
-    PropertyTree *element = ui::connectorElement(document, connector);
+    PropertyTree *element = connectorElement(document, connector);
     PropertyTree *properties = element ? element->child("properties") : nullptr;
     if (!stored || stored->document != document || !properties) {
         return readyFuture(Result<void>(

@@ -3,6 +3,7 @@
 
 #include "app/commands/console.h"
 #include "app/desktop_keyring.h"
+#include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
@@ -133,6 +134,7 @@ void Application::openAnother(const QString &folder)
 
 int runUi(int argc, char **argv, const CommandLine &line)
 {
+    pinMmapThreshold();
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.
     QCoreApplication::setOrganizationName(u"Millrace"_s);

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 
+#include <QCoreApplication>
 #include <QEventLoop>
 #include <QFileInfo>
-#include <QGuiApplication>
 #include <QTimer>
 
 #include <qt6keychain/keychain.h>
@@ -51,9 +51,8 @@ Result<QString> runKeyringJob(QKeychain::Job *job, const QString &keyId)
 
 bool DesktopKeyring::acceptsNewKeys() const
 {
-    if (!qobject_cast<QGuiApplication *>(QCoreApplication::instance()))
-        return false;
-    const QString platform = QGuiApplication::platformName();
+    // Only QGuiApplication has this property, and the server does not link Qt GUI.
+    const QString platform = QCoreApplication::instance()->property("platformName").toString();
     return (platform == u"xcb" || platform.startsWith(u"wayland")) && hasSessionBus();
 }
 

@@ -11,6 +11,7 @@ millrace_add_module(millrace_authoring
     SOURCES
         alerts.cpp
         channel_parts.cpp
+        connector_element.cpp
         connector_forms.cpp
         connector_types.cpp
         data_types.cpp

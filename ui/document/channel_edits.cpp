@@ -81,17 +81,6 @@ QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
 
 } // namespace
 
-PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId)
-{
-    if (metaDataId == sourceMetaDataId)
-        return document.child("sourceConnector");
-    auto *destinations = destinationElements(document);
-    if (!destinations)
-        return nullptr;
-    const auto found = findDestination(*destinations, metaDataId);
-    return found == destinations->end() ? nullptr : &*found;
-}
-
 PropertyTree defaultProperties(const ConnectorTypeInfo &type)
 {
     PropertyTree properties = element("properties");

@@ -5,13 +5,11 @@
 /// Edits of a channel's XML tree, for use with ChannelDocument::edit(). They preserve unknown
 /// elements, and do nothing if the connector ID does not exist. Reentrant.
 
+#include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 
 namespace millrace::ui {
-
-/// Returns `<sourceConnector>` or the destination's `<connector>`, or null if there is none.
-PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId);
 
 /// Returns the properties element of a new connector. It has the default values, except that it
 /// listens on loopback only and sends the encoded message.

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/command_line.h"
+
+namespace millrace {
+
+/// Runs when the command line names no command. Returns the process exit code.
+using DefaultCommand = int (*)(int argc, char **argv, const CommandLine &line);
+
+/// Parses the arguments of main(), runs the command and returns the process exit code.
+int runProgram(int argc, char **argv, DefaultCommand defaultCommand);
+
+} // namespace millrace
