@@ -19,6 +19,8 @@ struct EngineOptions
     enum class Access { Run, ReadOnly };
     /// An engine that exits after one command starts no AS4 transfers, which it would interrupt.
     enum class Lifetime { Session, OneCommand };
+    /// After a Takeover, the previous run was in another folder, so this one says nothing about it.
+    enum class Start { Normal, Takeover };
 
     QString dataDir;
     Access access = Access::Run;
@@ -41,6 +43,10 @@ struct EngineOptions
     /// directly. Called on a background thread.
     std::function<Result<void>(const ServerEvent &)> forwardEvent = {};
     Lifetime lifetime = Lifetime::Session;
+    Start start = Start::Normal;
+    /// On PostgreSQL, called once on a background thread when another engine has taken over the
+    /// database or is about to. It should end the process. If it is unset, the error is logged.
+    std::function<void(const Error &)> onFenced = {};
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.
