@@ -61,6 +61,12 @@ public:
     /// is running it, Newer if a later version wrote it, Invalid if its key is wrong or missing,
     /// Corrupt, or Io. An older workspace is upgraded first, even for ReadOnly.
     static Result<std::unique_ptr<Engine>> open(const EngineOptions &options);
+    /// Blocks until no engine is alive on the workspace's PostgreSQL database, and ends the
+    /// sessions that are left of the last one. Calls `onWaiting` once it has checked the folder,
+    /// database and key, and fails like open() only before that. Usable from any thread if there is
+    /// no keyring.
+    static Result<void> awaitTakeover(const EngineOptions &options,
+                                      const std::function<void()> &onWaiting);
     /// Creates the workspace that `options` describes from a backup, and blocks until it is done.
     /// Fails with Invalid unless its folder and database are empty, and with Corrupt, Newer or Io.
     static Result<BackupReport> restore(const QString &backup, const EngineOptions &options);
