@@ -53,6 +53,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         monitor_json.cpp
         program.cpp
         publisher_requests.cpp
+        service_notifier.cpp
         workspace_actions.cpp
 )
 

@@ -4,6 +4,7 @@
 #include "app/commands/open_workspace.h"
 #include "app/control_server.h"
 #include "app/engine_process.h"
+#include "app/service_notifier.h"
 #include "app/workspace_actions.h"
 #include "engine/api/broker_service.h"
 #include "engine/base/literals.h"
@@ -102,6 +103,8 @@ ExitCode serve(const CommandLine &line)
     const Result<qint64> brokerPort = line.number(u"--broker-port"_s, 0, 0, 65535);
     if (!brokerPort)
         return misused(brokerPort.error());
+    const ServiceNotifier notifier;
+    notifier.setStatus("Opening the workspace");
     const EngineProcess process;
     options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
@@ -118,6 +121,7 @@ ExitCode serve(const CommandLine &line)
     std::atomic<bool> isStopping = false;
     QObject::connect(&process, &EngineProcess::stopRequested, &process, [&] {
         isStopping = true;
+        notifier.reportStopping();
         whenReady(&application, engine->deployment().undeployAll(),
                   [](const Result<void> &) { QCoreApplication::quit(); });
     });
@@ -136,6 +140,7 @@ ExitCode serve(const CommandLine &line)
     // Deploy on another thread, so that signals and commands are handled meanwhile.
     std::atomic<ExitCode> code = ExitCode::Done;
     std::thread starter([&] {
+        notifier.setStatus("Deploying channels");
         const bool keepGoing = line.has(u"--keep-going"_s);
         const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
         const bool deployed = !isStopping && (imported.all || keepGoing)
@@ -143,6 +148,9 @@ ExitCode serve(const CommandLine &line)
         if (isStopping)
             return;
         if (keepGoing || (imported.all && deployed)) {
+            notifier.reportReady(imported.all && deployed
+                                     ? "Running"
+                                     : "Running; not all channels could be deployed at startup");
             printOut("ready");
         } else {
             code = ExitCode::NotDeployed;
