@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Retakes the user guide's screenshots in docs/images by running the UI tests that show those pages:
+#
+#   packaging/screenshots.sh [FOLDER]    FOLDER has the test programs; the default is build/dev/tests
+#
+# Build them first, with packaging/test.sh. No display is needed.
+set -euo pipefail
+programs=$(realpath "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/dev/tests}")
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+MILLRACE_SCREENSHOTS=$(mktemp -d)
+trap 'rm -rf "$MILLRACE_SCREENSHOTS"' EXIT
+export MILLRACE_SCREENSHOTS MILLRACE_THEME=light QT_SCALE_FACTOR=1 QT_QPA_PLATFORM=offscreen TZ=UTC
+
+# take IMAGE SCREEN PROGRAM TEST FUNCTION, where SCREEN is the name that the test gives keepScreen().
+take() {
+    "$programs/$3" "$4" "$5" -silent
+    cp "$MILLRACE_SCREENSHOTS/$2-light-1.png" "docs/images/$1.png"
+}
+
+take live_preview preview-values stories_tests tst_live_preview showsValuesChangesMapsAndLog
+take message_browser browser-1280 ui_tests tst_message_workflows contentGetsTheRoom:1280
+take preview_error preview-1-error stories_tests tst_fix_in_preview fixesFailedMessage
+take test_failure tests-4-failed stories_tests tst_test_a_channel savesAMessageAsATestAndRunsIt
