@@ -9,6 +9,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         millrace_services
         Qt6::Network
     PRIVATE_DEPENDS
+        millrace_metrics
         CLI11::CLI11
         Qt6::Concurrent
         Qt6Keychain::Qt6Keychain
@@ -30,17 +31,22 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         commands/history.cpp
         commands/import.cpp
         commands/java.cpp
+        commands/listing.cpp
         commands/message_jobs.cpp
         commands/open_workspace.cpp
         commands/preview.cpp
         commands/preview_options.cpp
+        commands/progress_line.cpp
         commands/pruner.cpp
         commands/publish.cpp
         commands/serve.cpp
         commands/storage.cpp
+        commands/table_layouts.cpp
+        commands/terminal.cpp
         commands/test_peer.cpp
         commands/test_report.cpp
         commands/testing.cpp
+        commands/text_table.cpp
         commands/workspace.cpp
         control_protocol.cpp
         control_request.cpp

@@ -3,6 +3,7 @@
 
 #include "app/as4_requests.h"
 #include "app/broker_requests.h"
+#include "app/commands/table_layouts.h"
 #include "app/index_requests.h"
 #include "engine/base/literals.h"
 
@@ -228,6 +229,9 @@ CommandParser::CommandParser()
         .option("--deploy", "FILE", "Import this trusted file and deploy it (repeatable)")
         .flag("--deploy-all", "Deploy every enabled channel, including imported ones")
         .flag("--log-confidential", "Also log error details, which may contain patient data")
+        .option("--log-format", "FORMAT", "text (the default) or json, with one object per line")
+        .option("--metrics", "[ADDRESS:]PORT",
+                "Serve /metrics and /healthz; on 127.0.0.1 by default")
         .flag("--keep-going", "Keep running if an import or deployment fails")
         .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
@@ -258,6 +262,10 @@ CommandParser::CommandParser()
     addHistoryCommands();
     add("version", "Print the versions of Millrace, Qt and SQLite");
     add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
+    for (const QString &name : commands::commandsWithTables()) {
+        OptionBuilder{m_app.get_subcommand(name.toStdString())}.flag(
+            "--json", "Print JSON instead of a table, even on a terminal");
+    }
 
     // Set last, because commands inherit the footer when they are added.
     m_app.footer("Run \"millrace help COMMAND\" for the options of a command.\n\n"
@@ -345,7 +353,7 @@ void CommandParser::addMessageCommands()
         .option("--last", "N", "The number of messages (default: 1000)")
         .option("--ignore", "RULE", "Ignore these fields, such as MSH-7 (repeatable)")
         .allow();
-    add("messages", "Print stored messages, one JSON object per line")
+    add("messages", "Print stored messages")
         .channel()
         .option("--id", "N", "Only the message with this ID")
         .option("--since", "N", "Start at this ID")
@@ -400,7 +408,7 @@ void CommandParser::addWorkspaceCommands()
         .exclusive("--enable", "--disable")
         .exclusive("--archive", "--no-archive")
         .exclusive("--event-days", "--keep-events");
-    add("events", "Print the event log, one JSON object per line")
+    add("events", "Print the event log")
         .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
         .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z")
         .option("--before", "TIME", "Only events before this time")
@@ -422,7 +430,7 @@ void CommandParser::addWorkspaceCommands()
 
 void CommandParser::addCertificateCommands()
 {
-    add("certificates", "Print the certificate store, one JSON object per line");
+    add("certificates", "Print the certificate store");
     add("import-certificate", "Import PEM files, or a DER, PKCS #12 or JKS file", fileList)
         .alias()
         .option("--password-file", "FILE", "The password, then any key password on a second line")
@@ -475,7 +483,7 @@ void CommandParser::addPublisherCommands()
 
 void CommandParser::addJavaCommands()
 {
-    add("resources", "Print the resources and their JAR files, one JSON object per line");
+    add("resources", "Print the resources and their JAR files");
     add("add-resource", "Add a folder of JAR files as a resource")
         .option("--name", "NAME", "The resource (required)")
         .option("--directory", "DIR", "The folder (required)")

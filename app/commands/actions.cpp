@@ -5,6 +5,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/commands/progress_line.h"
 #include "app/control_protocol.h"
 #include "app/index_requests.h"
 
@@ -35,13 +36,13 @@ ExitCode runTableAction(const CommandLine &line, const QString &command,
         request.insert(u"content"_s, QString::fromLatin1(content->toBase64()));
     }
     if (const Result<ActionAnswer> answer = sendControlRequest(line.dataDir, request))
-        return printAnswer(*answer);
+        return printAnswer(line, *answer);
     const bool onlyReads = *needs == ActionNeeds::ReadAccess || *needs == ActionNeeds::OutputFile;
     const auto engine = openWorkspace(
         line, onlyReads ? EngineOptions::Access::ReadOnly : EngineOptions::Access::Run);
     if (!engine)
         return failed(engine.error());
-    return printAnswer(answerLocally((*engine)->services(), request));
+    return printAnswer(line, answerLocally((*engine)->services(), request));
 }
 
 } // namespace
@@ -71,7 +72,8 @@ ExitCode administerIndexes(const CommandLine &line)
                                                                              request);
                               if (!answer || ActionArguments::of(request).front() != u"enable")
                                   return answer;
-                              const Result<void> built = services.storage.updateIndexes().result();
+                              const Result<void> built = resultWithProgress(
+                                  "Indexing", services.storage.updateIndexes());
                               return built ? answer : built.error();
                           });
 }

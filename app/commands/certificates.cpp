@@ -2,6 +2,7 @@
 // Commands for the certificate store.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/listing.h"
 #include "app/commands/open_workspace.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
@@ -39,8 +40,9 @@ ExitCode certificates(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
+    Listing listing(line);
     for (const CertificateInfo &each : (*engine)->configuration().certificates()) {
-        printJsonLine(
+        listing.print(
             {{u"alias"_s, each.alias},
              {u"subject"_s, each.subject},
              {u"issuer"_s, each.issuer},

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/console.h"
 
+#include "app/commands/listing.h"
+#include "app/commands/terminal.h"
 #include "app/control_protocol.h"
 #include "engine/base/literals.h"
+#include "engine/base/log_format.h"
+#include "engine/base/thread_name.h"
 
+#include <QDateTime>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -11,6 +16,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <system_error>
+#include <unistd.h>
 
 namespace millrace::commands {
 
@@ -21,9 +27,24 @@ void printOut(const QByteArray &text)
     std::fflush(stdout);
 }
 
+namespace {
+
+QByteArray jsonForStdout(const QJsonObject &object)
+{
+    const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    return ::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8() : json;
+}
+
+} // namespace
+
+void printJson(const QJsonObject &object)
+{
+    printOut(jsonForStdout(object));
+}
+
 void printJsonLine(const QJsonObject &object)
 {
-    QByteArray line = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    QByteArray line = jsonForStdout(object);
     for (const auto &[character, escape] :
          {std::pair("\xE2\x80\xA8", "\\u2028"), std::pair("\xE2\x80\xA9", "\\u2029"),
           std::pair("\xC2\x85", "\\u0085")})
@@ -42,9 +63,14 @@ Result<void> writeOut(const QByteArray &bytes)
     return {};
 }
 
-void printError(const QString &text)
+void printError(const QString &text, LogLevel level)
 {
-    const QByteArray bytes = "millrace: " + text.toUtf8() + '\n';
+    QByteArray bytes = "millrace: " + text.toUtf8();
+    if (Log::format() == Log::Format::Json) {
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        bytes = Log::toJson({0, now, level, u"app"_s, ThreadName::current(), text, {}});
+    }
+    bytes += '\n';
     std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stderr);
     std::fflush(stderr);
 }
@@ -61,7 +87,7 @@ ExitCode misused(const Error &error)
     return ExitCode::Usage;
 }
 
-ExitCode printAnswer(const Result<QJsonValue> &answer)
+ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
 {
     if (!answer)
         return failed(answer.error());
@@ -69,10 +95,13 @@ ExitCode printAnswer(const Result<QJsonValue> &answer)
         const auto written = writeOut(QByteArray::fromBase64(answer->toString().toLatin1()));
         return written ? ExitCode::Done : failed(written.error());
     }
+    if (!answer->isObject() && !answer->isArray())
+        return ExitCode::Done;
+    Listing listing(line);
     if (answer->isObject())
-        printJsonLine(answer->toObject());
+        listing.print(answer->toObject());
     for (const QJsonValueRef &item : answer->toArray())
-        printJsonLine(item.toObject());
+        listing.print(item.toObject());
     return ExitCode::Done;
 }
 
@@ -89,7 +118,7 @@ ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
     for (const QJsonValue &warning : answer.toArray()) // A result that is a list holds warnings.
         printError(u"warning: "_s + warning.toString());
     if (answer.isObject())
-        printOut(QJsonDocument(answer.toObject()).toJson(QJsonDocument::Compact));
+        Listing(line, printJson).print(answer.toObject());
     return ExitCode::Done;
 }
 

@@ -2,23 +2,19 @@
 // Commands for alerts, events and settings.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/listing.h"
 #include "app/commands/open_workspace.h"
+#include "app/commands/progress_line.h"
 #include "app/control_protocol.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
 #include <QFileInfo>
-#include <QJsonDocument>
 
 namespace millrace::commands {
 
 namespace {
-
-void printJson(const QJsonObject &object)
-{
-    printOut(QJsonDocument(object).toJson(QJsonDocument::Compact));
-}
 
 Result<EventQuery> readEventQuery(const CommandLine &line)
 {
@@ -80,20 +76,21 @@ ExitCode events(const CommandLine &line)
         return failed(engine.error());
     if (line.has(u"--export"_s)) {
         const QString path = QFileInfo(line.value(u"--export"_s)).absoluteFilePath();
-        const Result<qint64> count = (*engine)->monitor().exportEvents(*query, path).result();
+        const Result<qint64> count = resultWithProgress(
+            "Exporting", (*engine)->monitor().exportEvents(*query, path));
         if (!count)
             return failed(count.error());
         printJson({{u"done"_s, *count}});
         return ExitCode::Done;
     }
-    for (;;) {
+    for (Listing listing(line, printJson);;) {
         const auto page = (*engine)->monitor().serverEvents(*query).result();
         if (!page)
             return failed(page.error());
         if (page->empty())
             return ExitCode::Done;
         for (const ServerEvent &event : *page)
-            printJson(serverEventJson(event));
+            listing.print(serverEventJson(event));
         query->after = page->back().id;
     }
 }
@@ -120,8 +117,9 @@ ExitCode alerts(const CommandLine &line)
         return failed(engine.error());
     if (line.has(u"--export"_s))
         return printAlert((*engine)->configuration(), line.value(u"--export"_s));
+    Listing listing(line, printJson);
     for (const Alert &alert : (*engine)->configuration().alerts())
-        printJson(alertJson(alert));
+        listing.print(alertJson(alert));
     return ExitCode::Done;
 }
 

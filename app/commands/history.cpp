@@ -2,6 +2,7 @@
 // The history and folder commands. They change the workspace through the running engine, if any.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/listing.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
 #include "app/history_requests.h"
@@ -75,8 +76,9 @@ ExitCode printHistory(const CommandLine &line, HistoryService &service,
     if (!revisions)
         return failed(revisions.error());
     if (!line.has(u"--diff"_s)) {
+        Listing listing(line);
         for (const Revision &revision : *revisions)
-            printJsonLine(revisionJson(revision));
+            listing.print(revisionJson(revision));
         return ExitCode::Done;
     }
     const auto before = service.document(subject, line.value(u"--diff"_s).toLongLong()).result();
@@ -123,8 +125,9 @@ ExitCode history(const CommandLine &line)
     if (!entries)
         return failed(entries.error());
     if (given == kinds.end()) {
+        Listing listing(line);
         for (const HistoryEntry &entry : *entries) {
-            printJsonLine({{u"kind"_s, kinds.value(int(entry.subject.kind))},
+            listing.print({{u"kind"_s, kinds.value(int(entry.subject.kind))},
                            {u"id"_s, entry.subject.id},
                            {u"name"_s, entry.name},
                            {u"deleted"_s, entry.isDeleted}});

@@ -2,6 +2,7 @@
 // Commands for resources and for a channel's Java setting.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/listing.h"
 #include "app/commands/open_workspace.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
@@ -62,11 +63,12 @@ ExitCode resources(const CommandLine &line)
         return failed(engine.error());
     ConfigurationService &service = (*engine)->configuration();
     ExitCode code = ExitCode::Done;
+    Listing listing(line);
     for (const LibraryResource &each : service.resources()) {
         const Result<ResourceLibraries> libraries = service.resourceLibraries(each.id).result();
         if (!libraries)
             code = failed(libraries.error());
-        printJsonLine({{u"id"_s, each.id},
+        listing.print({{u"id"_s, each.id},
                        {u"name"_s, each.name},
                        {u"description"_s, each.description},
                        {u"directory"_s, each.directory},

@@ -3,6 +3,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/commands/progress_line.h"
 #include "app/control_protocol.h"
 #include "app/message_selection.h"
 #include "engine/base/literals.h"
@@ -10,7 +11,6 @@
 
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
 
 namespace millrace::commands {
 
@@ -58,7 +58,7 @@ ExitCode requestJob(const CommandLine &line, QJsonObject request)
         return failed(asked->error());
     const QJsonObject answer = (**asked).toObject();
     if (!answer.isEmpty())
-        printOut(QJsonDocument(answer).toJson(QJsonDocument::Compact));
+        printJson(answer);
     const bool allDone = answer.value(QLatin1String("failed")).toInteger() == 0
         && answer.value(QLatin1String("endedBecause")).toString().isEmpty();
     return allDone ? ExitCode::Done : ExitCode::Failed;
@@ -179,10 +179,11 @@ ExitCode exportMessages(const CommandLine &line)
         return failed(opened.error());
     const auto &[engine, channel] = *opened;
     request.messages.query.channelId = channel;
-    const auto written = engine->messages().exportMessages(request).result();
+    const auto written = resultWithProgress("Exporting",
+                                            engine->messages().exportMessages(request));
     if (!written)
         return failed(written.error());
-    printOut(QJsonDocument(QJsonObject{{u"done"_s, *written}}).toJson(QJsonDocument::Compact));
+    printJson({{u"done"_s, *written}});
     return ExitCode::Done;
 }
 

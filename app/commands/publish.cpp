@@ -50,7 +50,7 @@ public:
 
     ExitCode print(const QString &action, const QJsonObject &request = {})
     {
-        return printAnswer(ask(action, request));
+        return printAnswer(m_line, ask(action, request));
     }
 
 private:

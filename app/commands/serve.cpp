@@ -9,8 +9,10 @@
 #include "engine/api/broker_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/log_format.h"
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
+#include "engine/metrics/metrics_server.h"
 #include "engine/services/engine.h"
 
 #include <QCoreApplication>
@@ -26,6 +28,7 @@ namespace millrace::commands {
 namespace {
 
 const QString maxFrameOption = u"--max-frame-bytes"_s; // The default is 128 MB.
+const QString metricsOption = u"--metrics"_s;
 
 // Returns the imported channels, or prints the error and returns std::nullopt.
 std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &name)
@@ -41,7 +44,7 @@ std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &n
         return std::nullopt;
     }
     for (const QString &warning : importWarnings(*outcome))
-        printError(u"%1: warning: %2"_s.arg(name, warning));
+        printError(u"%1: warning: %2"_s.arg(name, warning), LogLevel::Warning);
     return outcome->channels;
 }
 
@@ -82,10 +85,28 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
     return failures.empty();
 }
 
+Result<void> applyLogFormat(const CommandLine &line)
+{
+    const QString format = line.value(u"--log-format"_s);
+    if (!line.has(u"--log-format"_s) || format == u"text")
+        return {};
+    if (format != u"json")
+        return Error{ErrorCode::Invalid,
+                     u"--log-format takes text or json, not \"%1\""_s.arg(format)};
+    Log::setFormat(Log::Format::Json);
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &, const QString &text) {
+        const bool isError = type == QtCriticalMsg || type == QtFatalMsg;
+        printError(text, isError ? LogLevel::Error : LogLevel::Warning);
+    });
+    return {};
+}
+
 } // namespace
 
 ExitCode serve(const CommandLine &line)
 {
+    if (const Result<void> applied = applyLogFormat(line); !applied)
+        return misused(applied.error());
     EngineOptions options = workspaceOptions(line);
     if (line.has(u"--database"_s) && options.database.isEmpty()) {
         printError(u"--database is empty"_s);
@@ -103,6 +124,9 @@ ExitCode serve(const CommandLine &line)
     const Result<qint64> brokerPort = line.number(u"--broker-port"_s, 0, 0, 65535);
     if (!brokerPort)
         return misused(brokerPort.error());
+    const Result<MetricsAddress> metricsAddress = MetricsAddress::parse(line.value(metricsOption));
+    if (line.has(metricsOption) && !metricsAddress)
+        return misused({ErrorCode::Invalid, u"--metrics: "_s + metricsAddress.error().message});
     const ServiceNotifier notifier;
     notifier.setStatus("Opening the workspace");
     const EngineProcess process;
@@ -117,10 +141,18 @@ ExitCode serve(const CommandLine &line)
     if (line.has(u"--log-confidential"_s))
         Log::setConfidentialFields(Log::ConfidentialFields::Written);
     warnIfWorkspaceIsShared(line.dataDir);
+    MetricsServer metrics(engine->services());
+    if (line.has(metricsOption)) {
+        const Result<QString> url = metrics.listen(*metricsAddress);
+        if (!url)
+            return failed({url.error().code, u"--metrics: "_s + url.error().message});
+        printOut("metrics " + url->toUtf8());
+    }
     QCoreApplication &application = *QCoreApplication::instance();
     std::atomic<bool> isStopping = false;
     QObject::connect(&process, &EngineProcess::stopRequested, &process, [&] {
         isStopping = true;
+        metrics.advanceTo(MetricsServer::Phase::Stopping);
         notifier.reportStopping();
         whenReady(&application, engine->deployment().undeployAll(),
                   [](const Result<void> &) { QCoreApplication::quit(); });
@@ -148,6 +180,7 @@ ExitCode serve(const CommandLine &line)
         if (isStopping)
             return;
         if (keepGoing || (imported.all && deployed)) {
+            metrics.advanceTo(MetricsServer::Phase::Running);
             notifier.reportReady(imported.all && deployed
                                      ? "Running"
                                      : "Running; not all channels could be deployed at startup");

@@ -4,6 +4,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
+#include "app/commands/progress_line.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
@@ -33,12 +34,16 @@ ExitCode backup(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    return printBackupReport((*engine)->storage().backUp(pathOperand(line)).result());
+    return printBackupReport(
+        resultWithProgress("Backing up", (*engine)->storage().backUp(pathOperand(line))));
 }
 
 ExitCode restore(const CommandLine &line)
 {
-    const Result<BackupReport> report = Engine::restore(pathOperand(line), workspaceOptions(line));
+    const Result<BackupReport> report = [&line] {
+        const ProgressLine progress("Restoring");
+        return Engine::restore(pathOperand(line), workspaceOptions(line));
+    }();
     if (!report)
         return failed(report.error());
     if (const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly); !engine) {
@@ -53,7 +58,7 @@ ExitCode check(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const Result<CheckReport> report = (*engine)->storage().check().result();
+    const Result<CheckReport> report = resultWithProgress("Checking", (*engine)->storage().check());
     if (!report)
         return failed(report.error());
     printJsonLine({{u"messages"_s, report->messages},

@@ -5,6 +5,7 @@
 #include "app/commands/folder_workspace.h"
 #include "app/commands/open_workspace.h"
 #include "app/commands/preview_options.h"
+#include "app/commands/progress_line.h"
 #include "app/commands/test_report.h"
 
 #include <QSaveFile>
@@ -184,8 +185,8 @@ ExitCode checkHistory(const CommandLine &line)
     if (!channel)
         return failed(channel.error());
     request.setup = {.channel = *channel, .allowed = *allowed};
-    const Result<HistoryCheckReport> report =
-        (*engine)->services().tests.checkHistory(request).result();
+    const Result<HistoryCheckReport> report = resultWithProgress(
+        "Checking", (*engine)->services().tests.checkHistory(request));
     (*engine)->flushEvents(); // A closed pipe ends the process, so record the access first.
     if (!report)
         return failed(report.error());

@@ -2,6 +2,7 @@
 // Commands that read the workspace directly, whether or not an engine is running.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/listing.h"
 #include "app/commands/open_workspace.h"
 #include "app/message_selection.h"
 #include "app/monitor_json.h"
@@ -15,13 +16,13 @@ namespace millrace::commands {
 
 namespace {
 
-Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id)
+Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id, Listing &listing)
 {
     const auto message = engine.messages().loadMessage(channel, id).result();
     if (!message)
         return message.error();
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
-    printJsonLine(messageToJson(*message));
+    listing.print(messageToJson(*message));
     if (const QString damage = message->damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
     return {};
@@ -43,7 +44,7 @@ Result<std::vector<MessageId>> matchingIds(Engine &engine, MessageQuery query)
 }
 
 // Prints messages in ascending order, one page at a time to bound memory use.
-Result<void> printMessages(Engine &engine, MessageQuery query)
+Result<void> printMessages(Engine &engine, MessageQuery query, Listing &listing)
 {
     const ChannelId &channel = query.channelId;
     for (qint64 damaged = 0;;) {
@@ -53,7 +54,7 @@ Result<void> printMessages(Engine &engine, MessageQuery query)
         if (!ids)
             return ids.error();
         for (const MessageId id : *ids) {
-            const auto printed = printMessage(engine, channel, id);
+            const auto printed = printMessage(engine, channel, id, listing);
             // A message that was removed concurrently is not an error.
             if (printed || printed.error().code == ErrorCode::NotFound)
                 continue;
@@ -95,8 +96,9 @@ ExitCode messages(const CommandLine &line)
     query.channelId = channel;
     query.since = *since;
     query.contents = *fields;
-    const auto printed = line.has(u"--id"_s) ? printMessage(*engine, channel, *id)
-                                             : printMessages(*engine, query);
+    Listing listing(line);
+    const auto printed = line.has(u"--id"_s) ? printMessage(*engine, channel, *id, listing)
+                                             : printMessages(*engine, query, listing);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 

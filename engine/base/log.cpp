@@ -2,12 +2,15 @@
 #include "engine/base/log.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log_format.h"
 #include "engine/base/log_redirect.h"
 #include "engine/base/private_files.h"
 #include "engine/base/thread_name.h"
 
 #include <QDateTime>
 #include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 
 #include <spdlog/pattern_formatter.h>
@@ -48,9 +51,21 @@ spdlog::level::level_enum spdlogLevel(LogLevel level)
     return spdlog::level::info;
 }
 
-std::unique_ptr<spdlog::formatter> utcFormat(const char *pattern)
+// The lines are formatted here, so the sinks only add the line break.
+std::unique_ptr<spdlog::formatter> lineFormatter()
 {
-    return std::make_unique<spdlog::pattern_formatter>(pattern, spdlog::pattern_time_type::utc);
+    return std::make_unique<spdlog::pattern_formatter>("%v");
+}
+
+QString logLevelText(LogLevel level)
+{
+    const spdlog::string_view_t name = spdlog::level::to_string_view(spdlogLevel(level));
+    return QString::fromLatin1(name.data(), qsizetype(name.size()));
+}
+
+QString logTimeText(qint64 time)
+{
+    return QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODateWithMs);
 }
 
 // Keeps a logged value from starting a line of its own or controlling a terminal.
@@ -89,7 +104,7 @@ std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> openLogFile(const QString 
     auto file = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
         QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(), 5 * 1024 * 1024,
         2, false, privateLogFiles());
-    file->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
+    file->set_formatter(lineFormatter());
     return file;
 }
 
@@ -106,6 +121,7 @@ struct Sinks
     std::mutex mutex;
     std::atomic<LogLevel> level = LogLevel::Info;
     std::atomic<Log::ConfidentialFields> confidentialFields = Log::ConfidentialFields::Withheld;
+    std::atomic<Log::Format> format = Log::Format::Text;
     std::shared_ptr<spdlog::sinks::stderr_sink_mt> console =
         std::make_shared<spdlog::sinks::stderr_sink_mt>();
     std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> file; // guarded by mutex
@@ -116,7 +132,7 @@ struct Sinks
     Sinks()
     {
         console->set_level(spdlog::level::warn);
-        console->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
+        console->set_formatter(lineFormatter());
     }
 };
 
@@ -124,6 +140,40 @@ Sinks &sinks()
 {
     static Sinks *const instance = new Sinks;
     return *instance;
+}
+
+// Returns "key=value".
+QString logFieldText(const LogField &field)
+{
+    const bool isWithheld = field.isConfidential
+        && sinks().confidentialFields == Log::ConfidentialFields::Withheld;
+    return QString::fromLatin1(field.key) + u'=' + (isWithheld ? u"(withheld)"_s : field.value);
+}
+
+QByteArray formatLogEntry(const LogEntry &entry)
+{
+    if (sinks().format == Log::Format::Json)
+        return Log::toJson(entry);
+    QString text = u'[' + entry.thread + u"] "_s + entry.text;
+    for (const LogField &field : entry.fields)
+        text += u' ' + logFieldText(field);
+    return u"%1 %2 %3 %4"_s
+        .arg(logTimeText(entry.time), logLevelText(entry.level).leftJustified(7), entry.logger,
+             withControlsEscaped(Log::withoutPasswords(text)))
+        .toUtf8();
+}
+
+void reportLogFileFailure(const char *reason)
+{
+    LogEntry entry;
+    entry.time = QDateTime::currentMSecsSinceEpoch();
+    entry.level = LogLevel::Error;
+    entry.logger = u"log"_s;
+    entry.text = u"the log file can't be written for now: "_s + QString::fromLocal8Bit(reason);
+    const QByteArray line = sinks().format == Log::Format::Json
+        ? Log::toJson(entry)
+        : QByteArray("millrace: " + entry.text.toUtf8());
+    std::fprintf(stderr, "%s\n", line.constData());
 }
 
 } // namespace
@@ -144,14 +194,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     entry.fields = fields;
     if (redirect)
         return (*redirect)(entry);
-    QString line = QLatin1Char('[') + entry.thread + QLatin1String("] ") + text;
-    for (const Field &field : fields) {
-        const bool isWithheld = field.isConfidential
-            && s.confidentialFields == ConfidentialFields::Withheld;
-        line += QLatin1Char(' ') + QString::fromLatin1(field.key) + QLatin1Char('=')
-            + (isWithheld ? u"(withheld)"_s : field.value);
-    }
-    const QByteArray bytes = withControlsEscaped(withoutPasswords(line)).toUtf8();
+    const QByteArray bytes = formatLogEntry(entry);
     const spdlog::details::log_msg message(
         logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
     if (s.console->should_log(message.level) && isStderrWritable()) {
@@ -170,8 +213,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     } catch (const spdlog::spdlog_ex &failure) { // a full disk must not end the process
         s.file.reset();
         if (!hasFailed)
-            std::fprintf(stderr, "millrace: the log file can't be written for now: %s\n",
-                         failure.what());
+            reportLogFileFailure(failure.what());
     }
     entry.number = ++s.lastNumber;
     s.ring.push_back(std::move(entry));
@@ -208,6 +250,35 @@ QString Log::withoutPasswords(QString text)
 void Log::setConfidentialFields(ConfidentialFields fields)
 {
     sinks().confidentialFields = fields;
+}
+
+void Log::setFormat(Format format)
+{
+    sinks().format = format;
+}
+
+Log::Format Log::format()
+{
+    return sinks().format;
+}
+
+QByteArray Log::toJson(const LogEntry &entry)
+{
+    QJsonObject fields;
+    for (const LogField &field : entry.fields) {
+        // The key takes part, as it does in text, because it may mark the value as a password.
+        fields.insert(QLatin1String(field.key),
+                      withoutPasswords(logFieldText(field)).section(u'=', 1));
+    }
+    const QJsonObject object{{u"time"_s, logTimeText(entry.time)},
+                             {u"level"_s, logLevelText(entry.level)},
+                             {u"logger"_s, entry.logger},
+                             {u"thread"_s, withoutPasswords(entry.thread)},
+                             {u"message"_s, withoutPasswords(entry.text)},
+                             {u"fields"_s, fields}};
+    // Qt escapes only the control characters that JSON forbids.
+    const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    return withControlsEscaped(QString::fromUtf8(json)).toUtf8();
 }
 
 void Log::setLevel(LogLevel level)

@@ -88,6 +88,7 @@ const std::vector<Module> modules = {
      belowChannel + QStringList{"engine/channel/", "engine/preview/", "engine/authoring/"},
      {"QtCore"}},
     {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
+    {"engine/metrics/", foundation + QStringList{"engine/net/", "engine/api/"}, {"QtCore"}},
     {"engine/services/", {"engine/"}, {"QtCore"}},
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
@@ -124,7 +125,9 @@ const std::vector<Module> modules = {
     uiModule("start", "theme widgets core commands"),
     uiModule("testing", "theme widgets core review document commands messages/viewer settings"),
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
-    {"app/", publicEngine + QStringList{"engine/services/engine.h", "ui/"},
+    {"app/",
+     publicEngine
+         + QStringList{"engine/services/engine.h", "engine/metrics/metrics_server.h", "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };
 

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_metrics
+    DEPENDS
+        millrace_api
+    PRIVATE_DEPENDS
+        millrace_net
+    SOURCES
+        metrics_collector.cpp
+        metrics_server.cpp
+        metrics_text.cpp
+        process_metrics.cpp
+)

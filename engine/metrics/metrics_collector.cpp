@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/metrics/metrics_collector.h"
+
+#include "engine/base/literals.h"
+#include "engine/metrics/metrics_text.h"
+
+#include <QDateTime>
+#include <QDeadlineTimer>
+
+#include <algorithm>
+#include <optional>
+#include <thread>
+
+namespace millrace {
+
+namespace {
+
+using MetricLabels = MetricsText::Labels;
+
+MetricLabels withLabel(MetricLabels labels, const char *name, const QString &value)
+{
+    labels.emplace_back(name, value);
+    return labels;
+}
+
+// Names are for people. The IDs keep the series apart, and survive a change of name.
+MetricLabels channelLabels(const ChannelSnapshot &channel)
+{
+    return {{"channel", channel.name}, {"channel_id", channel.id}};
+}
+
+MetricLabels connectorLabels(const ChannelSnapshot &channel, const ConnectorSnapshot &connector)
+{
+    return withLabel(withLabel(channelLabels(channel), "connector", connector.name), "connector_id",
+                     QString::number(connector.metaDataId));
+}
+
+void addMessageCounts(MetricsText &text, const char *name, const char *help,
+                      const MetricLabels &labels, const Counters &counters)
+{
+    text.add(name, help, withLabel(labels, "status", u"received"_s), counters.received);
+    text.add(name, help, withLabel(labels, "status", u"filtered"_s), counters.filtered);
+    text.add(name, help, withLabel(labels, "status", u"sent"_s), counters.sent);
+    text.add(name, help, withLabel(labels, "status", u"error"_s), counters.error);
+}
+
+void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
+{
+    const MetricLabels labels = channelLabels(channel);
+    // Every state has a series, so that an alert can ask for state="started" being 0.
+    for (int state = 0; state <= int(ChannelState::Stopped); ++state) {
+        text.add("millrace_channel_state", "1 for the state that the channel is in, otherwise 0.",
+                 withLabel(labels, "state", channelStateName(ChannelState(state)).toLower()),
+                 qint64(channel.state == ChannelState(state)));
+    }
+    text.add("millrace_channel_enabled", "Whether the channel is enabled.", labels,
+             qint64(channel.enabled));
+    text.add("millrace_channel_storage_problem",
+             "Whether the channel waits for disk space or the database.", labels,
+             qint64(!channel.storageProblem.isEmpty()));
+    addMessageCounts(text, "millrace_channel_messages_total", "Lifetime statistics of the channel.",
+                     labels, channel.statistics.lifetime);
+    if (channel.lastMessageDate > 0) {
+        text.add("millrace_channel_last_message_timestamp_seconds",
+                 "When the channel last received a message.", labels,
+                 double(channel.lastMessageDate) / 1000);
+    }
+}
+
+void addConnectorMetrics(MetricsText &text, const MetricLabels &labels,
+                         const ConnectorSnapshot &connector)
+{
+    text.add("millrace_connector_started", "Whether the connector is started.", labels,
+             qint64(connector.state == ChannelState::Started));
+    text.add("millrace_connector_connections", "Open connections of the connector.", labels,
+             qint64(connector.connectionCount));
+    addMessageCounts(text, "millrace_connector_messages_total",
+                     "Lifetime statistics of the connector.", labels,
+                     connector.statistics.lifetime);
+    text.add("millrace_queue_messages", "Messages in the queue of the connector.", labels,
+             connector.statistics.current.queued);
+    text.add("millrace_queue_retrying", "Whether the last attempt of a queued message failed.",
+             labels, qint64(connector.isRetrying));
+}
+
+void addQueueAges(MetricsText &text, const std::vector<ChannelSnapshot> &channels,
+                  const std::vector<QueueState> &queues)
+{
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    std::map<std::pair<ChannelId, MetaDataId>, qint64> ages;
+    for (const QueueState &queue : queues) {
+        if (queue.received > 0)
+            ages[{queue.channelId, queue.metaDataId}] = std::max<qint64>(0, now - queue.received);
+    }
+    for (const ChannelSnapshot &channel : channels) {
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            text.add("millrace_queue_oldest_message_age_seconds",
+                     "How long the oldest queued message has waited; 0 if there is none.",
+                     connectorLabels(channel, connector),
+                     double(ages[{channel.id, connector.metaDataId}]) / 1000);
+        }
+    }
+}
+
+void addBrokerMetrics(MetricsText &text, const broker::Status &status)
+{
+    text.add("millrace_broker_online", "Whether the embedded broker accepts clients.", {},
+             qint64(status.state == broker::State::Online));
+    text.add("millrace_broker_problem", "Whether the broker cannot listen or store messages.", {},
+             qint64(!status.problem.isEmpty()));
+    text.add("millrace_broker_connections", "Open connections of the broker.", {},
+             qint64(status.connections.size()));
+    // Clients name the other destinations, possibly after message data, and can create any number.
+    std::map<QString, broker::DestinationStatus> totals;
+    for (const broker::DestinationStatus &each : status.destinations) {
+        const bool isConfigured = each.origin == broker::Origin::Administrator
+            || each.origin == broker::Origin::System;
+        broker::DestinationStatus &total = totals[isConfigured ? each.name.address() : u"other"_s];
+        total.messages += each.messages;
+        total.bytes += each.bytes;
+        total.consumers += each.consumers;
+    }
+    for (const auto &[address, total] : totals) {
+        const MetricLabels labels{{"destination", address}};
+        text.add("millrace_broker_messages", "Messages that wait or are unacknowledged.", labels,
+                 total.messages);
+        text.add("millrace_broker_message_bytes", "The size of the broker's messages.", labels,
+                 total.bytes);
+        text.add("millrace_broker_consumers", "Consumers of the destination.", labels,
+                 qint64(total.consumers));
+    }
+}
+
+void addPublisherMetrics(MetricsText &text, const publisher::ConnectionStatus &status)
+{
+    const MetricLabels labels{{"connection", status.name}};
+    text.add("millrace_publisher_stored_documents", "Documents in the outbound store.", labels,
+             status.storedDocuments);
+    text.add("millrace_publisher_stored_bytes", "The size of the outbound store.", labels,
+             status.storedBytes);
+    text.add("millrace_publisher_sent_documents_total", "Documents that the broker accepted.",
+             labels, status.sent);
+}
+
+// Returns the result if it arrives in time, and records in `text` whether it did.
+template<typename T>
+std::optional<T> collected(MetricsText &text, const QString &collector,
+                           const QFuture<Result<T>> &future, const QDeadlineTimer &deadline)
+{
+    while (!future.isFinished() && !deadline.hasExpired()) // QFuture cannot wait with a timeout.
+        std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    std::optional<T> value;
+    if (future.isFinished() && future.resultCount() > 0) {
+        if (Result<T> result = future.result())
+            value = std::move(*result);
+    }
+    text.add("millrace_collector_success", "Whether this group of metrics could be read in time.",
+             {{"collector", collector}}, qint64(value.has_value()));
+    return value;
+}
+
+} // namespace
+
+void MetricsCollector::collect(MetricsText &text)
+{
+    std::unique_lock lock(m_mutex);
+    if (m_queues.isFinished())
+        m_queues = m_services.monitor.queues();
+    if (m_broker.isFinished())
+        m_broker = m_services.broker.status();
+    if (m_publisher.isFinished())
+        m_publisher = m_services.publisher.status();
+    const auto [queues, brokerStatus, publisherStatus] = std::tuple(m_queues, m_broker,
+                                                                    m_publisher);
+    lock.unlock();
+
+    const std::vector<ChannelSnapshot> channels = m_services.channels.snapshots();
+    for (const ChannelSnapshot &channel : channels) {
+        addChannelMetrics(text, channel);
+        for (const ConnectorSnapshot &connector : channel.connectors)
+            addConnectorMetrics(text, connectorLabels(channel, connector), connector);
+    }
+    const QDeadlineTimer deadline(std::chrono::seconds(2));
+    if (const auto states = collected(text, u"queue_age"_s, queues, deadline))
+        addQueueAges(text, channels, *states);
+    if (const auto status = collected(text, u"broker"_s, brokerStatus, deadline))
+        addBrokerMetrics(text, *status);
+    if (const auto connections = collected(text, u"publisher"_s, publisherStatus, deadline)) {
+        for (const publisher::ConnectionStatus &connection : *connections)
+            addPublisherMetrics(text, connection);
+    }
+}
+
+} // namespace millrace
