@@ -6,8 +6,8 @@
     durability.py --millrace BIN --suite ext4            (as root: mounts real images)
     on_postgres.py --millrace BIN durability.py --suite postgres
 """
-import argparse, base64, contextlib, copy, json, os, pathlib, re, select, shutil, socket, socketserver
-import sqlite3, subprocess, sys, tempfile, threading, time, traceback
+import argparse, base64, contextlib, copy, http.client, json, os, pathlib, re, select, shutil, socket
+import socketserver, sqlite3, subprocess, sys, tempfile, threading, time, traceback
 import xml.etree.ElementTree as xml
 from unittest import mock
 
@@ -58,6 +58,7 @@ class Site(contextlib.ExitStack):
         super().__init__()
         self.options, self.port, self.files = options, reserve_port(), []
         self.top = self.disk = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="mr-disk-"))).resolve()
+        self.metrics_port = reserve_port()
         self.delivered, self.on_delivery = [], {}
 
     def serve(self, server):
@@ -113,7 +114,8 @@ class Site(contextlib.ExitStack):
         shim = {"LD_PRELOAD": self.options.shim, "DISK_SHIM_ROOT": str(self.top),
                 "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
         with mock.patch.dict(os.environ, shim if self.options.shim else {}):
-            self.engine = Millrace(self.options.millrace, self.data, self.files)
+            self.engine = Millrace(self.options.millrace, self.data, self.files,
+                                   ["--metrics", str(self.metrics_port)])
         self.callback(self.engine.stop)
 
     def cli(self, command, *arguments):
@@ -121,6 +123,11 @@ class Site(contextlib.ExitStack):
 
     def status(self):
         return next(row for row in json.loads(self.cli("status"))["channels"] if row["name"] == "main")
+
+    def get(self, path):
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.metrics_port, timeout=60)) as client:
+            client.request("GET", path)
+            return client.getresponse().read().decode()
 
     def wait_for_sent(self, count):
         until(lambda: self.status()["statistics"]["sent"] >= count, f"{count} SENT")
@@ -187,6 +194,8 @@ def fill_disk_during_a_send(site, queued):
 
 def full_disk_delivers_once(site, queued):
     fill_disk_during_a_send(site, queued)
+    expect(site.get("/healthz"), "storage problem\n")
+    expect(re.findall(r"(?m)^millrace_channel_storage_problem.* (.)$", site.get("/metrics")), ["1"])
     (site.top / "low").touch()
     until(lambda: site.status()["state"] == "PAUSED", "the source to pause")
     until(lambda: socket.socket().connect_ex(("127.0.0.1", site.port)), "the port to close")
@@ -200,6 +209,7 @@ def full_disk_delivers_once(site, queued):
     expect(site.delivered, [b"first", b"second"])
     status = site.status()
     expect((status["state"], status.get("storageProblem"), status["statistics"]["sent"]), ("STARTED", None, 2))
+    expect(site.get("/healthz"), "ok\n")
     site.engine.stop()
     events = site.cli("events")
     for name in "Database unavailable", "Database available", "Disk space low", "Disk space available":
