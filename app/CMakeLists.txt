@@ -12,7 +12,6 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         millrace_metrics
         CLI11::CLI11
         Qt6::Concurrent
-        Qt6Keychain::Qt6Keychain
     SOURCES
         action_request.cpp
         action_table.cpp
@@ -51,7 +50,6 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         control_protocol.cpp
         control_request.cpp
         control_server.cpp
-        desktop_keyring.cpp
         engine_process.cpp
         history_requests.cpp
         index_requests.cpp
@@ -71,8 +69,11 @@ millrace_add_module(millrace_app AUTOMOC
     DEPENDS
         millrace_commands
         millrace_ui_shell
+    PRIVATE_DEPENDS
+        Qt6Keychain::Qt6Keychain
     SOURCES
         application.cpp
+        desktop_keyring.cpp
 )
 
 add_executable(millrace main.cpp)

@@ -6,9 +6,12 @@
 #include <QStringList>
 
 #include <map>
+#include <memory>
 #include <optional>
 
 namespace millrace {
+
+class Keyring;
 
 /// The exit codes of the program. Users' scripts depend on them; see docs/command_line.md.
 enum class ExitCode { Done = 0, Failed = 1, Usage = 2, NotDeployed = 3, InUse = 4, NoEngine = 5 };
@@ -20,6 +23,7 @@ struct CommandLine
     QString dataDir; ///< The absolute path of the workspace.
     QStringList files; ///< The positional arguments.
     std::map<QString, QStringList> options; ///< Keyed by name, such as "--channel".
+    std::shared_ptr<Keyring> keyring; ///< Set by runProgram(); null in millrace-server.
 
     bool has(const QString &option) const { return options.contains(option); }
     /// Returns the last value of `option`, or an empty string if it was not given.

@@ -51,7 +51,7 @@ Result<QString> runKeyringJob(QKeychain::Job *job, const QString &keyId)
 
 bool DesktopKeyring::acceptsNewKeys() const
 {
-    // Only QGuiApplication has this property, and the server does not link Qt GUI.
+    // Only QGuiApplication has this property, and commands run without one.
     const QString platform = QCoreApplication::instance()->property("platformName").toString();
     return (platform == u"xcb" || platform.startsWith(u"wayland")) && hasSessionBus();
 }

@@ -7,7 +7,7 @@ namespace millrace {
 
 /// Keeps workspace keys in the Secret Service or KWallet, through QtKeychain.
 ///
-/// Only the UI on an X11 or Wayland desktop stores new keys here; every command can read them.
+/// Only the UI on an X11 or Wayland desktop stores new keys here; its commands can read them.
 /// Calls run a local event loop while the user unlocks the keyring. Main thread only.
 class DesktopKeyring final : public Keyring
 {

@@ -85,7 +85,8 @@ Command findCommand(const QString &name)
 
 } // namespace
 
-int runProgram(int argc, char **argv, DefaultCommand defaultCommand)
+int runProgram(int argc, char **argv, DefaultCommand defaultCommand,
+               std::shared_ptr<Keyring> keyring)
 {
     // Set the names first, because the default data directory is derived from them.
     QCoreApplication::setApplicationName(u"millrace"_s);
@@ -93,12 +94,13 @@ int runProgram(int argc, char **argv, DefaultCommand defaultCommand)
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments << QString::fromLocal8Bit(argv[i]);
-    const auto line = parseCommandLine(arguments);
+    auto line = parseCommandLine(arguments);
     if (!line) {
         commands::printError(line.error().message);
         commands::printError(u"see: millrace help"_s);
         return int(ExitCode::Usage);
     }
+    line->keyring = std::move(keyring);
     if (const Command command = findCommand(line->command)) {
         QCoreApplication application(argc, argv);
         ExitCode code = command(*line);

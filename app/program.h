@@ -9,6 +9,8 @@ namespace millrace {
 using DefaultCommand = int (*)(int argc, char **argv, const CommandLine &line);
 
 /// Parses the arguments of main(), runs the command and returns the process exit code.
-int runProgram(int argc, char **argv, DefaultCommand defaultCommand);
+/// Commands look for the workspace key in `keyring`, if there is one.
+int runProgram(int argc, char **argv, DefaultCommand defaultCommand,
+               std::shared_ptr<Keyring> keyring = {});
 
 } // namespace millrace

@@ -3,7 +3,6 @@
 
 #include "app/commands/console.h"
 #include "app/control_protocol.h"
-#include "app/desktop_keyring.h"
 #include "app/workspace_actions.h"
 #include "engine/base/literals.h"
 
@@ -15,7 +14,7 @@ EngineOptions workspaceOptions(const CommandLine &line)
     options.dataDir = line.dataDir;
     options.database = line.value(u"--database"_s);
     options.keyFile = line.value(u"--key-file"_s);
-    options.keyring = std::make_shared<DesktopKeyring>();
+    options.keyring = line.keyring;
     return options;
 }
 
