@@ -64,6 +64,7 @@ add_compile_definitions(
 add_subdirectory(engine)
 add_subdirectory(ui)
 add_subdirectory(app)
+include(Install)
 if(MILLRACE_TESTS)
     enable_testing()
     add_subdirectory(tests)

@@ -84,11 +84,16 @@ Result<QByteArray> findRenderer()
 {
     const QString path = QFileInfo(QFile::symLinkTarget(u"/proc/self/exe"_s)).path()
         + u"/millrace-render"_s;
-    for (const QString &candidate : {path, QStringLiteral(MILLRACE_BUILT_RENDERER)}) {
+    QStringList candidates{path};
+    // Where Millrace is installed, the path of its build folder may belong to any user.
+    if (!path.startsWith(u"/usr/") && !path.startsWith(u"/opt/"))
+        candidates.append(QStringLiteral(MILLRACE_BUILT_RENDERER));
+    for (const QString &candidate : candidates) {
         if (QFileInfo(candidate).isExecutable())
             return QFile::encodeName(candidate);
     }
-    return Error{ErrorCode::NotFound, u"the program %1 is missing"_s.arg(path)};
+    return Error{ErrorCode::NotFound,
+                 u"the program %1 is missing; install the package millrace"_s.arg(path)};
 }
 
 Result<QByteArray> renderDocument(const PrintableHtml &document, DocumentFormat format,

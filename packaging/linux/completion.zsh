@@ -1,0 +1,30 @@
+#compdef millrace millrace-server
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Zsh completion for millrace and millrace-server. The words come from the program's help.
+
+local program=${~words[1]} command has_operand help i
+help=$($program help 2>/dev/null) || return
+for ((i = 2; i < CURRENT; ++i)); do
+    if [[ $words[i] == -* ]]; then
+        [[ $help == *$'\n  '"$words[i] "[A-Z\'\[]* ]] && ((++i)) # Skip its value.
+    elif [[ -n $command ]]; then
+        has_operand=yes
+    else
+        command=$words[i]
+        [[ $command == help ]] || help=$($program help $command 2>/dev/null) || return
+    fi
+done
+
+local -a entries
+if ((i > CURRENT)); then
+    : # The value of an option.
+elif [[ $PREFIX == -* ]]; then
+    compset -P '*=' || entries=(${(f)"$(sed -nE 's/^  (-h,)?(--[a-z0-9-]+)(.*  (.*)|.*)/\2:\4/p' <<<$help)"})
+elif [[ -z $has_operand ]]; then
+    entries=(${(f)"$(sed -nE '/^(Commands|Actions):/,/^$/ s/^  ([a-z][a-z0-9-]*)(.*  (.*)|.*)/\1:\3/p' <<<$help)"})
+fi
+if ((${#entries})); then
+    _describe millrace entries
+else
+    _files
+fi
