@@ -6,11 +6,7 @@ import hashlib, json, os, random, sys, time
 import xml.etree.ElementTree as ET
 
 from harness import check, expect, main, until
-from as4_partner import Partner, connect, sha256
-
-FRAGMENT = 64 << 10
-SPLIT = {"fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT, "applySecurityToSource": True, "joinTimeoutMin": 1},
-         "receipts": {"reply": "callback"}, "retry": {"count": 1000, "intervalSec": 1, "factor": 1}}
+from as4_partner import FRAGMENT, SPLIT, Partner, connect, sha256
 
 
 def serve(sender, receiver, *others):

@@ -10,6 +10,9 @@ from rig import reserve_port
 SERVICE, ACTION = "urn:example:files", "Deliver"
 ROLES = {"outbound": ("Sender", "Receiver"), "inbound": ("Receiver", "Sender")}
 REMOVES_ATTACHMENTS = {"properties/removeAttachmentsOnCompletion": True}
+FRAGMENT = 64 << 10
+SPLIT = {"fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT, "applySecurityToSource": True, "joinTimeoutMin": 1},
+         "receipts": {"reply": "callback"}, "retry": {"count": 1000, "intervalSec": 1, "factor": 1}}
 
 
 def rsa_certificate(folder, name):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks that the Database Reader and Writer must pass on every kind of database."""
-import subprocess
+import contextlib, sqlite3, subprocess
 import xml.etree.ElementTree as ET
 
 from harness import FAST_POLLING, QUEUED, check, expect, until
@@ -35,6 +35,16 @@ class Database:
 
     def writer(self, query, **others):
         return "Database Writer", "DatabaseDispatcher", {"url": self.url, "query": query} | self.settings | others
+
+
+class Sqlite(Database):
+    def __init__(self, box):
+        self.file = box.folder / "lab.db"
+        self.url = f"jdbc:sqlite:{self.file}?busy_timeout=60000"
+
+    def sql(self, statement):
+        with contextlib.closing(sqlite3.connect(self.file, timeout=60, isolation_level=None)) as connection:
+            return [str(row[0]) for row in connection.execute(statement)]
 
 
 def output(*command):

@@ -2,22 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3
 """Tests the Database Reader and Writer on SQLite, including what does not depend on the driver."""
-import contextlib, os, sqlite3, sys
+import os, sys
 from unittest import mock
 
 from harness import TESTS, expect, main, until
-from database_checks import MARK_EACH, ONE_POLL, UNREAD, Database, last_destination, register, rows
+from database_checks import MARK_EACH, ONE_POLL, UNREAD, Sqlite, last_destination, register, rows
 from rig import Mllp, accepted, adt, reserve_port
-
-
-class Sqlite(Database):
-    def __init__(self, box):
-        self.file = box.folder / "lab.db"
-        self.url = f"jdbc:sqlite:{self.file}?busy_timeout=60000"
-
-    def sql(self, statement):
-        with contextlib.closing(sqlite3.connect(self.file, timeout=60, isolation_level=None)) as connection:
-            return [str(row[0]) for row in connection.execute(statement)]
 
 
 def marks_nothing_after_a_failed_query(box, db):
