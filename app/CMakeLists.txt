@@ -26,6 +26,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         commands/connector_action.cpp
         commands/console.cpp
         commands/events.cpp
+        commands/failover.cpp
         commands/folder_workspace.cpp
         commands/history.cpp
         commands/import.cpp

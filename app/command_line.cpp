@@ -235,6 +235,9 @@ CommandParser::CommandParser()
         .flag("--keep-going", "Keep running if an import or deployment fails")
         .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
+        .flag("--standby", "Wait, and take over when the engine on the same database fails")
+        .exclusive("--standby", "--deploy")
+        .exclusive("--standby", "--deploy-all")
         .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
     addChannelCommands();
     addMessageCommands();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "app/commands/failover.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_server.h"
 #include "app/engine_process.h"
@@ -131,7 +132,9 @@ ExitCode serve(const CommandLine &line)
     notifier.setStatus("Opening the workspace");
     const EngineProcess process;
     options.haltTimeout = EngineProcess::haltTimeout;
-    auto opened = Engine::open(options);
+    options.onFenced = exitAsFenced;
+    auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
+                                           : Engine::open(options);
     if (!opened) {
         printError(opened.error().message);
         return opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;

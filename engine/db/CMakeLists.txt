@@ -6,6 +6,7 @@ millrace_add_module(millrace_db
         PkgConfig::sqlite3
         PkgConfig::libpq
     SOURCES
+        engine_presence.cpp
         group_writer.cpp
         jdbc_url.cpp
         postgres_connection.cpp

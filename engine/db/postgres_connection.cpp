@@ -2,6 +2,7 @@
 #include "engine/db/postgres_connection.h"
 
 #include "engine/base/literals.h"
+#include "engine/db/engine_presence.h"
 
 #include <QSqlDriver>
 #include <QUuid>
@@ -17,9 +18,6 @@
 namespace millrace {
 
 namespace {
-
-// The key of the advisory lock that an engine holds. The value is arbitrary.
-constexpr const char *engineLockKey = "7308325170464157541";
 
 template<auto free>
 struct FreeWith
@@ -458,7 +456,7 @@ Result<void> PostgresConnection::rollBack()
 // notice that the previous engine has exited.
 Result<void> PostgresConnection::lock(EngineLock kind)
 {
-    const QByteArray key(engineLockKey);
+    const QByteArray key = QByteArray::number(EnginePresence::engineLockKey);
     const QByteArray function = kind == EngineLock::Exclusive ? "pg_advisory_lock"
                                                               : "pg_advisory_lock_shared";
     const Result<void> locked = execute("SET lock_timeout = '3s'; SELECT " + function + "(" + key

@@ -47,6 +47,7 @@ millrace_add_module(millrace_services
         folder_sync.cpp
         folder_tree.cpp
         global_scripts.cpp
+        heartbeat.cpp
         import_screen.cpp
         local_as4_service.cpp
         local_broker_service.cpp
@@ -79,6 +80,7 @@ millrace_add_module(millrace_services
         script_secrets.cpp
         script_channels.cpp
         shared_code.cpp
+        standby.cpp
         status_reporter.cpp
         test_repository.cpp
         test_peer/exchange_log.cpp

@@ -23,6 +23,7 @@
 #include "engine/services/embedded_broker.h"
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
+#include "engine/services/heartbeat.h"
 #include "engine/services/local_as4_service.h"
 #include "engine/services/local_broker_service.h"
 #include "engine/services/local_channel_service.h"
@@ -82,6 +83,7 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
     access.protect(options.dataDir);
     access.protect(options.keyFile);
     access.protect(QDir(options.dataDir).filePath(KeyLocation::defaultFileName)); // May be a link.
+    access.protect(QDir(options.dataDir).filePath(QLatin1String(Spool::folderName))); // Likewise.
     access.protect(qEnvironmentVariable("PGPASSFILE"));
     access.protect(qEnvironmentVariable("PGSERVICEFILE"));
     access.protect(qEnvironmentVariable("CREDENTIALS_DIRECTORY")); // Set by systemd.
@@ -119,9 +121,10 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
 struct Engine::Components
 {
     Components(EngineOptions engineOptions, std::unique_ptr<FolderLock> folderLock,
+               std::unique_ptr<Heartbeat> startedHeartbeat,
                std::unique_ptr<SqlMessageStore> messageStore)
         : options(std::move(engineOptions)), lock(std::move(folderLock)),
-          store(std::move(messageStore))
+          heartbeat(std::move(startedHeartbeat)), store(std::move(messageStore))
     {}
 
     QString serverId() const
@@ -192,6 +195,7 @@ struct Engine::Components
     const EngineOptions options;
     const ReservedFiles reservedFiles{options.dataDir, options.keyFile};
     const std::unique_ptr<FolderLock> lock; // Null if read-only.
+    const std::unique_ptr<Heartbeat> heartbeat; // Null if read-only or on SQLite.
     const std::unique_ptr<SqlMessageStore> store;
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
@@ -317,6 +321,13 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     auto store = openWorkspaceStore(options, *database);
     if (!store)
         return store.error();
+    std::unique_ptr<Heartbeat> heartbeat;
+    if (runs && SqlConnection::isAddress(*database)) {
+        auto started = Heartbeat::start(**store, options.onFenced);
+        if (!started)
+            return started.error();
+        heartbeat = std::move(*started);
+    }
     if (runs) {
         if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database);
             !written)
@@ -324,7 +335,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         (*store)->spool().removeLeftovers();
     }
 
-    auto components = std::make_unique<Components>(options, std::move(lock), std::move(*store));
+    auto components = std::make_unique<Components>(options, std::move(lock), std::move(heartbeat),
+                                                   std::move(*store));
     if (auto loaded = components->load(); !loaded)
         return loaded.error();
     if (runs) {
@@ -332,15 +344,17 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             !opened)
             return opened.error();
         components->eventLog.emplace(components->events, components->store->eventStore());
-        if (components->lock->wasAbandoned()) {
+        const bool isTakeover = options.start == EngineOptions::Start::Takeover;
+        const bool hasCrashed = !isTakeover && components->lock->wasAbandoned();
+        if (isTakeover)
+            components->events.publish(auditEvent(u"Standby took over"_s, {}, {}));
+        if (hasCrashed) {
             const Error error{ErrorCode::Stopped,
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
         using enum publisher::Publisher::PreviousRun;
-        if (auto started = components->documents.start(components->lock->wasAbandoned() ? Crashed
-                                                                                        : Orderly);
-            !started)
+        if (auto started = components->documents.start(hasCrashed ? Crashed : Orderly); !started)
             return started.error();
         components->alerts.start();
         components->pruner.start();

@@ -18,6 +18,7 @@ millrace_add_module(millrace_store
         data_pruner.cpp
         disk_reserve.cpp
         database_check.cpp
+        database_claim.cpp
         journal.cpp
         journal_applier.cpp
         journal_record.cpp

@@ -8,6 +8,7 @@
 #include "engine/db/statement_write.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/batch_handler.h"
+#include "engine/store/database_claim.h"
 #include "engine/store/disk_reserve.h"
 #include "engine/store/journal.h"
 #include "engine/store/journal_applier.h"
@@ -96,7 +97,7 @@ Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
     if (!key)
         return key.error();
     const ContentCodec codec(*key);
-    const auto run = selectSetting(connection, codec, u"core"_s, u"engine.run"_s);
+    const auto run = selectSetting(connection, codec, claimCategory, claimName);
     return InspectedDatabase{codec, connection.isSqlite() && !hadLog && run && run->has_value()};
 }
 
@@ -111,45 +112,6 @@ void reportLostLog(SqlMessageStore &store)
     event.level = EventLevel::Warning;
     event.attributes.insert(u"reason"_s, text);
     (void)store.eventStore().appendEvents({event}); // A read-only store can only log it.
-}
-
-// Claims the database for this engine, which allocates message IDs in memory, and returns the
-// server ID. Each connection holds a lock. The run ID is recorded too, so that an engine that
-// lost all its connections cannot resume after another one has started.
-Result<QString> claimDatabase(SqlConnection &connection, const ContentCodec &codec,
-                              const QString &runId)
-{
-    Result<void> state = connection.lock(SqlConnection::EngineLock::Exclusive);
-    if (!state)
-        return state.error();
-    const auto stored = selectSetting(connection, codec, u"core"_s, u"server.id"_s);
-    if (!stored)
-        return stored.error();
-    const QString serverId = stored->value_or(QUuid::createUuid().toString(QUuid::WithoutBraces));
-    if (!stored->has_value())
-        state = upsertSetting(connection, codec, u"core"_s, u"server.id"_s, serverId);
-    if (state)
-        state = upsertSetting(connection, codec, u"core"_s, u"engine.run"_s, runId);
-    if (state && connection.isSqlite()) // Lets inspectDatabase() recognize a copy of the main file.
-        state = connection.execute("PRAGMA wal_checkpoint(PASSIVE)");
-    if (state)
-        state = connection.lock(SqlConnection::EngineLock::Shared);
-    return state ? Result<QString>(serverId) : state.error();
-}
-
-Result<void> confirmClaim(SqlConnection &connection, const ContentCodec &codec,
-                          const QString &runId)
-{
-    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
-        return locked;
-    const auto owner = selectSetting(connection, codec, u"core"_s, u"engine.run"_s);
-    if (!owner)
-        return owner.error();
-    if (*owner != runId) {
-        return Error{ErrorCode::Busy,
-                     u"%1: another engine has taken over this database"_s.arg(connection.name())};
-    }
-    return {};
 }
 
 Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannelId local)
@@ -277,6 +239,19 @@ QString workspaceFolderOf(const SqlStoreOptions &options)
     return options.key.folder.isEmpty() ? QFileInfo(options.database).path() : options.key.folder;
 }
 
+QString spoolFolderOf(const SqlStoreOptions &options)
+{
+    return QDir(workspaceFolderOf(options)).filePath(QLatin1String(Spool::folderName));
+}
+
+// A spool that is shared with a standby is a link to another disk.
+Spool::DiskGauge spoolGaugeOf(const SqlStoreOptions &options)
+{
+    const QString spool = spoolFolderOf(options);
+    const DiskReserve disk(QFileInfo(spool).isSymLink() ? spool : workspaceFolderOf(options));
+    return std::bind_front(&DiskReserve::measure, disk);
+}
+
 // Returns the position of the journal that is stored, if the journal has records beyond it.
 Result<std::optional<qint64>> positionBehindJournal(const QString &database, SqlConnection &reader)
 {
@@ -355,8 +330,11 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
             serverId = claimed->toUtf8();
             return {};
         };
-        pool.attach = [codec, runId](SqlConnection &connection) {
-            return confirmClaim(connection, codec, runId);
+        pool.attach = [codec, runId](SqlConnection &connection) -> Result<void> {
+            const Result<bool> isOwner = joinClaim(connection, codec, runId);
+            if (!isOwner)
+                return isOwner.error();
+            return *isOwner ? Result<void>() : claimLostError(connection.name());
         };
         pool.idleWork = freeRemovedTables;
     }
@@ -401,9 +379,7 @@ bool SqlMessageStore::needsUpgrade(const QString &database)
 SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
                                  QByteArray serverId, ContentCodec codec)
     : m_options(std::move(options)), m_serverId(std::move(serverId)), m_codec(std::move(codec)),
-      m_spool(QDir(workspaceFolderOf(m_options)).filePath(QLatin1String(Spool::folderName)),
-              m_codec.key(),
-              std::bind_front(&DiskReserve::measure, DiskReserve(workspaceFolderOf(m_options)))),
+      m_spool(spoolFolderOf(m_options), m_codec.key(), spoolGaugeOf(m_options)),
       m_attachments(m_options.access == DatabaseAccess::ReadWrite
                         ? std::make_shared<SpooledAttachments>(m_spool, m_options.database, m_codec)
                         : nullptr),

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Implements Engine::awaitTakeover(). See docs/high_availability.md.
+#include "engine/base/folder_lock.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/db/engine_presence.h"
+#include "engine/services/engine.h"
+#include "engine/services/heartbeat.h"
+#include "engine/store/key_location.h"
+#include "engine/store/schema.h"
+#include "engine/store/spool.h"
+#include "engine/store/workspace_database.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace millrace {
+
+namespace {
+
+// Longer than the lease, so that an engine that is merely cut off has exited by then.
+constexpr auto silenceBeforeTakeover = Heartbeat::lease + std::chrono::seconds(1);
+constexpr std::chrono::milliseconds standbyPollInterval{250};
+constexpr std::chrono::seconds standbyReconnectInterval{1};
+
+Result<void> checkStandbyFolder(const QString &folder)
+{
+    const auto lock = FolderLock::take(folder);
+    if (!lock)
+        return lock.error();
+    (*lock)->passOnAbandonment();
+    const QFileInfo spool(QDir(folder).filePath(QLatin1String(Spool::folderName)));
+    if (spool.isSymLink() && !spool.isDir())
+        return Error{ErrorCode::Io, u"%1 does not lead to a folder"_s.arg(spool.filePath())};
+    return {};
+}
+
+// Finds now what would otherwise only fail when the standby is needed.
+Result<std::unique_ptr<SqlConnection>> openCheckedDatabase(const QString &database,
+                                                           const KeyLocation &key)
+{
+    auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
+    if (!connection)
+        return connection;
+    const Result<int> version = Schema::storedVersion(**connection);
+    if (!version)
+        return version.error();
+    if (*version < 2) { // Version 1 has no key.
+        return Error{ErrorCode::Invalid,
+                     u"%1 has no workspace to stand by for. Start an engine on it first."_s.arg(
+                         (*connection)->name())};
+    }
+    const Result<QString> keyId = Schema::storedKeyId(**connection);
+    if (!keyId)
+        return keyId.error();
+    if (const Result<SecretKey> found = key.find(*keyId); !found)
+        return found.error();
+    return connection;
+}
+
+// Only silence on one unbroken connection counts, so an outage of the server is no takeover.
+Result<void> outlastEngine(SqlConnection &connection)
+{
+    QString state;
+    auto changed = std::chrono::steady_clock::now();
+    for (;; std::this_thread::sleep_for(standbyPollInterval)) {
+        const auto asked = std::chrono::steady_clock::now();
+        const Result<EnginePresence::Observation> seen = EnginePresence::observe(connection);
+        if (!seen)
+            return seen.error();
+        if (std::exchange(state, seen->state) != seen->state || seen->isStarting)
+            changed = std::chrono::steady_clock::now();
+        else if (asked - changed >= silenceBeforeTakeover)
+            return EnginePresence::endSessions(connection, seen->sessions);
+    }
+}
+
+std::unique_ptr<SqlConnection> reconnectStandby(const QString &database)
+{
+    for (;;) {
+        std::this_thread::sleep_for(standbyReconnectInterval);
+        auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
+        if (connection && EnginePresence::announceStandby(**connection))
+            return std::move(*connection);
+    }
+}
+
+} // namespace
+
+Result<void> Engine::awaitTakeover(const EngineOptions &options,
+                                   const std::function<void()> &onWaiting)
+{
+    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
+    if (!database)
+        return database.error();
+    if (!SqlConnection::isAddress(*database)) {
+        return Error{ErrorCode::Invalid,
+                     u"A standby needs a workspace on PostgreSQL; name it with --database"_s};
+    }
+    if (const Result<void> usable = checkStandbyFolder(options.dataDir); !usable)
+        return usable;
+    auto opened = openCheckedDatabase(*database,
+                                      {options.dataDir, options.keyFile, options.keyring.get()});
+    if (!opened)
+        return opened.error();
+    std::unique_ptr<SqlConnection> connection = std::move(*opened);
+    if (const Result<void> saved = saveWorkspaceDatabase(options.dataDir, *database); !saved)
+        return saved;
+    if (const Result<void> announced = EnginePresence::announceStandby(*connection); !announced)
+        return announced;
+    onWaiting();
+    if (!QDir(options.dataDir).exists(QLatin1String(Spool::folderName))) {
+        Log::warning("engine",
+                     u"The spool is not shared, so AS4 transfers and streamed attachments will not "
+                     "be taken over"_s);
+    }
+    for (;;) {
+        const Result<void> outlasted = outlastEngine(*connection);
+        if (outlasted)
+            return {};
+        Log::error("engine", u"The standby cannot watch or replace the engine, and keeps trying"_s,
+                   {{"reason", outlasted.error().message}});
+        connection.reset();
+        connection = reconnectStandby(*database);
+        Log::info("engine", u"The standby is watching again"_s);
+    }
+}
+
+} // namespace millrace
