@@ -36,42 +36,55 @@ def programs():
     return pathlib.Path(initdb).parent if initdb else None
 
 
+class Server:
+    """A private server in the folder `top`. Its Unix socket is in `home`."""
+
+    def __init__(self, top):
+        self.bin, self.home, self.log = programs(), top / "server", top / "log"
+        os.chmod(top, 0o755)
+        self.owner = ["setpriv", "--pdeathsig", "TERM"]
+        self.home.mkdir()
+        if os.geteuid() == 0:  # a server refuses to be root
+            shutil.chown(self.home, "postgres", "postgres")
+            self.owner += ["--reuid=postgres", "--regid=postgres", "--init-groups"]
+        subprocess.run([*self.owner, self.bin / "initdb", "-D", self.home / "data", "-U", "millrace", "-A", "trust", "-E", "UTF8",
+                        "--no-locale", "--no-sync"], check=True, stdout=subprocess.DEVNULL)
+
+    def start(self):
+        self.process = subprocess.Popen([*self.owner, self.bin / "postgres", "-D", self.home / "data", "-k", self.home, "-c", "listen_addresses=",
+                                         "-c", "max_connections=200", "-c", "shared_buffers=256MB", "-c", "max_wal_size=4GB"],
+                                        stdout=subprocess.DEVNULL, stderr=open(self.log, "a"))
+        ask = [self.bin / "psql", "-X", "-q", "-d", f"postgresql://millrace@/postgres?host={self.home}", "-c", "SELECT 1"]
+        deadline = time.monotonic() + 60
+        while subprocess.run(ask, capture_output=True).returncode:
+            if self.process.poll() is not None or time.monotonic() > deadline:
+                self.stop()
+                sys.exit(self.log.read_text())
+            time.sleep(0.05)
+
+    def stop(self):
+        self.process.send_signal(signal.SIGINT)
+        self.process.wait(60)
+
+
 def main():
     if len(sys.argv) < 4 or sys.argv[1] != "--millrace":
         sys.exit(__doc__)
-    bin_folder = programs()
-    if not bin_folder:
+    if not programs():
         print("no PostgreSQL server is installed")
         return 77
     with tempfile.TemporaryDirectory(prefix="mr-pg-") as top:  # a socket's path must be short
         top = pathlib.Path(top)
-        os.chmod(top, 0o755)
-        owner = ["setpriv", "--pdeathsig", "TERM"]
-        home = top / "server"
-        home.mkdir()
-        if os.geteuid() == 0:  # a server refuses to be root
-            shutil.chown(home, "postgres", "postgres")
-            owner += ["--reuid=postgres", "--regid=postgres", "--init-groups"]
-        subprocess.run([*owner, bin_folder / "initdb", "-D", home / "data", "-U", "millrace", "-A", "trust", "-E", "UTF8", "--no-locale"],
-                       check=True, stdout=subprocess.DEVNULL)
-        server = subprocess.Popen([*owner, bin_folder / "postgres", "-D", home / "data", "-k", home, "-c", "listen_addresses=",
-                                   "-c", "max_connections=200", "-c", "shared_buffers=256MB", "-c", "max_wal_size=4GB"],
-                                  stdout=subprocess.DEVNULL, stderr=open(top / "log", "w"))
+        server = Server(top)
+        server.start()
         try:
-            ask = [bin_folder / "psql", "-X", "-q", "-d", f"postgresql://millrace@/postgres?host={home}", "-c", "SELECT 1"]
-            deadline = time.monotonic() + 60
-            while subprocess.run(ask, capture_output=True).returncode:
-                if server.poll() is not None or time.monotonic() > deadline:
-                    sys.exit((top / "log").read_text())
-                time.sleep(0.05)
             wrapper = top / "millrace"
-            wrapper.write_text(WRAPPER.format(psql=bin_folder / "psql", socket=home, binary=pathlib.Path(sys.argv[2]).resolve()))
+            wrapper.write_text(WRAPPER.format(psql=server.bin / "psql", socket=server.home, binary=pathlib.Path(sys.argv[2]).resolve()))
             wrapper.chmod(wrapper.stat().st_mode | stat.S_IXUSR)
             tool = HERE / sys.argv[3]
             return subprocess.run([sys.executable, tool, "--millrace", wrapper, *sys.argv[4:]]).returncode
         finally:
-            server.send_signal(signal.SIGINT)
-            server.wait(60)
+            server.stop()
 
 
 if __name__ == "__main__":
