@@ -127,7 +127,8 @@ struct Sinks
     std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> file; // guarded by mutex
     QString folder; // guarded by mutex; set without a file after a failed write
     std::deque<LogEntry> ring; // guarded by mutex
-    qint64 lastNumber = 0; // guarded by mutex
+    // Starts at the time, so that a client's position stays valid across a restart of the engine.
+    qint64 lastNumber = QDateTime::currentMSecsSinceEpoch() * 1000; // guarded by mutex
 
     Sinks()
     {

@@ -19,8 +19,11 @@ void ConnectionLog::record(const ChannelConfig &channel, MetaDataId connector,
         event.connectorName = config->isSource() ? u"Source"_s : config->name;
     {
         const std::lock_guard lock(m_mutex);
-        event.number = ++m_lastNumber;
         event.time = QDateTime::currentMSecsSinceEpoch();
+        if (m_lastNumber
+            == 0) // A client's position must stay valid across a restart of the engine.
+            m_lastNumber = event.time * 1000;
+        event.number = ++m_lastNumber;
         m_states[channel.id][connector] = state;
         m_events.push_back(event);
         if (m_events.size() > maxEvents)
