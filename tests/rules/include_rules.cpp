@@ -88,6 +88,7 @@ const std::vector<Module> modules = {
      belowChannel + QStringList{"engine/channel/", "engine/preview/", "engine/authoring/"},
      {"QtCore"}},
     {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
+    {"engine/rpc/", publicEngine, {"QtCore", "QtNetwork"}},
     {"engine/metrics/", foundation + QStringList{"engine/net/", "engine/api/"}, {"QtCore"}},
     {"engine/services/", {"engine/"}, {"QtCore"}},
     uiModule("theme", ""),
@@ -127,7 +128,8 @@ const std::vector<Module> modules = {
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
     {"app/",
      publicEngine
-         + QStringList{"engine/services/engine.h", "engine/metrics/metrics_server.h", "ui/"},
+         + QStringList{"engine/rpc/", "engine/services/engine.h", "engine/metrics/metrics_server.h",
+                       "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };
 

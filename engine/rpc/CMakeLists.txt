@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# This code spends its time inside Qt, and optimizing its many templates takes minutes. The engine's
+# precompiled header does not fit other flags.
+add_compile_options(${MILLRACE_UI_OPTIMIZATION})
+unset(MILLRACE_PCH)
+
+millrace_add_module(millrace_rpc AUTOMOC
+    DEPENDS
+        millrace_api
+        Qt6::Network
+    PRIVATE_DEPENDS
+        millrace_authoring
+    SOURCES
+        connection.cpp
+        mirror.cpp
+        protocol.cpp
+        remote_engine.cpp
+        remote_services.cpp
+        scalar_codecs.cpp
+        server.cpp
+        service_methods.cpp
+        session.cpp
+        state_tracker.cpp
+        transport.cpp
+        types.cpp
+)
+# These need the most memory, and the macros of the last must not reach other files.
+set_source_files_properties(remote_services.cpp service_methods.cpp types.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

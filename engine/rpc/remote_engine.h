@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/engine_services.h"
+#include "engine/rpc/transport.h"
+
+#include <chrono>
+
+namespace millrace::rpc {
+
+/// The services of an engine in another process, which follow the rules in EngineServices.
+///
+/// It reconnects by itself. Meanwhile, getters return the last known state and other methods fail
+/// with Io. A save fails with Busy if it would overwrite a change by someone else that the services
+/// have not announced yet. Destroying it leaves the engine running.
+///
+/// Create and destroy it on one thread, where it emits its own and the services' signals.
+class RemoteEngine : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Starts connecting.
+    explicit RemoteEngine(Dialer dialer,
+                          std::chrono::milliseconds retryInterval = std::chrono::milliseconds(500));
+    ~RemoteEngine() override;
+
+    /// Returns the outcome of the first attempt to connect.
+    QFuture<Result<void>> attached() const;
+    /// Requires that attached() has succeeded. Thread-safe.
+    const EngineServices &services() const;
+    /// Blocks until the channels' snapshots are current, or the connection fails. Thread-safe.
+    void refresh() const;
+    /// Calls refresh(), and emits the signals that the engine has emitted so far.
+    void flushNotifications();
+
+Q_SIGNALS:
+    /// Emitted when the connection is lost, and after each further attempt that fails.
+    void disconnected(const QString &reason);
+    /// Emitted when a session has been opened, including the first.
+    void connected();
+
+private:
+    struct Parts;
+
+    void emitAnnouncements();
+
+    const std::unique_ptr<Parts> d;
+};
+
+} // namespace millrace::rpc

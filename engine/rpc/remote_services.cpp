@@ -1,0 +1,836 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/rpc/remote_services.h"
+
+#include "engine/api/as4_service.h"
+#include "engine/api/broker_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/base/shared_promise.h"
+#include "engine/rpc/connection.h"
+#include "engine/rpc/mirror.h"
+#include "engine/rpc/scalar_codecs.h"
+
+namespace millrace::rpc {
+
+namespace {
+
+using Backend = RemoteServices::Backend;
+
+// Expresses a failure of the connection in a result type, so that it never looks like a success.
+template<typename T>
+T failure(const Error &error)
+{
+    if constexpr (std::is_same_v<T, std::vector<ChannelFailure>>)
+        return {ChannelFailure{{}, error}};
+    else if constexpr (std::is_same_v<T, std::vector<ChannelProblem>>)
+        return {ChannelProblem{
+            ProblemSeverity::Warning, ProblemKind::Unreachable, {}, {}, error.message}};
+    else if constexpr (std::is_same_v<T, QStringList>)
+        return {error.message};
+    else if constexpr (std::is_same_v<T, JavaChoice> || std::is_same_v<T, int>)
+        return {}; // Their methods say what to use instead.
+    else
+        return error;
+}
+
+template<typename T>
+struct ValueOf : std::type_identity<T>
+{};
+template<typename T>
+struct ValueOf<Result<T>> : std::type_identity<T>
+{};
+
+template<typename T>
+T decodeResult(const Result<QJsonValue> &outcome, const References &references)
+{
+    using Decoded = typename ValueOf<T>::type;
+    if (!outcome)
+        return failure<T>(outcome.error());
+    if constexpr (std::is_void_v<Decoded>) {
+        return {};
+    } else {
+        Decoded value{};
+        Conversion conversion{references};
+        if (!Codec<Decoded>::decode(*outcome, value, conversion))
+            return failure<T>(
+                {ErrorCode::Io,
+                 u"The engine's response is malformed: "_s + conversion.error().message});
+        return T(std::move(value));
+    }
+}
+
+// A request that is sent when it is converted to the future of its result.
+struct Request
+{
+    template<typename T>
+    operator QFuture<T>() const
+    {
+        if (!params)
+            return readyFuture(failure<T>(params.error()));
+        const SharedPromise<T> promise;
+        const auto finish = [promise, fallback = fallback,
+                             &references = backend.references](const Result<QJsonValue> &outcome) {
+            if (outcome || fallback.isUndefined())
+                promise(decodeResult<T>(outcome, references));
+            else if (!fallback.isNull())
+                promise(decodeResult<T>(fallback, references));
+        };
+        backend.connection.call(
+            method, *params,
+            {finish, [promise] { return promise.isCanceled(); },
+             [promise](int value, int maximum) { promise.setProgress(value, maximum); }});
+        return promise.future();
+    }
+
+    const Backend &backend;
+    QString method;
+    Result<QJsonArray> params;
+    QJsonValue fallback = QJsonValue::Undefined; // Replaces an error. Null cancels the future.
+};
+
+// The base of the services below. They pass their own name, so that it cannot be mistyped.
+class Proxy
+{
+protected:
+    Proxy(const Backend &backend, const char *service) : m_backend(backend), m_service(service) {}
+
+    const Mirror &mirror() const { return m_backend.mirror; }
+
+    template<typename... Params>
+    Request call(const char *method, const Params &...params) const
+    {
+        Conversion conversion{m_backend.references};
+        const QJsonArray json = encodeAll(conversion, params...);
+        return {m_backend, m_service + u'.' + QLatin1String(method),
+                conversion.problem.isEmpty() ? Result<QJsonArray>(json) : conversion.error()};
+    }
+
+    template<typename... Params>
+    void notify(const char *method, const Params &...params) const
+    {
+        if (const Request request = call(method, params...); request.params)
+            m_backend.connection.notify(request.method, *request.params);
+    }
+
+private:
+    const Backend &m_backend;
+    const QLatin1String m_service;
+};
+
+class RemoteChannelService final : public ChannelService, private Proxy
+{
+public:
+    explicit RemoteChannelService(const Backend &backend) : Proxy(backend, "channels") {}
+
+    std::vector<ChannelSnapshot> snapshots() const override { return mirror().snapshots(); }
+    Result<ChannelConfig> channelConfig(const ChannelId &id) const override
+    {
+        return mirror().channelConfig(id);
+    }
+    ChannelId channelIdByName(const QString &name) const override
+    {
+        return mirror().channelIdByName(name);
+    }
+    QFuture<Result<void>> saveChannel(const ChannelConfig &channel) override
+    {
+        return call(__func__, channel);
+    }
+    QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override
+    {
+        return call(__func__, id, enabled);
+    }
+    QFuture<Result<void>> removeChannel(const ChannelId &id) override { return call(__func__, id); }
+    QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override
+    {
+        return call(__func__, channel);
+    }
+    QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) override
+    {
+        Request request = call(__func__, channel);
+        request.fallback = QJsonValue::Null;
+        return request;
+    }
+    QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override
+    {
+        return call(__func__, channel);
+    }
+    QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,
+                                                      const ActionCall &action) override
+    {
+        return call(__func__, channel, action);
+    }
+    QFuture<int> findFreePort(int first) override
+    {
+        Request request = call(__func__, first);
+        request.fallback = first;
+        return request;
+    }
+    QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override
+    {
+        return call(__func__, xml);
+    }
+    QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
+                                                   const ImportParts &accepted) override
+    {
+        return call(__func__, xml, accepted);
+    }
+    QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) override
+    {
+        return call(__func__, id);
+    }
+};
+
+class RemoteDeploymentService final : public DeploymentService, private Proxy
+{
+public:
+    explicit RemoteDeploymentService(const Backend &backend) : Proxy(backend, "deployment") {}
+
+    QFuture<Result<std::vector<ChannelReview>>> reviewImports(
+        const std::vector<ChannelId> &ids) override
+    {
+        return call(__func__, ids);
+    }
+    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override
+    {
+        return call(__func__, action, id);
+    }
+    QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
+                                                    const std::vector<ChannelId> &ids) override
+    {
+        return call(__func__, action, ids);
+    }
+    QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override
+    {
+        return call(__func__, id, connector);
+    }
+    QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override
+    {
+        return call(__func__, id, connector);
+    }
+    QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) override
+    {
+        return call(__func__, id, destination);
+    }
+    QFuture<std::vector<ChannelFailure>> deployAtStartup(
+        const std::vector<std::vector<ChannelId>> &groups) override
+    {
+        return call(__func__, groups);
+    }
+    QFuture<std::vector<ChannelFailure>> deployAll() override { return call(__func__); }
+    QFuture<std::vector<ChannelFailure>> redeployAll() override { return call(__func__); }
+    QFuture<Result<void>> undeployAll() override { return call(__func__); }
+    void interruptAll() override { notify(__func__); }
+};
+
+class RemoteMessageService final : public MessageService, private Proxy
+{
+public:
+    explicit RemoteMessageService(const Backend &backend) : Proxy(backend, "messages") {}
+
+    QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override
+    {
+        return call(__func__, id, message);
+    }
+    QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override
+    {
+        return call(__func__, query);
+    }
+    QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override
+    {
+        return call(__func__, id, messageId);
+    }
+    QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
+                                           const QString &attachmentId) override
+    {
+        return call(__func__, id, messageId, attachmentId);
+    }
+    QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
+                                                       int limit) override
+    {
+        return call(__func__, id, since, limit);
+    }
+    QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<JobOutcome>> importMessages(const ChannelId &id, const QStringList &files,
+                                               const QString &password) override
+    {
+        return call(__func__, id, files, password);
+    }
+    QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(
+        const std::vector<ChannelId> &ids) override
+    {
+        return call(__func__, ids);
+    }
+    QFuture<Result<JobOutcome>> readdressQueue(const ChannelId &id, MetaDataId destination) override
+    {
+        return call(__func__, id, destination);
+    }
+    QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<PrunerSettings>> prunerSettings() override { return call(__func__); }
+    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) override
+    {
+        return call(__func__, settings);
+    }
+    QFuture<Result<std::vector<PruneReport>>> prune() override { return call(__func__); }
+    void haltPruner() override { notify(__func__); }
+};
+
+class RemoteConfigurationService final : public ConfigurationService, private Proxy
+{
+public:
+    explicit RemoteConfigurationService(const Backend &backend) : Proxy(backend, "configuration") {}
+
+    std::vector<ChannelGroup> channelGroups() const override
+    {
+        return mirror().shared(&SharedState::channelGroups);
+    }
+    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override
+    {
+        return call(__func__, groups);
+    }
+    std::vector<ChannelTag> channelTags() const override
+    {
+        return mirror().shared(&SharedState::channelTags);
+    }
+    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) override
+    {
+        return call(__func__, tags);
+    }
+    std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override
+    {
+        return mirror().shared(&SharedState::codeTemplateLibraries);
+    }
+    QFuture<Result<void>> saveCodeTemplateLibraries(
+        const std::vector<CodeTemplateLibrary> &libraries) override
+    {
+        return call(__func__, libraries);
+    }
+    QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override
+    {
+        return call(__func__, id);
+    }
+    ConfigurationMap configurationMap() const override
+    {
+        return mirror().shared(&SharedState::configurationMap);
+    }
+    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override
+    {
+        return call(__func__, map);
+    }
+    std::vector<LibraryResource> resources() const override
+    {
+        return mirror().shared(&SharedState::resources);
+    }
+    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) override
+    {
+        return call(__func__, resources);
+    }
+    QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) override
+    {
+        return call(__func__, id);
+    }
+    std::vector<CertificateInfo> certificates() const override
+    {
+        return mirror().shared(&SharedState::certificates);
+    }
+    QFuture<Result<void>> importCertificate(const CertificateImport &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<void>> createCertificate(const QString &alias, const QStringList &hosts) override
+    {
+        return call(__func__, alias, hosts);
+    }
+    QFuture<Result<void>> removeCertificate(const QString &alias) override
+    {
+        return call(__func__, alias);
+    }
+    std::vector<Alert> alerts() const override { return mirror().shared(&SharedState::alerts); }
+    QFuture<Result<void>> saveAlert(const Alert &alert) override { return call(__func__, alert); }
+    QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override
+    {
+        return call(__func__, id, enabled);
+    }
+    QFuture<Result<void>> removeAlert(const QString &id) override { return call(__func__, id); }
+    QFuture<Result<QByteArray>> exportAlert(const QString &id) override
+    {
+        return call(__func__, id);
+    }
+    ChannelScripts globalScripts() const override
+    {
+        return mirror().shared(&SharedState::globalScripts);
+    }
+    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) override
+    {
+        return call(__func__, scripts);
+    }
+    WorkspaceSettings workspaceSettings() const override
+    {
+        return mirror().shared(&SharedState::workspaceSettings);
+    }
+    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override
+    {
+        return call(__func__, settings);
+    }
+    QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override
+    {
+        return call(__func__, settings);
+    }
+    QFuture<Result<QByteArray>> exportWorkspace() override { return call(__func__); }
+    QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) override
+    {
+        return call(__func__, exportedFiles);
+    }
+};
+
+class RemoteHistoryService final : public HistoryService, private Proxy
+{
+public:
+    explicit RemoteHistoryService(const Backend &backend) : Proxy(backend, "history") {}
+
+    QFuture<Result<std::vector<HistoryEntry>>> subjects() override { return call(__func__); }
+    QFuture<Result<std::vector<Revision>>> revisions(const HistorySubject &subject) override
+    {
+        return call(__func__, subject);
+    }
+    QFuture<Result<PropertyTree>> document(const HistorySubject &subject, qint64 number) override
+    {
+        return call(__func__, subject, number);
+    }
+    QFuture<Result<void>> revert(const HistorySubject &subject, qint64 number) override
+    {
+        return call(__func__, subject, number);
+    }
+    QFuture<Result<void>> clear(const HistorySubject &subject) override
+    {
+        return call(__func__, subject);
+    }
+};
+
+class RemoteFolderService final : public FolderService, private Proxy
+{
+public:
+    explicit RemoteFolderService(const Backend &backend) : Proxy(backend, "folder") {}
+
+    FolderStatus status() const override { return mirror().shared(&SharedState::folderStatus); }
+    QFuture<Result<void>> link(const QString &folder) override { return call(__func__, folder); }
+    QFuture<Result<void>> unlink() override { return call(__func__); }
+    QFuture<Result<void>> synchronize() override { return call(__func__); }
+    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version,
+                                  FolderSide side) override
+    {
+        return call(__func__, item, version, side);
+    }
+    QFuture<Result<void>> load(const QString &folder) override { return call(__func__, folder); }
+};
+
+class RemoteMonitorService final : public MonitorService, private Proxy
+{
+public:
+    explicit RemoteMonitorService(const Backend &backend) : Proxy(backend, "monitor") {}
+
+    QFuture<Result<std::vector<QueueState>>> queues() override { return call(__func__); }
+    QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override { return call(__func__); }
+    QFuture<Result<std::vector<QString>>> threadNames() override { return call(__func__); }
+    QFuture<Result<std::map<QString, qint64>>> alertCounts() override { return call(__func__); }
+    QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override
+    {
+        return call(__func__, id, messageId);
+    }
+    QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override
+    {
+        return call(__func__, query);
+    }
+    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path) override
+    {
+        return call(__func__, query, path);
+    }
+    QFuture<Result<void>> recordEvent(const QString &name,
+                                      const QMap<QString, QString> &attributes) override
+    {
+        return call(__func__, name, attributes);
+    }
+    QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override
+    {
+        return call(__func__, after);
+    }
+    QFuture<Result<std::vector<LogEntry>>> logEntries(qint64 after) override
+    {
+        return call(__func__, after);
+    }
+    void setLogLevel(LogLevel level) override { notify(__func__, level); }
+};
+
+class RemoteStorageService final : public StorageService, private Proxy
+{
+public:
+    explicit RemoteStorageService(const Backend &backend) : Proxy(backend, "storage") {}
+
+    QFuture<Result<BackupReport>> backUp(const QString &folder) override
+    {
+        return call(__func__, folder);
+    }
+    QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override
+    {
+        return call(__func__, backup, folder);
+    }
+    QFuture<Result<CheckReport>> check() override { return call(__func__); }
+    QFuture<Result<void>> exportKey(const QString &path) override { return call(__func__, path); }
+    QFuture<Result<std::vector<SearchIndexStatus>>> searchIndexes() override
+    {
+        return call(__func__);
+    }
+    QFuture<Result<void>> setIndexing(const ChannelId &id, Indexing indexing) override
+    {
+        return call(__func__, id, indexing);
+    }
+    QFuture<Result<void>> updateIndexes() override { return call(__func__); }
+};
+
+class RemotePreviewService final : public PreviewService, private Proxy
+{
+public:
+    explicit RemotePreviewService(const Backend &backend) : Proxy(backend, "preview") {}
+
+    QFuture<Result<PreviewResult>> preview(const PreviewRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<DebugState>> startDebugging(const PreviewRequest &request,
+                                               const std::vector<Breakpoint> &breakpoints,
+                                               DebugStep step) override
+    {
+        return call(__func__, request, breakpoints, step);
+    }
+    QFuture<Result<DebugState>> resumeDebugging(DebugSessionId session,
+                                                const std::vector<Breakpoint> &breakpoints,
+                                                DebugStep step) override
+    {
+        return call(__func__, session, breakpoints, step);
+    }
+    QFuture<Result<DebugValue>> debugEvaluate(DebugSessionId session, int frame,
+                                              const QString &expression) override
+    {
+        return call(__func__, session, frame, expression);
+    }
+    QFuture<Result<std::vector<DebugValue>>> debugChildren(DebugSessionId session,
+                                                           int reference) override
+    {
+        return call(__func__, session, reference);
+    }
+    void endDebugging(DebugSessionId session) override { notify(__func__, session); }
+};
+
+class RemoteTestService final : public TestService, private Proxy
+{
+public:
+    explicit RemoteTestService(const Backend &backend) : Proxy(backend, "tests") {}
+
+    QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) override
+    {
+        return call(__func__, id, test);
+    }
+    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override
+    {
+        return call(__func__, id, folder);
+    }
+    QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override
+    {
+        return call(__func__, id, messageId);
+    }
+    QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) override
+    {
+        return call(__func__, draft);
+    }
+    QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
+                                              const ChannelTest &test) override
+    {
+        return call(__func__, setup, test);
+    }
+    QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
+                                         const ChannelTest &test) override
+    {
+        return call(__func__, setup, test);
+    }
+    QFuture<Result<HistoryCheckReport>> checkHistory(const HistoryCheckRequest &request) override
+    {
+        return call(__func__, request);
+    }
+};
+
+class RemoteTestPeerService final : public TestPeerService, private Proxy
+{
+public:
+    explicit RemoteTestPeerService(const Backend &backend) : Proxy(backend, "testPeer") {}
+
+    QFuture<Result<TestExchange>> send(const TestRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<void>> startListener(const TestListenerAddress &address) override
+    {
+        return call(__func__, address);
+    }
+    QFuture<Result<void>> stopListener() override { return call(__func__); }
+    void setReply(const TestReply &reply) override { notify(__func__, reply); }
+    QFuture<Result<TestListenerNews>> listenerNews(qint64 revision) override
+    {
+        return call(__func__, revision);
+    }
+};
+
+class RemoteBrokerService final : public BrokerService, private Proxy
+{
+public:
+    explicit RemoteBrokerService(const Backend &backend) : Proxy(backend, "broker") {}
+
+    QFuture<Result<broker::Status>> status() override { return call(__func__); }
+    QFuture<Result<void>> goOnline(std::optional<int> port) override
+    {
+        return call(__func__, port);
+    }
+    QFuture<Result<void>> goOffline() override { return call(__func__); }
+    QFuture<Result<broker::Settings>> settings() override { return call(__func__); }
+    QFuture<Result<void>> setSettings(const broker::Settings &settings) override
+    {
+        return call(__func__, settings);
+    }
+    QFuture<Result<void>> setUser(const QString &name,
+                                  const std::optional<QString> &password) override
+    {
+        return call(__func__, name, password);
+    }
+    QFuture<Result<void>> saveDestination(const broker::DestinationName &name,
+                                          const broker::DestinationSettings &settings) override
+    {
+        return call(__func__, name, settings);
+    }
+    QFuture<Result<void>> pause(const broker::DestinationName &name, broker::Pause pause) override
+    {
+        return call(__func__, name, pause);
+    }
+    QFuture<Result<qint64>> purge(const broker::DestinationName &name,
+                                  broker::Disposal disposal) override
+    {
+        return call(__func__, name, disposal);
+    }
+    QFuture<Result<void>> removeDestination(const broker::DestinationName &name,
+                                            broker::Disposal disposal) override
+    {
+        return call(__func__, name, disposal);
+    }
+    QFuture<Result<qint64>> purgeSubscription(broker::SubscriptionId id,
+                                              broker::Disposal disposal) override
+    {
+        return call(__func__, id, disposal);
+    }
+    QFuture<Result<void>> removeSubscription(broker::SubscriptionId id,
+                                             broker::Disposal disposal) override
+    {
+        return call(__func__, id, disposal);
+    }
+    QFuture<Result<void>> closeConnection(broker::ConnectionId id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<void>> rollBack(broker::TransactionId id) override { return call(__func__, id); }
+    QFuture<Result<broker::BrowsePage>> browse(const broker::BrowseRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<broker::QueuedMessage>> message(broker::SubscriptionId subscription,
+                                                   broker::Sequence sequence) override
+    {
+        return call(__func__, subscription, sequence);
+    }
+    QFuture<Result<void>> send(const broker::DestinationName &name,
+                               const AmqpMessage &message) override
+    {
+        return call(__func__, name, message);
+    }
+    QFuture<Result<qint64>> removeMessages(broker::SubscriptionId subscription,
+                                           const std::vector<broker::Sequence> &sequences,
+                                           broker::Disposal disposal) override
+    {
+        return call(__func__, subscription, sequences, disposal);
+    }
+    QFuture<Result<void>> resend(const std::vector<broker::Sequence> &sequences) override
+    {
+        return call(__func__, sequences);
+    }
+    QFuture<Result<std::vector<broker::MessageTrace>>> traces() override { return call(__func__); }
+};
+
+class RemotePublisherService final : public PublisherService, private Proxy
+{
+public:
+    explicit RemotePublisherService(const Backend &backend) : Proxy(backend, "publisher") {}
+
+    QFuture<Result<publisher::Receipt>> publish(const publisher::PublishRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<void>> validate(const publisher::DocumentType &type,
+                                   const QByteArray &content) override
+    {
+        return call(__func__, type, content);
+    }
+    QFuture<Result<std::vector<publisher::DocumentType>>> documentTypes() override
+    {
+        return call(__func__);
+    }
+    QFuture<Result<void>> saveDocumentType(const publisher::DocumentType &type) override
+    {
+        return call(__func__, type);
+    }
+    QFuture<Result<void>> removeDocumentType(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<std::vector<publisher::Connection>>> connections() override
+    {
+        return call(__func__);
+    }
+    QFuture<Result<void>> saveConnection(const publisher::Connection &connection) override
+    {
+        return call(__func__, connection);
+    }
+    QFuture<Result<void>> removeConnection(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() override
+    {
+        return call(__func__);
+    }
+    QFuture<Result<std::vector<publisher::StoredDocument>>> storedDocuments(
+        const QString &connection, qint64 after, int limit) override
+    {
+        return call(__func__, connection, after, limit);
+    }
+    QFuture<Result<QByteArray>> storedContent(const QString &connection, qint64 number) override
+    {
+        return call(__func__, connection, number);
+    }
+    QFuture<Result<std::vector<publisher::AuditEntry>>> auditLog(
+        const publisher::AuditQuery &query) override
+    {
+        return call(__func__, query);
+    }
+    QFuture<Result<QByteArray>> auditContent(qint64 entryId) override
+    {
+        return call(__func__, entryId);
+    }
+    QFuture<Result<publisher::Receipt>> resubmit(qint64 entryId) override
+    {
+        return call(__func__, entryId);
+    }
+    QFuture<Result<void>> deleteAudited(qint64 entryId) override { return call(__func__, entryId); }
+};
+
+class RemoteAs4Service final : public As4Service, private Proxy
+{
+public:
+    explicit RemoteAs4Service(const Backend &backend) : Proxy(backend, "as4") {}
+
+    QFuture<Result<as4::Configuration>> configuration() override { return call(__func__); }
+    QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
+                               const std::vector<as4::Profile> &profiles) override
+    {
+        return call(__func__, policies, profiles);
+    }
+    QFuture<Result<void>> saveSettings(const as4::Settings &settings) override
+    {
+        return call(__func__, settings);
+    }
+    QFuture<Result<void>> removePolicy(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<void>> removeProfile(const QString &name) override
+    {
+        return call(__func__, name);
+    }
+    QFuture<Result<std::vector<as4::Transfer>>> transfers(const as4::TransferQuery &query) override
+    {
+        return call(__func__, query);
+    }
+    QFuture<Result<as4::TransferDetail>> transfer(as4::TransferId id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<QByteArray>> envelope(as4::TransferId id, qint64 eventId) override
+    {
+        return call(__func__, id, eventId);
+    }
+    QFuture<Result<void>> exportSourceMessage(as4::TransferId id, const QString &path) override
+    {
+        return call(__func__, id, path);
+    }
+    QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) override
+    {
+        return call(__func__, id, how);
+    }
+    QFuture<Result<void>> cancel(as4::TransferId id) override { return call(__func__, id); }
+    QFuture<Result<void>> remove(as4::TransferId id) override { return call(__func__, id); }
+    QFuture<Result<void>> retryNow() override { return call(__func__); }
+};
+
+} // namespace
+
+struct RemoteServices::Proxies
+{
+    const Backend backend;
+    RemoteChannelService channels{backend};
+    RemoteDeploymentService deployment{backend};
+    RemoteMessageService messages{backend};
+    RemoteConfigurationService configuration{backend};
+    RemoteHistoryService history{backend};
+    RemoteFolderService folder{backend};
+    RemoteMonitorService monitor{backend};
+    RemoteStorageService storage{backend};
+    RemotePreviewService preview{backend};
+    RemoteTestService tests{backend};
+    RemoteTestPeerService testPeer{backend};
+    RemoteBrokerService broker{backend};
+    RemotePublisherService publisher{backend};
+    RemoteAs4Service as4{backend};
+};
+
+RemoteServices::RemoteServices(const Backend &backend) : m_proxies(new Proxies{backend}) {}
+
+RemoteServices::~RemoteServices() = default;
+
+EngineServices RemoteServices::all(const QString &dataDir, const SecretKey &recoveryKey) const
+{
+    Proxies &p = *m_proxies;
+    return {p.channels,  p.deployment, p.messages, p.configuration, p.history,  p.folder,
+            p.monitor,   p.storage,    p.preview,  p.tests,         p.testPeer, p.broker,
+            p.publisher, p.as4,        dataDir,    recoveryKey};
+}
+
+} // namespace millrace::rpc

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/engine_services.h"
+
+#include <memory>
+
+namespace millrace::rpc {
+
+class Connection;
+class Mirror;
+struct References;
+
+/// Implements each service by sending requests, and its getters from a Mirror. See RemoteEngine.
+class RemoteServices
+{
+public:
+    /// These must outlive the services.
+    struct Backend
+    {
+        Connection &connection;
+        const Mirror &mirror;
+        const References &references;
+    };
+
+    explicit RemoteServices(const Backend &backend);
+    ~RemoteServices();
+
+    EngineServices all(const QString &dataDir, const SecretKey &recoveryKey) const;
+
+private:
+    struct Proxies;
+    const std::unique_ptr<Proxies> m_proxies;
+};
+
+} // namespace millrace::rpc

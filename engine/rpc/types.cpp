@@ -1,0 +1,505 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// The enums and structures of the protocol. Adding an enumerator or a member to one of them fails
+// to compile until it is listed here, so nothing can be dropped on the way to a client.
+
+#include "engine/api/as4_service.h"
+#include "engine/api/broker_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/rpc/protocol.h"
+#include "engine/rpc/scalar_codecs.h"
+
+#include <algorithm>
+
+namespace millrace::rpc {
+
+namespace {
+
+struct Enumerator
+{
+    const char *name;
+    int value;
+};
+using Enumerators = std::vector<Enumerator>;
+
+// A member of one object. Hiding its type lets all structures share the code below.
+struct Member
+{
+    template<typename T>
+    Member(const char *memberName, T &member)
+        : name(memberName), address(&member), encode(encodeAs<T>), decode(decodeAs<T>)
+    {}
+
+    template<typename T>
+    static QJsonValue encodeAs(const void *value, Conversion &conversion)
+    {
+        return Codec<T>::encode(*static_cast<const T *>(value), conversion);
+    }
+    template<typename T>
+    static bool decodeAs(const QJsonValue &json, void *value, Conversion &conversion)
+    {
+        return Codec<T>::decode(json, *static_cast<T *>(value), conversion);
+    }
+
+    QLatin1String name;
+    void *address;
+    QJsonValue (*encode)(const void *, Conversion &);
+    bool (*decode)(const QJsonValue &, void *, Conversion &);
+};
+using Members = std::vector<Member>;
+
+template<typename T>
+Enumerators enumeratorsOf();
+template<typename T>
+Members membersOf(T &described);
+
+QJsonValue encodeEnum(const Enumerators &enumerators, int value, Conversion &conversion)
+{
+    const auto found = std::ranges::find(enumerators, value, &Enumerator::value);
+    if (found == enumerators.end())
+        return conversion.fail(u"%1 is not a value of its enum"_s.arg(value));
+    return QLatin1String(found->name);
+}
+
+bool decodeEnum(const Enumerators &enumerators, const QJsonValue &json, int &value,
+                Conversion &conversion)
+{
+    const QString name = json.toString();
+    for (const Enumerator &enumerator : enumerators) {
+        if (name == QLatin1String(enumerator.name)) {
+            value = enumerator.value;
+            return true;
+        }
+    }
+    QStringList names;
+    for (const Enumerator &enumerator : enumerators)
+        names << QLatin1String(enumerator.name);
+    return conversion.fail(u"expected one of "_s + names.join(u", "_s));
+}
+
+QJsonValue encodeMembers(const Members &members, Conversion &conversion)
+{
+    QJsonObject object;
+    for (const Member &member : members)
+        object.insert(member.name, member.encode(member.address, conversion));
+    return object;
+}
+
+bool decodeMembers(const Members &members, const QJsonValue &json, Conversion &conversion)
+{
+    if (!json.isObject())
+        return conversion.fail(u"expected an object"_s);
+    const QJsonObject object = json.toObject();
+    for (auto given = object.begin(); given != object.end(); ++given) {
+        const QString name = given.key();
+        const auto member = std::ranges::find_if(
+            members, [&name](const Member &candidate) { return candidate.name == name; });
+        // Ignoring a member could drop a filter and widen a deletion.
+        const bool isValid = member == members.end()
+            ? conversion.fail(u"unknown member"_s)
+            : member->decode(given.value(), member->address, conversion);
+        if (!isValid) {
+            conversion.path.prepend(u'.' + name);
+            return false;
+        }
+    }
+    return true;
+}
+
+} // namespace
+
+template<typename T>
+QJsonValue Codec<T>::encode(const T &value, Conversion &conversion)
+{
+    if constexpr (std::is_enum_v<T>)
+        return encodeEnum(enumeratorsOf<T>(), int(value), conversion);
+    else
+        return encodeMembers(membersOf(const_cast<T &>(value)), conversion); // Only reads them.
+}
+
+template<typename T>
+bool Codec<T>::decode(const QJsonValue &json, T &value, Conversion &conversion)
+{
+    if constexpr (std::is_enum_v<T>) {
+        int number = int(value);
+        const bool isValid = decodeEnum(enumeratorsOf<T>(), json, number, conversion);
+        value = T(number);
+        return isValid;
+    } else {
+        return decodeMembers(membersOf(value), json, conversion);
+    }
+}
+
+// clang-format off
+// FOR_EACH(F, a, b) is F(a) F(b), for up to 64 arguments.
+#define PARENTHESES ()
+#define RESCAN(...) RESCAN_16(RESCAN_16(RESCAN_16(RESCAN_16(__VA_ARGS__))))
+#define RESCAN_16(...) RESCAN_4(RESCAN_4(RESCAN_4(RESCAN_4(__VA_ARGS__))))
+#define RESCAN_4(...) RESCAN_1(RESCAN_1(RESCAN_1(RESCAN_1(__VA_ARGS__))))
+#define RESCAN_1(...) __VA_ARGS__
+#define FOR_EACH(F, ...) RESCAN(FOR_FIRST(F, __VA_ARGS__))
+#define FOR_FIRST(F, first, ...) F(first) __VA_OPT__(FOR_REST PARENTHESES(F, __VA_ARGS__))
+#define FOR_REST() FOR_FIRST
+
+#define CASE(name) case Enum::name:
+#define ENUMERATOR(name) {#name, int(Enum::name)},
+#define MEMBER(name) {#name, described.name},
+
+// The switch and the structured binding only check that the list is complete.
+#define ENUM(Type, ...)                                            \
+    namespace {                                                    \
+    template<> Enumerators enumeratorsOf<Type>()                   \
+    {                                                              \
+        using Enum = Type;                                         \
+        switch (Enum()) { FOR_EACH(CASE, __VA_ARGS__) break; }     \
+        return {FOR_EACH(ENUMERATOR, __VA_ARGS__)};                \
+    }                                                              \
+    }                                                              \
+    template struct Codec<Type>
+#define STRUCT(Type, ...)                                          \
+    namespace {                                                    \
+    template<> Members membersOf(Type &described)                  \
+    {                                                              \
+        [[maybe_unused]] auto &[__VA_ARGS__] = described;          \
+        return {FOR_EACH(MEMBER, __VA_ARGS__)};                    \
+    }                                                              \
+    }                                                              \
+    template struct Codec<Type>
+// clang-format on
+
+ENUM(ActionQuestion::Kind, Confirm, PickOne, PickMany);
+ENUM(AmqpMessage::BodyKind, None, Text, Binary, Other);
+ENUM(as4::Binding, Push, Pull);
+ENUM(as4::Cipher, Aes128Gcm, Aes256Gcm);
+ENUM(as4::Direction, Outbound, Inbound);
+ENUM(as4::FragmentState, Missing, Ready, InTransit, Sent, Received);
+ENUM(as4::ReceiptLevel, Source, Fragment, Both);
+ENUM(as4::ReplyPattern, Response, Callback);
+ENUM(as4::Resubmission, SameMessageId, NewMessageId);
+ENUM(as4::TokenForm, BinaryToken, PkiPath, IssuerSerial, KeyIdentifier);
+ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingForReceipt,
+     Acknowledged, Sent, Failed, Receiving, Joining, WaitingForChannel, Delivered, Duplicate,
+     Expired, Rejected);
+ENUM(broker::DestinationKind, Queue, Topic);
+ENUM(broker::Disposal, Discard, DeadMessageQueue);
+ENUM(broker::LimitBehavior, FlowControl, RejectNewest, RemoveOldest, RemoveLowPriority);
+ENUM(broker::Origin, Administrator, Automatic, Temporary, System);
+ENUM(broker::Pause, None, Producers, Consumers, All);
+ENUM(broker::State, Stopped, Online, Offline);
+ENUM(broker::Step, Sent, Placed, Stored, ConfirmedToProducer, Routed, WrittenOut, HandedOver,
+     Acknowledged, Deleted, ConfirmedToConsumer);
+ENUM(ChannelAccess::Kind, RunsPrograms, HiddenCode, DeletesFiles, MovesFiles, WritesFiles,
+     UsesFiles, ReadsFiles, UsesDatabase, Connects, Listens, UsesChannels);
+ENUM(ChannelAction, Deploy, Undeploy, Start, Stop, Pause, Halt);
+ENUM(ChannelState, Undeployed, Deploying, Undeploying, Starting, Started, Pausing, Paused, Stopping,
+     Stopped);
+ENUM(ChannelWork::Kind, DeployScript, UndeployScript, SourceConnector, AttachmentHandler,
+     Preprocessor, Transformer, Sending, ResponseTransformer, Postprocessor);
+ENUM(CodeContext, None, GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor,
+     Deploy, Undeploy, Preprocessor, Postprocessor, Attachment, Batch, SourceReceiver,
+     SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher,
+     ResponseTransformer);
+ENUM(CodeTemplateType, Function, DragAndDropCode, CompiledCode);
+ENUM(ColumnCondition::Comparison, Equal, Less, LessOrEqual, Greater, GreaterOrEqual, Within,
+     Wildcards, Pattern, HasValue);
+ENUM(ConnectionState, Idle, Connecting, Connected, Receiving, Sending, WaitingForResponse,
+     Disconnected, Failure);
+ENUM(ConnectorMode, Source, Destination);
+ENUM(ContentCondition::Kind, Text, Pattern);
+ENUM(ContentForm, Text, Binary);
+ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
+     ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
+     ResponseError, SourceMap, FilteredBy);
+ENUM(DebugStep, Continue, Into, Over, Out);
+ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
+ENUM(Durability, Relaxed, Durable);
+ENUM(DuringOutage, Refuse, Wait);
+ENUM(ElementOutcome::Verdict, Completed, Accepted, Rejected, Failed);
+ENUM(ErrorCode, NotFound, Invalid, Io, Timeout, Exhausted, Busy, Stopped, Corrupt, Script, Newer);
+ENUM(ErrorEventType, Any, SourceConnector, DestinationConnector, Serializer, Filter, Transformer,
+     UserDefinedTransformer, ResponseValidation, ResponseTransformer, AttachmentHandler,
+     DeployScript, PreprocessorScript, PostprocessorScript, UndeployScript);
+ENUM(ErrorKind, Processing, Postprocessor, Response);
+ENUM(EventLevel, Information, Warning, Error);
+ENUM(EventOutcome, Success, Failure);
+ENUM(EventQuery::Order, OldestFirst, NewestFirst);
+ENUM(ExportRequest::Archive, None, Zip, TarGz, TarBz2);
+ENUM(ExportRequest::Credentials, Masked, Included);
+ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error);
+ENUM(FolderItemKind, Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags);
+ENUM(FolderSide, Workspace, Files);
+ENUM(HistorySubject::Kind, Channel, Library, GlobalScripts);
+ENUM(ImportPart, CodeTemplates, GlobalScripts, ConfigurationMap, Alerts, Settings, Pruner,
+     Resources, ScriptPermissions);
+ENUM(Indexing, Disabled, Enabled);
+ENUM(InitialState, Started, Paused, Stopped);
+ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
+ENUM(JavaMode, Automatic, BuiltIn, Jvm);
+ENUM(LogLevel, Debug, Info, Warning, Error);
+ENUM(MessageStatus, Received, Filtered, Transformed, Sent, Queued, Error, Pending);
+ENUM(MetaDataColumnType, String, Number, Boolean, Timestamp);
+ENUM(PreviewMaps, Copied, Empty);
+ENUM(PreviewRequest::Detail, Results, Values);
+ENUM(ProblemKind, Name, Storage, ConnectorType, DataType, Property, Attachments, Batch, Step,
+     Script, File, Folder, Dependency, PortClash, Destination, TargetChannel, Response, Variable,
+     Word, Function, Unreachable, Setting, Pruning, Java, Portability);
+ENUM(ProblemPart, Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter,
+     Transformer, ResponseTransformer, Scripts);
+ENUM(ProblemSeverity, Error, Warning);
+ENUM(publisher::AuditStatus, ValidationError, DiscardedVolatile, Failed, TooManyTries, Resubmitted,
+     Deleted);
+ENUM(publisher::DispatcherState, Idle, Direct, Offline, Draining);
+ENUM(publisher::Format, Text, Xml, Json);
+ENUM(publisher::Receipt::Route, Broker, OutboundStore);
+ENUM(publisher::StorageType, Guaranteed, Volatile);
+ENUM(Reprocessing::Target, NewMessage, Overwrite);
+ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
+ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
+ENUM(ResponseCheck, None, Validate);
+ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
+ENUM(RuleOperator, None, And, Or);
+ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
+ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
+ENUM(SourceLocation::Kind, Script, Rule, Step, CodeTemplate);
+ENUM(StorageMode, Disabled, Metadata, Raw, Production, Development);
+ENUM(TestProtocol, Mllp, Http);
+ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
+ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
+     TooMany);
+ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked);
+ENUM(Wanted, Present, Absent);
+
+STRUCT(Error, code, message);
+STRUCT(Counters, received, filtered, sent, error, queued);
+STRUCT(ConnectorStatistics, current, lifetime);
+STRUCT(ConnectorSnapshot, metaDataId, name, transportName, endpoint, chainId, orderId, enabled,
+       state, connection, connectionCount, statistics, isRetrying);
+STRUCT(ChannelWork, kind, messageId, metaDataId);
+STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
+       needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
+       connectors, storageProblem, waitingFor, lastModified);
+STRUCT(PropertyTree, name, attributes, text, children);
+STRUCT(ScriptElement, className, name, sequenceNumber, enabled, ruleOperator, properties);
+STRUCT(DataTypeConfig, name, properties);
+STRUCT(TransformerConfig, steps, inbound, outbound, inboundTemplate, outboundTemplate);
+STRUCT(FilterConfig, rules);
+STRUCT(ConnectorConfig, metaDataId, name, mode, transportName, enabled, waitForPrevious, properties,
+       transformer, responseTransformer, filter);
+STRUCT(ChannelScripts, preprocessing, postprocessing, deploy, undeploy);
+STRUCT(EncryptionSettings, content, attachments, customMetaData);
+STRUCT(MetaDataColumn, name, type, mappingName);
+STRUCT(AttachmentHandlerConfig, type, className, properties);
+STRUCT(PruningSettings, metadataDays, contentDays, archive, pruneErrored);
+STRUCT(ChannelConfig, id, name, description, revision, enabled, nextMetaDataId, source,
+       destinations, scripts, storageMode, initialState, clearGlobalChannelMap, storeAttachments,
+       removeContentOnCompletion, removeOnlyFilteredOnCompletion, removeAttachmentsOnCompletion,
+       encryption, metaDataColumns, attachmentHandler, dependencyIds, dependentIds, pruning,
+       javaMode, resourceIds, document, lastModified);
+STRUCT(ProblemLocation, connector, part, item, line, field);
+STRUCT(ChannelProblem, severity, kind, location, where, text);
+STRUCT(JavaChoice, usesJvm, reason, subject);
+STRUCT(SettingChange, key, text, children);
+STRUCT(ActionOption, value, label, children);
+STRUCT(ActionQuestion, kind, text, options, detail);
+STRUCT(ActionOutcome, message, changes, question);
+STRUCT(ActionCall, connector, action, answers);
+STRUCT(HeldChange, part, name, current, proposed);
+STRUCT(ImportOutcome, channels, alerts, groups, tags, libraries, resources, configurationEntries,
+       globalScripts, warnings, held, migration, skipped);
+STRUCT(ChannelAccess, kind, target, where);
+STRUCT(ChannelReview, name, accesses);
+STRUCT(ChannelFailure, id, error);
+STRUCT(SourceLocation, context, kind, index, name, line);
+STRUCT(Response, status, message, statusMessage, error, check, errorLocation);
+STRUCT(SendOutcome, messageId, status, response);
+STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
+STRUCT(Reprocessing, messageId, target);
+STRUCT(MessageOrigin, channelId, messageId, metaDataId);
+STRUCT(Attachment, id, type, content, streamed);
+STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
+       outputDurability, duringOutage, origin, attachments, inputId);
+STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
+       errorCode, sendDate, responseDate, receivedDate, filteredBy);
+STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
+       originalId, origin);
+STRUCT(MessagePage, messages, more, newestId, lowestId);
+STRUCT(NumberRange, from, to);
+STRUCT(ContentCondition, text, kind, types, wanted, field);
+STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
+STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
+       withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
+       isProcessed, contents, columns, limit, routedFrom);
+STRUCT(Content, data, dataType);
+STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
+       chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
+       transformed, encoded, sent, response, responseDataType, responseTransformed,
+       processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
+       responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
+       damage, filteredBy, deferredTransformed, deferredSent);
+STRUCT(AttachmentInfo, id, type, size, isStreamed);
+STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
+       connectorMessages, attachments);
+STRUCT(MessageFailure, messageId, reason);
+STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId);
+STRUCT(MessageSelection, query, ids);
+STRUCT(ReprocessRequest, messages, destinations, target);
+STRUCT(DeleteRequest, messages, connectors);
+STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
+STRUCT(ExportRequest::SingleContent, type, connector, fileName);
+STRUCT(ExportRequest, messages, path, content, credentials, archive, password);
+STRUCT(OutdatedQueue, channelId, metaDataId, destinationName, oldAddress, newAddress);
+STRUCT(ClearStatisticsRequest, channelId, statuses, connectors, channelTotals, includeLifetime);
+STRUCT(PrunerSettings, enabled, schedule, blockSize, archives, archiveFolder, eventDays);
+STRUCT(PruneReport, channelId, channelName, messagesBefore, contentsBefore, messages, contents,
+       archives, isHalted, problem, milliseconds);
+STRUCT(ChannelGroup, id, name, description, revision, channels, document);
+STRUCT(TagColor, red, green, blue, alpha);
+STRUCT(ChannelTag, id, name, color, channels, fileOrder);
+STRUCT(CodeTemplate, name, code, contexts, id, type, revision, document);
+STRUCT(CodeTemplateLibrary, id, name, description, revision, includeNewChannels, enabledChannels,
+       disabledChannels, templates, document);
+STRUCT(ConfigurationEntry, key, value, comment);
+STRUCT(LibraryResource, id, name, description, directory, includesSubdirectories,
+       isIncludedWithGlobalScripts, loadsParentFirst);
+STRUCT(ResourceLibraries, directory, exists, files);
+STRUCT(CertificateInfo, alias, subject, issuer, hosts, fingerprint, validFrom, validUntil,
+       hasPrivateKey, pem);
+STRUCT(KeyStoreAccess, password, keyPassword, entry);
+STRUCT(CertificateImport, alias, files, access, replaces);
+STRUCT(AlertConnectors, enabled, disabled, newDestinations);
+STRUCT(AlertChannels, newChannelSource, newChannelDestination, enabled, disabled, partial);
+STRUCT(AlertTrigger, isSupported, types, regex, channels);
+STRUCT(AlertAction, protocol, recipient);
+STRUCT(AlertActionGroup, actions, subject, bodyTemplate);
+STRUCT(Alert, id, name, enabled, trigger, actionGroups, document);
+STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
+       scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms, scriptSeconds,
+       scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns, smtpHost, smtpPort,
+       smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword, environmentName,
+       environmentColor);
+STRUCT(HistorySubject, kind, id);
+STRUCT(HistoryEntry, subject, name, isDeleted);
+STRUCT(RevisionCause, kind, revertedTo);
+STRUCT(Revision, number, time, name, cause, needsReview);
+STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace, files,
+       changedTests, canKeepWorkspace, canTakeFiles);
+STRUCT(FolderStatus, folder, error, issues, possibleSecrets);
+STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
+       nextAttempt);
+STRUCT(SharedMapState, channelId, values);
+STRUCT(TracedMessage, channelId, channelName, summary, sender);
+STRUCT(TraceGap, kind, message, metaDataId, otherChannel);
+STRUCT(MessageTrace, messages, requested, gaps);
+STRUCT(ServerEvent, id, time, name, level, outcome, attributes, userId, ipAddress, serverId);
+STRUCT(EventQuery, level, since, after, limit, until, before, outcome, text, order);
+STRUCT(ByteExcerpt, head, tail, size);
+STRUCT(ConnectionEvent, number, time, channelId, channelName, metaDataId, connectorName, state,
+       text, badFrame);
+STRUCT(LogField, key, value, isConfidential);
+STRUCT(LogEntry, number, time, level, logger, thread, text, fields);
+STRUCT(BackupReport, messages, includesKey);
+STRUCT(CheckReport, messages, problemCount, problems);
+STRUCT(SearchIndexStatus, channelId, channelName, indexing, pendingMessages);
+STRUCT(PreviewOutput, messages, attachments, response, error);
+STRUCT(ScriptPosition, connector, location);
+STRUCT(PreviewScriptError, text, position);
+STRUCT(BlockedCall, kind, target, position, content);
+STRUCT(PreviewLogEntry, level, text, position);
+STRUCT(LineValues, position, name, values, count);
+STRUCT(MapChange, map, key, value);
+STRUCT(ElementOutcome, position, verdict, mapChanges, before, after);
+STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, globalChannelMap,
+       globalMap);
+STRUCT(SimulatedReply, kind, text);
+STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout);
+STRUCT(PreviewRequest, setup, inputs, detail);
+STRUCT(DebugFrame, function, position, variables);
+STRUCT(DebugState, session, stack, result);
+STRUCT(DebugValue, name, type, text, reference);
+STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expected, damage);
+STRUCT(TestDraft, test, storedReplies);
+STRUCT(Deidentified, draft, replaced, unverified);
+STRUCT(TestObstacle, text, blocked);
+STRUCT(TestRecording, obstacle, results, proposedRules);
+STRUCT(TestDifference, part, field, expected, actual, isIgnored);
+STRUCT(TestOutcome, obstacle, differences, actual, milliseconds);
+STRUCT(HistoryDifference::Example, messageId, difference);
+STRUCT(HistoryDifference, field, isIgnored, count, parts, examples);
+STRUCT(UncheckedMessages, reason, count, examples);
+STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked);
+STRUCT(HistoryCheckRequest, setup, count, ignored);
+STRUCT(TestMessage, summary, head, content, bytes);
+STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
+       milliseconds);
+STRUCT(TestRequest, protocol, address, content, method, headers, timeout);
+STRUCT(TestListenerAddress, protocol, host, port);
+STRUCT(TestReply, kind, text, delay);
+STRUCT(TestListenerNews, exchanges, revision, finishedCount);
+STRUCT(broker::DestinationName, kind, name);
+STRUCT(broker::DestinationSettings, maxNumMsgs, maxTotalMsgBytes, maxBytesPerMsg, limitBehavior,
+       maxNumProducers, maxNumActiveConsumers, maxNumBackupConsumers, consumerFlowLimit, useDMQ,
+       maxRedeliveries, redeliveryDelay, pause);
+STRUCT(broker::DestinationStatus, name, origin, settings, messages, bytes, unacknowledged,
+       producers, consumers, peakMessages, messagesIn, messagesOut, messagesDead);
+STRUCT(broker::SubscriptionStatus, id, destination, clientId, name, selector, isDurable, isShared,
+       messages, unacknowledged, consumers);
+STRUCT(broker::ConsumerStatus, id, connection, subscription, destination, selector, isActive,
+       credit, unacknowledged, acknowledged);
+STRUCT(broker::ConnectionStatus, id, clientId, address, user, since, producers, consumers);
+STRUCT(broker::TransactionStatus, id, connection, since, sends, acknowledgements);
+STRUCT(broker::Status, state, time, url, problem, destinations, subscriptions, consumers,
+       connections, transactions);
+STRUCT(broker::Limits, maxMessages, maxBytes, maxMessageBytes, maxMemoryBytes,
+       maxSendsPerTransaction, maxAcknowledgementsPerTransaction, truncatesDeadMessages,
+       logsDeadMessages);
+STRUCT(broker::Settings, host, port, certificate, users, limits);
+STRUCT(AmqpHeader, isDurable, priority, timeToLive, deliveryCount, isFirstAcquirer);
+STRUCT(AmqpMessage, header, annotations, messageId, correlationId, to, subject, replyTo,
+       contentType, groupId, creationTime, absoluteExpiryTime, properties, bodyKind, body);
+STRUCT(broker::QueuedMessage, sequence, destination, size, expiry, isDelivered, message, damage);
+STRUCT(broker::BrowsePage, messages, next);
+STRUCT(broker::BrowseRequest, subscription, after, limit, selector);
+STRUCT(broker::TraceEvent, step, microseconds, consumer);
+STRUCT(broker::MessageTrace, sequence, destination, producer, arrival, isPersistent, events,
+       deathReason);
+STRUCT(publisher::Receipt, id, number, route);
+STRUCT(publisher::PublishRequest, documentType, content, recipient, publisher);
+STRUCT(publisher::DocumentType, name, format, schema, storage, timeToLive, connection, version);
+STRUCT(publisher::Connection, name, url, user, password, trustedCertificate, storeCapacity,
+       batchSize);
+STRUCT(publisher::ConnectionStatus, name, state, storedDocuments, storedBytes, sent,
+       blockedPublishers, lastError);
+STRUCT(publisher::StoredDocument, number, id, documentType, recipient, storage, published, size,
+       attempts);
+STRUCT(publisher::AuditEntry, id, time, status, documentId, number, documentType, connection,
+       publisher, attempt, error, hasContent, canResubmit);
+STRUCT(publisher::AuditQuery, status, documentType, before, limit);
+STRUCT(as4::Security, signs, token, encrypts, cipher, requiresSignedFragmentHeader);
+STRUCT(as4::Policy::Receipts, enabled, level, nonRepudiation, isSigned, reply, timeoutSeconds);
+STRUCT(as4::Policy::Retry, count, intervalSeconds, factor);
+STRUCT(as4::Policy::FileSize, splits, fragmentSize, compressesBeforeSplit, securesSource,
+       joinTimeoutMinutes, maxFragments, routingProperties, maxMessageSize);
+STRUCT(as4::Policy::Notify, receipt, pulled, errors);
+STRUCT(as4::Policy, name, security, compressesPayloads, receipts, retry, duplicateWindowHours,
+       fileSize, notify);
+STRUCT(as4::Party, id, type, role);
+STRUCT(as4::Profile, name, policy, direction, binding, own, partner, agreement, pmodeId, service,
+       serviceType, action, mpc, ownCertificates, partnerCertificates, channel, url,
+       tlsTrustedCertificate, tlsClientCertificate, proxy, timeoutSeconds, maxParallelFragments,
+       pullUser, pullPassword, pullIntervalSeconds, selectsFragments, notificationTarget);
+STRUCT(as4::Settings, writesSourceMessage, spoolQuota, purgeIntervalMinutes, retentionDays);
+STRUCT(as4::Configuration, policies, profiles, settings);
+STRUCT(as4::Transfer, id, direction, state, profile, messageId, conversationId, groupId, size,
+       fragmentCount, fragmentsDone, created, updated, due, error, channelId, channelMessageId);
+STRUCT(as4::TransferQuery, direction, state, profile, before, limit);
+STRUCT(as4::PayloadInfo, contentId, mimeType, size);
+STRUCT(as4::Event, id, time, name, fragment, detail, isError, hasEnvelope);
+STRUCT(as4::TransferDetail, transfer, payloads, fragments, events, sourceDigest, receiptEvent,
+       hasSourceMessage);
+STRUCT(EngineInfo, dataDir, recoveryKey);
+STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configurationMap, resources,
+       certificates, alerts, globalScripts, workspaceSettings, folderStatus);
+STRUCT(Announcements, workspace, channelList, folder, channels, messages);
+STRUCT(StateUpdate, number, channelIds, snapshots, channels, shared, announcements);
+
+} // namespace millrace::rpc
