@@ -6,8 +6,8 @@ add_compile_options(${MILLRACE_UI_OPTIMIZATION})
 millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
     DEPENDS
         millrace_authoring
+        millrace_rpc
         millrace_services
-        Qt6::Network
     PRIVATE_DEPENDS
         millrace_metrics
         CLI11::CLI11
@@ -39,6 +39,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         commands/progress_line.cpp
         commands/pruner.cpp
         commands/publish.cpp
+        commands/relay.cpp
         commands/serve.cpp
         commands/storage.cpp
         commands/table_layouts.cpp
@@ -59,6 +60,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         program.cpp
         publisher_requests.cpp
         service_notifier.cpp
+        ssh_dialer.cpp
         workspace_actions.cpp
 )
 

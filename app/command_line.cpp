@@ -223,7 +223,11 @@ CommandParser::CommandParser()
 {
     m_app.allow_extras()->require_subcommand(0, 1)->group("Commands");
     m_app.formatter(std::make_shared<UsageFormatter>("[COMMAND] [OPTIONS]"));
-    OptionBuilder{&m_app}.dataDir().flag("--version", "Print the version and exit");
+    OptionBuilder{&m_app}
+        .dataDir()
+        .option("--ssh", "HOST", "Attach the UI to the engine on another machine")
+        .option("--remote-program", "COMMAND", "How to run Millrace there as the engine's user")
+        .flag("--version", "Print the version and exit");
 
     add("serve", "Run the engine without the UI")
         .option("--deploy", "FILE", "Import this trusted file and deploy it (repeatable)")
@@ -239,6 +243,7 @@ CommandParser::CommandParser()
         .exclusive("--standby", "--deploy")
         .exclusive("--standby", "--deploy-all")
         .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
+    add("relay", "Connect standard input and output to the running engine, for --ssh");
     addChannelCommands();
     addMessageCommands();
     addWorkspaceCommands();
@@ -653,6 +658,13 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         return usageError(u"--data-dir is empty"_s);
     if (line->has(u"--key-file"_s) && line->value(u"--key-file"_s).isEmpty())
         return usageError(u"--key-file is empty"_s);
+    if (line->has(u"--ssh"_s)
+        && (!line->command.isEmpty() || line->has(u"--key-file"_s)
+            || line->value(u"--ssh"_s).isEmpty()))
+        return usageError(
+            u"--ssh takes a host and opens the UI, without a command or --key-file"_s);
+    if (line->has(u"--remote-program"_s) && !line->has(u"--ssh"_s))
+        return usageError(u"--remote-program requires --ssh"_s);
     line->dataDir = QDir::cleanPath(QDir::current().absoluteFilePath(folder));
     return line;
 }

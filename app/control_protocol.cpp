@@ -3,15 +3,17 @@
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/rpc/protocol.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
+#include <QJsonArray>
 #include <QJsonDocument>
-#include <QLocalSocket>
 
 #include <array>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <thread>
 #include <unistd.h>
@@ -20,45 +22,12 @@ namespace millrace {
 
 namespace {
 
-constexpr std::array<std::pair<ErrorCode, const char *>, 10> codeNames{{
-    {ErrorCode::NotFound, "NotFound"},
-    {ErrorCode::Invalid, "Invalid"},
-    {ErrorCode::Io, "Io"},
-    {ErrorCode::Timeout, "Timeout"},
-    {ErrorCode::Exhausted, "Exhausted"},
-    {ErrorCode::Busy, "Busy"},
-    {ErrorCode::Stopped, "Stopped"},
-    {ErrorCode::Corrupt, "Corrupt"},
-    {ErrorCode::Script, "Script"},
-    {ErrorCode::Newer, "Newer"},
-}};
-
 // Returns true for a real directory that only the current user can access.
 bool isPrivateFolder(const QByteArray &path)
 {
     struct stat info = {};
     return ::lstat(path.constData(), &info) == 0 && S_ISDIR(info.st_mode)
         && info.st_uid == ::getuid() && (info.st_mode & 077) == 0;
-}
-
-// The lock file names only the folder, so a copy of a workspace never reaches the original's
-// engine.
-bool connectToEngine(QLocalSocket &socket, const QString &dataDir)
-{
-    const QDeadlineTimer deadline(3 * controlSocketCheckInterval);
-    for (;;) {
-        const QString published = FolderLock::publishedAddress(dataDir);
-        const QString folder = published.isEmpty() ? controlSocketFolder() : published;
-        if (isPrivateFolder(QFile::encodeName(folder))) {
-            socket.connectToServer(controlSocketPath(folder, dataDir));
-            if (socket.waitForConnected(5000))
-                return true;
-            socket.abort();
-        }
-        if (published.isEmpty() || deadline.hasExpired())
-            return false;
-        std::this_thread::sleep_for(std::chrono::milliseconds(50)); // The socket may come back.
-    }
 }
 
 } // namespace
@@ -83,54 +52,60 @@ QString controlSocketPath(const QString &folder, const QString &dataDir)
     return u"%1/millrace-%2.sock"_s.arg(folder, QString::fromLatin1(hash.toHex().left(16)));
 }
 
-QString errorCodeName(ErrorCode code)
+// The lock file names only the folder, so a copy of a workspace never reaches the original's
+// engine.
+Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
 {
-    for (const auto &[value, name] : codeNames) {
-        if (value == code)
-            return QString::fromLatin1(name);
+    const QDeadlineTimer deadline(3 * controlSocketCheckInterval);
+    for (;;) {
+        const QString published = FolderLock::publishedAddress(dataDir);
+        const QString folder = published.isEmpty() ? controlSocketFolder() : published;
+        if (isPrivateFolder(QFile::encodeName(folder))) {
+            if (auto transport = rpc::Transport::toSocket(controlSocketPath(folder, dataDir)))
+                return transport;
+        }
+        if (published.isEmpty() || deadline.hasExpired())
+            break;
+        std::this_thread::sleep_for(std::chrono::milliseconds(50)); // The socket may come back.
     }
-    return {};
+    QString problem = u"no engine is running on %1"_s.arg(dataDir);
+    if (const QFileInfo folder(dataDir); folder.exists() && folder.ownerId() != ::getuid())
+        problem += u" for this user; the folder belongs to %1"_s.arg(folder.owner());
+    return Error{ErrorCode::Stopped, problem};
 }
 
-ErrorCode errorCodeFromName(const QString &text)
+Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request,
+                                              const std::function<void(int, int)> &onProgress)
 {
-    for (const auto &[value, name] : codeNames) {
-        if (text == QLatin1String(name))
-            return value;
-    }
-    return ErrorCode::Invalid;
-}
+    const auto transport = connectToEngine(dataDir);
+    if (!transport)
+        return transport.error();
+    const int socket = (*transport)->descriptor();
+    constexpr int commandId = 2;
+    QByteArray output = rpc::requestLine(1, u"session.open"_s, QJsonArray{rpc::protocolVersion})
+        + rpc::requestLine(commandId, u"command"_s, request);
+    for (ssize_t size = 0; size >= 0 && !output.remove(0, size).isEmpty();)
+        size = TEMP_FAILURE_RETRY(
+            ::send(socket, output.constData(), size_t(output.size()), MSG_NOSIGNAL));
 
-QJsonObject successResponse(const QJsonValue &result)
-{
-    return {{u"ok"_s, true}, {u"result"_s, result}};
-}
-
-QJsonObject errorResponse(const Error &error)
-{
-    return {
-        {u"ok"_s, false}, {u"code"_s, errorCodeName(error.code)}, {u"message"_s, error.message}};
-}
-
-Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request)
-{
-    QLocalSocket socket;
-    if (!connectToEngine(socket, dataDir))
-        return Error{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
-    socket.write(QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n');
-    QByteArray answer;
-    while (!answer.endsWith('\n')) {
-        if (socket.bytesAvailable() == 0 && !socket.waitForReadyRead(-1))
+    rpc::LineBuffer input;
+    std::array<char, 64 << 10> buffer;
+    for (;;) {
+        const ssize_t size = TEMP_FAILURE_RETRY(::read(socket, buffer.data(), buffer.size()));
+        if (size <= 0 || !input.append({buffer.data(), size}))
             return Result<QJsonValue>(
                 Error{ErrorCode::Io, u"the engine ended before it answered"_s});
-        answer += socket.readAll();
+        while (const std::optional<QByteArray> line = input.take()) {
+            const QJsonObject message = QJsonDocument::fromJson(*line).object();
+            if (message["method"_L1] == "call.progress"_L1) {
+                if (onProgress)
+                    onProgress(message["params"_L1][1].toInt(), message["params"_L1][2].toInt());
+            } else if (auto outcome = rpc::outcomeOf(message);
+                       !outcome || message["id"_L1] == commandId) {
+                return outcome;
+            }
+        }
     }
-    const QJsonObject object = QJsonDocument::fromJson(answer).object();
-    if (object.value(QLatin1String("ok")).toBool())
-        return Result<QJsonValue>(object.value(QLatin1String("result")));
-    return Result<QJsonValue>(
-        Error{errorCodeFromName(object.value(QLatin1String("code")).toString()),
-              object.value(QLatin1String("message")).toString()});
 }
 
 } // namespace millrace

@@ -2,13 +2,10 @@
 #pragma once
 
 /// \file
-/// The protocol between commands and a running engine: one JSON object per line over a local socket
-/// that only the same user can open.
-///
-/// A request is `{"command": ...}`. The response is `{"ok": true, "result": ...}` or `{"ok": false,
-/// "code": "NotFound", "message": ...}`.
+/// How commands and the UI find a running engine. Commands call its method `command`, whose
+/// parameters are `{"command": NAME, ...}`. See docs/attaching.md.
 
-#include "engine/base/result.h"
+#include "engine/rpc/transport.h"
 
 #include <QJsonObject>
 #include <QString>
@@ -27,17 +24,15 @@ QString controlSocketFolder();
 /// a hash of `dataDir`.
 QString controlSocketPath(const QString &folder, const QString &dataDir);
 
-/// Returns the name of `code` in the protocol.
-QString errorCodeName(ErrorCode code);
-/// The inverse of errorCodeName(). An unknown name gives Invalid.
-ErrorCode errorCodeFromName(const QString &name);
+/// Connects to the engine that this user runs on `dataDir`. Fails with Stopped if there is none,
+/// which can take three seconds. Thread-safe.
+Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir);
 
-QJsonObject successResponse(const QJsonValue &result);
-QJsonObject errorResponse(const Error &error);
-
-/// Sends a request to the engine running on `dataDir` and blocks until it responds. The outer
-/// result fails with Stopped if no engine is running. The inner result is the response, or Io if
-/// the engine exits first.
-Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request);
+/// Sends a command to the engine running on `dataDir` and blocks until it responds, passing on the
+/// progress of a job. The outer result fails with Stopped if no engine is running. The inner result
+/// is the response, or Io if the engine exits first.
+Result<Result<QJsonValue>> sendControlRequest(
+    const QString &dataDir, const QJsonObject &request,
+    const std::function<void(int value, int maximum)> &onProgress = {});
 
 } // namespace millrace

@@ -8,7 +8,6 @@
 #include "engine/model/message_status.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 #include <algorithm>
 #include <functional>
@@ -267,13 +266,12 @@ QString selectionProblem(const QString &command, const QJsonObject &request)
 
 } // namespace
 
-Result<QJsonObject> parseControlRequest(const QByteArray &line)
+Result<QJsonObject> parseControlRequest(const QJsonValue &params)
 {
     static const std::map<QString, RequestMembers> table = membersByCommand();
-    const QJsonDocument document = QJsonDocument::fromJson(line);
-    if (!document.isObject())
+    if (!params.isObject())
         return Error{ErrorCode::Invalid, u"the request is not a JSON object"_s};
-    const QJsonObject request = document.object();
+    const QJsonObject request = params.toObject();
     const QString command = request.value("command"_L1).toString();
     const auto found = table.find(command);
     if (found == table.end())

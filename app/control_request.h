@@ -7,9 +7,9 @@
 
 namespace millrace {
 
-/// Parses one line of the control protocol. Fails with Invalid, naming the member, unless the
+/// Checks the parameters of the method `command`. Fails with Invalid, naming the member, unless the
 /// command is known and every member is one of that command's, with a valid value. Ignoring a
 /// member instead could drop a filter and widen a deletion. Thread-safe.
-Result<QJsonObject> parseControlRequest(const QByteArray &line);
+Result<QJsonObject> parseControlRequest(const QJsonValue &params);
 
 } // namespace millrace

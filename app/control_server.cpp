@@ -22,14 +22,23 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
-#include <QLocalSocket>
-#include <QPointer>
 #include <QtConcurrentRun>
 
 namespace millrace {
 
 namespace {
+
+using Outcome = Result<QJsonValue>;
+
+Outcome successResponse(const QJsonValue &result)
+{
+    return result;
+}
+
+Outcome errorResponse(const Error &error)
+{
+    return error;
+}
 
 QJsonObject countersJson(const Counters &counters)
 {
@@ -125,14 +134,42 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
     return {{u"channels"_s, rows}};
 }
 
-ControlServer::ControlServer(const EngineServices &services) : m_services(services)
+struct ControlServer::Reply
 {
-    m_server.setSocketOptions(QLocalServer::UserAccessOption);
-    connect(&m_server, &QLocalServer::newConnection, this, &ControlServer::accept);
+    void operator()(const Outcome &outcome) const
+    {
+        if (outcome)
+            call.succeed(*outcome);
+        else
+            call.fail(outcome.error());
+    }
+
+    // Answers with the result of a job, and reports its progress until then.
+    template<typename T, typename ToJson>
+    void afterJob(const QFuture<Result<T>> &job, ToJson toJson) const
+    {
+        call.follow(QFuture<void>(job), [reply = *this, job, toJson] {
+            const Result<T> result = job.result();
+            reply(result ? successResponse(toJson(*result)) : errorResponse(result.error()));
+        });
+    }
+
+    rpc::Call call;
+};
+
+ControlServer::ControlServer(const EngineServices &services)
+    : m_services(services),
+      m_server(services, {{u"command"_s, {[this](const QJsonValue &params, const rpc::Call &call) {
+                               if (const Result<QJsonObject> request = parseControlRequest(params))
+                                   answer(*request, {call});
+                               else
+                                   call.fail(request.error(), rpc::Fault::InvalidParams);
+                           }}}})
+{
     // QLocalServer removes its socket when accept() fails, for example for lack of descriptors.
     // So do the programs that clean up temporary folders.
     connect(&m_socketCheck, &QTimer::timeout, this, [this] {
-        if (!QFileInfo::exists(m_server.fullServerName()) && listen())
+        if (!QFileInfo::exists(m_path) && listen())
             Log::warning("app", u"The control socket had disappeared and was reopened"_s);
     });
 }
@@ -143,13 +180,9 @@ Result<void> ControlServer::listen()
     if (folder.isEmpty())
         return Error{ErrorCode::Io,
                      u"There is no private folder for the control socket (set XDG_RUNTIME_DIR)"_s};
-    const QString path = controlSocketPath(folder, m_services.dataDir);
-    m_server.close();
-    QLocalServer::removeServer(path);
-    if (!m_server.listen(path))
-        return Error{
-            ErrorCode::Io,
-            u"The control socket %1 can't be opened: %2"_s.arg(path, m_server.errorString())};
+    m_path = controlSocketPath(folder, m_services.dataDir);
+    if (const Result<void> listening = m_server.listen(m_path); !listening)
+        return listening;
     m_socketCheck.start(controlSocketCheckInterval);
     return FolderLock::publishAddress(m_services.dataDir, folder);
 }
@@ -159,34 +192,6 @@ void ControlServer::answerSends()
     for (auto &send : std::exchange(m_sends, {}))
         send.waitForFinished();
     QCoreApplication::sendPostedEvents();
-}
-
-void ControlServer::accept()
-{
-    while (QLocalSocket *socket = m_server.nextPendingConnection()) {
-        connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
-        const std::optional<Actor> peer = Actor::ofPeer(int(socket->socketDescriptor()));
-        if (!peer) {
-            socket->abort();
-            continue;
-        }
-        connect(socket, &QLocalSocket::readyRead, this, [this, socket, peer] {
-            const ActorScope scope(*peer);
-            while (socket->canReadLine()) {
-                const Result<QJsonObject> request = parseControlRequest(socket->readLine());
-                const Reply reply = [socket = QPointer(socket)](const QJsonObject &object) {
-                    if (!socket)
-                        return;
-                    socket->write(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
-                    socket->flush(); // The event loop may exit before it writes the reply.
-                };
-                if (request)
-                    answer(*request, reply);
-                else
-                    reply(errorResponse(request.error()));
-            }
-        });
-    }
 }
 
 void ControlServer::answer(const QJsonObject &request, const Reply &reply)
@@ -256,10 +261,7 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
     } else if (command.endsWith(QLatin1String("-certificate"))) {
         replyWhenDone(changeCertificates(m_services.configuration, request), reply);
     } else if (command.startsWith(QLatin1String("publisher-"))) {
-        runPublisherRequest(
-            m_services.publisher, request, this, [reply](const Result<QJsonValue> &result) {
-                reply(result ? successResponse(*result) : errorResponse(result.error()));
-            });
+        runPublisherRequest(m_services.publisher, request, this, reply);
     } else if (command.endsWith(QLatin1String("-resource"))) {
         replyWhenDone(changeResources(m_services.configuration, request), reply);
     } else if (command == QLatin1String("revert") || command == QLatin1String("clear-history")) {
@@ -310,11 +312,6 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
 void ControlServer::messageJob(const QString &command, const ChannelId &id,
                                const QJsonObject &request, const Reply &reply)
 {
-    const auto answerTo = [reply](auto toJson) {
-        return [reply, toJson](const auto &outcome) {
-            reply(outcome ? successResponse(toJson(*outcome)) : errorResponse(outcome.error()));
-        };
-    };
     const auto answerDone = [reply](const Result<void> &outcome) {
         reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error()));
     };
@@ -324,19 +321,17 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         request.value(QLatin1String("destinations")));
     if (command == QLatin1String("reprocess")) {
         const bool overwrites = request.value(QLatin1String("overwrite")).toBool();
-        whenReady(
-            this,
+        reply.afterJob(
             m_services.messages.reprocess({messages, destinations,
                                            overwrites ? ReprocessRequest::Target::Overwrite
                                                       : ReprocessRequest::Target::NewMessages}),
-            answerTo(jobJson));
+            jobJson);
     } else if (command == QLatin1String("readdress")) {
         const QJsonValue destination = request.value(QLatin1String("destination"));
         if (destination.isUndefined())
-            whenReady(this, m_services.messages.outdatedQueues({id}), answerTo(outdatedQueuesJson));
+            reply.afterJob(m_services.messages.outdatedQueues({id}), outdatedQueuesJson);
         else
-            whenReady(this, m_services.messages.readdressQueue(id, destination.toInt()),
-                      answerTo(jobJson));
+            reply.afterJob(m_services.messages.readdressQueue(id, destination.toInt()), jobJson);
     } else if (command == QLatin1String("retry")) {
         replyWhenDone(m_services.deployment.retryQueue(
                           id, request.value(QLatin1String("destination")).toInt()),
@@ -346,7 +341,7 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())
             files << file.toString();
         const QString password = request.value(QLatin1String("password")).toString();
-        whenReady(this, m_services.messages.importMessages(id, files, password), answerTo(jobJson));
+        reply.afterJob(m_services.messages.importMessages(id, files, password), jobJson);
     } else if (command == QLatin1String("delete-messages")
                && request.value(QLatin1String("all")).toBool()) {
         const bool restarts = request.value(QLatin1String("restart")).toBool();
@@ -358,8 +353,8 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
                        request.value(QLatin1String("clearStatistics")).toBool()}),
                   answerDone);
     } else if (command == QLatin1String("delete-messages")) {
-        whenReady(this, m_services.messages.deleteMessages({messages, destinations}),
-                  answerTo([](qint64 count) { return QJsonObject{{u"done"_s, count}}; }));
+        reply.afterJob(m_services.messages.deleteMessages({messages, destinations}),
+                       [](qint64 count) { return QJsonObject{{u"done"_s, count}}; });
     } else {
         ClearStatisticsRequest clearing;
         clearing.channelId = id;

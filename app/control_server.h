@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/api/engine_services.h"
+#include "engine/rpc/server.h"
 
 #include <QJsonObject>
-#include <QLocalServer>
 #include <QThreadPool>
 #include <QTimer>
 
-#include <functional>
-
 namespace millrace {
 
-/// Serves command line requests for a running engine; see control_protocol.h. A malformed or
+/// Serves a running engine to commands and attached UIs; see control_protocol.h. A malformed or
 /// unknown request gets an Invalid response, and engine errors are passed on.
 ///
 /// Runs in the main thread's event loop and never blocks it. The services must outlive the server.
@@ -31,8 +28,7 @@ public:
     void answerSends();
 
 private:
-    using Reply = std::function<void(const QJsonObject &)>;
-    void accept();
+    struct Reply;
     void answer(const QJsonObject &request, const Reply &reply);
     void send(const QJsonObject &request, const Reply &reply);
     void replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply);
@@ -44,7 +40,8 @@ private:
     void lifecycle(const QString &command, const QJsonObject &request, const Reply &reply);
 
     const EngineServices m_services;
-    QLocalServer m_server;
+    rpc::Server m_server;
+    QString m_path;
     QTimer m_socketCheck;
     QThreadPool m_blockingRequests; ///< Its destructor waits for them.
     std::vector<QFuture<Result<SendOutcome>>> m_sends; ///< Includes all that are unfinished.

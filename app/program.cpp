@@ -20,6 +20,7 @@ Command findCommand(const QString &name)
 {
     static const std::map<QString, Command> table{
         {u"serve"_s, commands::serve},
+        {u"relay"_s, commands::relay},
         {u"send"_s, commands::send},
         {u"messages"_s, commands::messages},
         {u"preview"_s, commands::preview},

@@ -11,6 +11,7 @@
 namespace millrace::commands {
 
 ExitCode serve(const CommandLine &line);
+ExitCode relay(const CommandLine &line);
 ExitCode send(const CommandLine &line);
 ExitCode preview(const CommandLine &line);
 ExitCode runTests(const CommandLine &line);

@@ -2,6 +2,7 @@
 #include "app/commands/console.h"
 
 #include "app/commands/listing.h"
+#include "app/commands/progress_line.h"
 #include "app/commands/terminal.h"
 #include "app/control_protocol.h"
 #include "engine/base/literals.h"
@@ -107,7 +108,13 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
 
 ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
 {
-    const auto asked = sendControlRequest(line.dataDir, request);
+    std::optional<ProgressLine> progress;
+    const auto asked = sendControlRequest(line.dataDir, request, [&](int value, int maximum) {
+        if (!progress)
+            progress.emplace(line.command.toUtf8());
+        progress->setProgress(value, maximum);
+    });
+    progress.reset();
     if (!asked) {
         printError(asked.error().message);
         return ExitCode::NoEngine;

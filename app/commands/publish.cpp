@@ -27,7 +27,7 @@ public:
     Result<QJsonValue> ask(const QString &action, QJsonObject request = {})
     {
         request.insert(u"command"_s, u"publisher-"_s + action);
-        if (const auto checked = parseControlRequest(QJsonDocument(request).toJson()); !checked)
+        if (const auto checked = parseControlRequest(request); !checked)
             return checked.error();
         if (!m_engine) {
             if (const auto asked = sendControlRequest(m_line.dataDir, request))

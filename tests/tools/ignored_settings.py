@@ -34,8 +34,10 @@ class Session:
     def request(self, **members):
         with socket.socket(socket.AF_UNIX) as connection:
             connection.connect(str(next(p for p in self.folder.rglob("*") if p.is_socket())))
-            connection.sendall(json.dumps({"channel": self.name, **members}).encode() + b"\n")
-            return json.loads(connection.makefile().readline())
+            for method, params in ("session.open", [1]), ("command", {"channel": self.name, **members}):
+                connection.sendall(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode() + b"\n")
+                response = json.loads(connection.makefile().readline())
+            return response.get("error", {})
 
 
 def check_channel_files(session):
@@ -81,7 +83,7 @@ def check_deletions(session):
     for members in [{}, {"messages": {"ids": [1]}, "destinations": 1}, {"all": True, "restart": True, "messages": {"ids": [7]}},
                     *({"messages": each} for each in filters)]:
         response = session.request(command="delete-messages", **members)
-        session.expect(members, response.get("code") == "Invalid", response)
+        session.expect(members, response.get("data") == "Invalid", response)
     result = session.run("delete-messages", "--channel", session.name, "--id", "1")
     session.expect("the message was still there", result.stdout.strip() == '{"done":1}', result.stdout + result.stderr)
 
@@ -94,7 +96,7 @@ def check_other_commands(session):
         result = session.run(*arguments.split())
         session.expect(arguments, result.returncode == exit_code, result.stderr)
     response = session.request(command="stop", destination="1")
-    session.expect("a destination as text", response.get("code") == "Invalid", response)
+    session.expect("a destination as text", response.get("data") == "Invalid", response)
 
 
 def main():

@@ -1,0 +1,221 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Attacks the protocol of a running engine; see docs/attaching.md.
+
+    attach.py --millrace BIN [--fuzz-seconds N] [--seed N]
+
+The fuzzer mutates valid requests for all methods that keep to the workspace. It sends 2000, or
+goes on for the given time.
+"""
+import argparse, json, os, pathlib, random, re, socket, subprocess, tempfile, time
+
+from rig import HERE, Millrace, Mllp, accepted, adt, load_channel, reserve_port
+
+
+class Client:
+    def __init__(self, engine, version=1):
+        self.socket = socket.socket(socket.AF_UNIX)
+        self.socket.settimeout(120)
+        self.socket.connect(str(socket_of(engine)))
+        self.lines, self.updates, self.id = self.socket.makefile("rb"), [], 0
+        if version:
+            self.opened = self.call("session.open", version)
+
+    def exchange(self, line):
+        self.socket.sendall(line + b"\n")
+        while "method" in (message := json.loads(self.lines.readline())):
+            self.updates.append(message)
+        return message
+
+    def call(self, method, *params):
+        self.id += 1
+        response = self.exchange(request(method, params, self.id))
+        assert response["id"] == self.id and ("result" in response) != ("error" in response), response
+        return response
+
+    def close(self):
+        self.lines.close()
+        self.socket.close()
+
+
+def request(method, params, id=1):
+    return json.dumps({"jsonrpc": "2.0", "id": id, "method": method, "params": params}).encode()
+
+
+def socket_of(engine):
+    return next(p for p in (engine.data.parent / "run").iterdir() if p.is_socket())
+
+
+def check_malformed_requests(engine):
+    client = Client(engine, version=None)
+    assert client.call("monitor.queues")["error"]["code"] == -32600
+    assert "version 1 of the protocol" in client.call("session.open", 2)["error"]["message"]
+    assert "error" in client.call("monitor.queues")
+    client.call("session.open", 1)
+    for line, code in [(b"{", -32700), (b"", -32700), (b"\xff\x00", -32700), (b"[" * 100000, -32700), (b"[]", -32600),
+                       (b'{"command": "status"}', -32600), (b'{"jsonrpc": "2.0", "id": {}, "method": "x"}', -32600),
+                       (request("monitor.queues", 7), -32600), (request("nothing", []), -32601),
+                       (request("monitor.queues", [1]), -32602), (request("monitor.queues", {}), -32602),
+                       (request("deployment.apply", ["Explode", "x"]), -32602), (request("command", []), -32602),
+                       (request("channels.saveChannel", [{"id": "x"}]), 1)]:
+        response = client.exchange(line)
+        assert response["error"]["code"] == code and response["error"]["message"], (line[:80], response)
+    assert client.call("monitor.queues")["result"] == []
+
+
+def check_relay(engine):
+    relay = subprocess.Popen([engine.binary, "relay", "--data-dir", engine.data], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    with relay:
+        relay.stdin.write(request("session.open", [1], "first") + b"\n")
+        relay.stdin.flush()
+        assert json.loads(relay.stdout.readline()) == {"jsonrpc": "2.0", "id": "first", "result": None}
+    assert relay.returncode == 0
+    assert subprocess.run([engine.binary, "relay", "--data-dir", engine.data / "none"], capture_output=True).returncode == 5
+
+
+def check_other_user(engine):
+    """The engine itself must refuse, even if the permissions of the files do not."""
+    if os.getuid() != 0:
+        return print("Not checked, since only root can become another user: check_other_user")
+    path = socket_of(engine)
+    assert path.stat().st_mode & 0o077 == 0
+    modes = {p: p.stat().st_mode for p in (path, path.parent, path.parent.parent)}
+    for p in modes:
+        p.chmod(0o777)
+    if (child := os.fork()) == 0:
+        os.setuid(65534)
+        with socket.socket(socket.AF_UNIX) as connection:
+            connection.connect(str(path))
+            try:
+                connection.sendall(request("session.open", [1]) + b"\n")
+                os._exit(3 if connection.recv(1) else 42)
+            except ConnectionError:
+                os._exit(42)
+    assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 42
+    for p, mode in modes.items():
+        p.chmod(mode)
+
+
+def check_killed_clients(engine, name, port):
+    """Clients that vanish at any point disturb neither the channel nor what they had started."""
+    sender, before = Mllp(port), engine.statistics(name)["received"]
+    channel = channel_of(engine)["id"]
+    for number in range(30):
+        client = Client(engine)
+        line = request("session.subscribe", []) + b"\n" + request("messages.findMessages", [{"channelId": channel}]) + b"\n"
+        client.socket.sendall(line[:number * 7])
+        client.close()
+        assert accepted(sender.send(adt(b"%d" % number)), b"%d" % number)
+    assert engine.statistics(name)["received"] == before + 30
+
+
+def channel_of(engine):
+    client = Client(engine)
+    client.call("session.subscribe")
+    return client.updates[0]["params"][0]["channels"][0]
+
+
+# These reach files or the network, wait for long by design, or would end the session or the channel.
+NOT_FUZZED = re.compile(r"storage\.(backUp|restore|exportKey)|folder\.|testPeer\.|export(Messages|Events|SourceMessage)|importMessages"
+                        r"|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
+                        r"|saveChannel$|setPrunerSettings|removeChannel|saveResources|as4\.save$|publisher\.publish")
+ODD = [None, True, 0, -1, 1, 2, 7, 2**31 - 1, -2**31, 2**63 - 1, -2**63, 0.5, "", "x", "\0", "../x", "(", "%1", "a" * 5000, [], {}, [[]],
+       [{}], [0], [-1], [""], {"base64": "/w=="}, {"utf16": "ANg="}, {"list": [None]}, {"headers": {"integer": 1}}]
+
+
+def fuzz(engine, name, port, seconds, seed):
+    """Learns the parameters of each method from its errors and from results, and mutates them."""
+    rng, client, channel = random.Random(seed), Client(engine), channel_of(engine)
+    source = (HERE.parent.parent / "engine" / "rpc" / "service_methods.cpp").read_text()
+    methods = [f"{s}.{m}" for s, m in re.findall(r'(\w+)\.add(?:Save)?\(\s*"(\w+)"', source) if not NOT_FUZZED.search(f"{s}.{m}")]
+    members = re.findall(r"^STRUCT\([\w:]+,([^)]*)\)", (HERE.parent.parent / "engine" / "rpc" / "types.cpp").read_text(), re.M)
+    members = [[m.strip() for m in each.split(",")] for each in members]
+    assert len(methods) > 80 and len(members) > 100
+    pool = [*ODD, channel["id"], name, [channel["id"]], channel, {"channelId": channel["id"]}, {"content": adt(b"f").decode()},
+            {"messages": {"query": {"channelId": channel["id"]}}}, {"setup": {"channel": channel}, "inputs": [{"content": "x"}]}]
+    corpus = {method: [[]] for method in methods}
+
+    def mutate(value, depth=0):
+        if isinstance(value, dict) and rng.random() < 0.85:
+            fitting = [each for each in members if set(value) <= set(each)] or members
+            key = rng.choice(list(value) if value and rng.random() < 0.5 else rng.choice(fitting))
+            return {**value, key: mutate(value.get(key), depth + 1)}
+        if isinstance(value, list) and value and (depth == 0 or rng.random() < 0.8):
+            at = rng.randrange(len(value))
+            return [*value[:at], mutate(value[at], depth + 1), *value[at + 1:]]
+        return value if depth == 0 else rng.choice(pool)
+
+    def repair(params, message):
+        """Changes the value that an error names into one of the expected type."""
+        path, _, problem = message.rpartition(": ")
+        count = re.match(r"expected an array of (\d+)", problem)
+        value = ([None] * int(count[1]) if count else rng.choice(problem[16:].split(", ")) if problem.startswith("expected one of")
+                 else {} if "object" in problem else [] if "array" in problem else rng.choice([channel["id"], "", "x"]) if "string" in problem
+                 else rng.choice([0, 1, -1, 2**31 - 1]) if "integer" in problem else False)
+        root = json.loads(json.dumps([params]))
+        parent, key = root, 0
+        for index, member in re.findall(r"\[(\d+)\]|\.(\w+)", path):
+            if not isinstance(parent[key], (list, dict)) or (member and member not in parent[key]):
+                return params
+            parent, key = parent[key], member or int(index)
+        parent[key] = value
+        return root[0]
+
+    deadline, sent, run = time.monotonic() + seconds, 0, 0
+    while time.monotonic() < deadline if seconds else sent < 2000:
+        method = rng.choice(methods)
+        params = mutate(rng.choice(corpus[method]))
+        for _ in range(6):
+            sent += 1
+            try:
+                error = client.call(method, *params).get("error", {})
+            except Exception as failure:
+                raise AssertionError(f"seed {seed}: {method} {json.dumps(params)[:2000]}") from failure
+            if error.get("code") != -32602:
+                run += 1
+                corpus[method] = [*corpus[method][-20:], params]
+                break
+            if "unknown member" in error["message"]:
+                break
+            params = repair(params, error["message"])
+        if rng.random() < 0.1:  # Damage below the level of values.
+            line = bytearray(request("monitor.queues", params))
+            line[rng.randrange(len(line))] = rng.choice(b'{}[]",:\\\x00\xff0')
+            client.socket.sendall(bytes(line) + b"\n" + request("state.refresh", [], "after") + b"\n")
+            while json.loads(client.lines.readline()).get("id") != "after":
+                pass
+            client.close()
+            client = Client(engine)
+    print(f"fuzz: {sent} requests to {len(methods)} methods, of which {run} were valid and ran")
+    assert run > sent / 10
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--millrace", required=True)
+    parser.add_argument("--fuzz-seconds", type=int, default=0)
+    parser.add_argument("--seed", type=int, default=1)
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory(dir="/tmp") as folder:    # A socket's path must be short.
+        folder, port = pathlib.Path(folder), reserve_port()
+        for each in "run", "data":
+            (folder / each).mkdir(0o700)
+        os.environ["XDG_RUNTIME_DIR"] = str(folder / "run")
+        path, name = load_channel("development", folder, port)
+        engine = Millrace(options.millrace, folder / "data", [path])
+        try:
+            check_malformed_requests(engine)
+            check_relay(engine)
+            check_other_user(engine)
+            check_killed_clients(engine, name, port)
+            fuzz(engine, name, port, options.fuzz_seconds, options.seed)
+        except AssertionError:
+            print((folder / "data" / "serve.log").read_text(errors="replace")[-1500:])
+            raise
+        finally:
+            engine.stop()
+        assert engine.process.returncode == 0, engine.process.returncode
+
+
+if __name__ == "__main__":
+    main()
