@@ -2,7 +2,10 @@
 #include "app/application.h"
 
 #include "app/commands/console.h"
+#include "app/control_protocol.h"
 #include "app/desktop_keyring.h"
+#include "app/ssh_dialer.h"
+#include "engine/base/durable_file.h"
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -11,13 +14,16 @@
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
+#include <QCryptographicHash>
 #include <QDir>
 #include <QEventLoop>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
+#include <QProgressDialog>
 #include <QPushButton>
 #include <QSettings>
+#include <QStandardPaths>
 #include <QTimer>
 
 namespace millrace {
@@ -40,6 +46,15 @@ QString askForAnotherFolder(const QString &folder, const QString &reason)
     return box.clickedButton() == choose
         ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder)
         : QString();
+}
+
+void showAttachFailure(QWidget *parent, const QString &host, const Error &error)
+{
+    QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
+                    Application::tr("The engine on %1 can't be reached.").arg(host),
+                    QMessageBox::Close, parent);
+    box.setInformativeText(error.message);
+    box.exec();
 }
 
 } // namespace
@@ -84,6 +99,10 @@ void Application::close()
     }
     m_control.reset();
     m_engine.reset();
+    m_remote.reset();
+    m_attached.reset();
+    m_connectionProblem.clear();
+    m_localFolderLock.reset();
 }
 
 Result<void> Application::openWorkspace(const QString &folder, const QString &keyFile)
@@ -94,11 +113,19 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
+    if (!opened && opened.error().code == ErrorCode::Busy) {
+        const Result<void> attached = attach([folder] { return connectToEngine(folder); },
+                                             {{}, folder});
+        // A command can hold the workspace too, and nothing can attach to that.
+        if (attached || attached.error().code != ErrorCode::Stopped)
+            return attached;
+    }
     if (!opened)
         return opened.error();
 
     close();
     m_engine = std::move(*opened);
+    claimLocalFolder(folder); // Keeps windows that attach later out of it.
     Log::toFile(folder);
     warnIfWorkspaceIsShared(folder);
     m_control = std::make_unique<ControlServer>(m_engine->services());
@@ -109,13 +136,96 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     return {};
 }
 
+Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
+{
+    const QByteArray name = QCryptographicHash::hash(
+        (address.host + u':' + address.dataDir).toUtf8(), QCryptographicHash::Sha256);
+    const QString localFolder = QStandardPaths::writableLocation(
+                                    QStandardPaths::AppLocalDataLocation)
+        + u"/remote/"_s + QString::fromLatin1(name.toHex().left(16));
+    if (const Result<void> created = createFolders(localFolder, FileAccess::OwnerOnly); !created)
+        return created;
+    return attach(sshDialer(address.host, address.dataDir, address.program),
+                  {address.host, localFolder});
+}
+
+Result<void> Application::attach(rpc::Dialer dialer, const ui::AttachedEngine &where)
+{
+    auto remote = std::make_unique<rpc::RemoteEngine>(std::move(dialer));
+    Result<void> attached = Error{ErrorCode::Stopped, tr("Attaching was canceled.")};
+    {
+        QProgressDialog progress(tr("Attaching to the engine…"), tr("Cancel"), 0, 0,
+                                 m_window.get());
+        progress.setWindowTitle(where.host.isEmpty() ? u"Millrace"_s : where.host);
+        whenReady(&progress, remote->attached(), [&](const Result<void> &outcome) {
+            attached = outcome;
+            progress.accept();
+        });
+        connect(&progress, &QProgressDialog::canceled, &progress, &QDialog::reject);
+        progress.exec();
+    }
+    if (!attached)
+        return attached;
+
+    close();
+    m_remote = std::move(remote);
+    m_attached = {where.host, claimLocalFolder(where.localFolder)};
+    const auto showProblem = [this](const QString &problem) {
+        m_connectionProblem = problem;
+        m_window->setConnectionProblem(problem);
+    };
+    connect(m_remote.get(), &rpc::RemoteEngine::disconnected, this, showProblem);
+    connect(m_remote.get(), &rpc::RemoteEngine::connected, this,
+            std::bind_front(showProblem, QString()));
+    showWindow();
+    return {};
+}
+
+// Windows must not offer or delete each other's copies of unsaved edits, so each locks a folder:
+// `first` or one in it. A folder in which a window has left copies is preferred.
+QString Application::claimLocalFolder(const QString &first)
+{
+    const auto folderOf = [&first](int number) {
+        return number == 1 ? first : first + u"/windows/%1"_s.arg(number);
+    };
+    const auto claim = [this, &first](int number) {
+        const QString lock = controlSocketPath(controlSocketFolder(), first)
+            + u".window%1"_s.arg(number);
+        m_localFolderLock.emplace(lock).setStaleLockTime(0);
+        return m_localFolderLock->tryLock()
+            || m_localFolderLock->error() != QLockFile::LockFailedError;
+    };
+    if (!m_engine) { // The window of an engine always uses the workspace folder.
+        for (const QString &name : QStringList(u"1"_s)
+                 + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            const int number = name.toInt();
+            if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
+                return folderOf(number);
+        }
+    }
+    int number = 1;
+    while (!claim(number))
+        ++number;
+    return folderOf(number);
+}
+
 // Replaces the main window. The old one is destroyed first, so that it saves its layout.
 void Application::showWindow()
 {
     const bool quits = QGuiApplication::quitOnLastWindowClosed();
     QGuiApplication::setQuitOnLastWindowClosed(false);
     m_window.reset();
-    m_window = std::make_unique<ui::MainWindow>(m_engine->services());
+    m_window = std::make_unique<ui::MainWindow>(
+        m_engine ? m_engine->services() : m_remote->services(), m_attached);
+    m_window->setConnectionProblem(m_connectionProblem);
+    connect(
+        m_window.get(), &ui::MainWindow::attachRequested, this,
+        [this](const ui::RemoteAddress &address) {
+            const Result<void> attached = attachThroughSsh(address);
+            if (!attached && attached.error().code != ErrorCode::Stopped)
+                showAttachFailure(m_window.get(), address.host, attached.error());
+        },
+        Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this,
             &Application::openAnother, Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
@@ -143,6 +253,20 @@ int runUi(int argc, char **argv, const CommandLine &line)
     if (preparePrivateFolder(QFileInfo(preferences).path()))
         preparePrivateFile(preferences);
     Application application;
+    if (line.has(u"--ssh"_s)) {
+        ui::RemoteAddress address{line.value(u"--ssh"_s)};
+        if (line.has(u"--data-dir"_s))
+            address.dataDir = line.value(u"--data-dir"_s);
+        if (line.has(u"--remote-program"_s))
+            address.program = line.value(u"--remote-program"_s);
+        const Result<void> attached = application.attachThroughSsh(address);
+        if (attached)
+            return qt.exec();
+        commands::printError(attached.error().message);
+        if (attached.error().code != ErrorCode::Stopped)
+            showAttachFailure(nullptr, address.host, attached.error());
+        return int(ExitCode::NoEngine);
+    }
     QString folder = line.dataDir;
     for (;;) {
         const auto opened = application.openWorkspace(folder, line.value(u"--key-file"_s));

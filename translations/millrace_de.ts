@@ -187,6 +187,13 @@
     </message>
 </context>
 <context>
+    <name>EnginePath</name>
+    <message>
+        <source>Absolute path on %1:</source>
+        <translation>Absoluter Pfad auf %1:</translation>
+    </message>
+</context>
+<context>
     <name>ExampleTests</name>
     <message>
         <source>An admission reaches all destinations</source>
@@ -4949,6 +4956,22 @@
         <source>Open a workspace</source>
         <translation>Arbeitsbereich öffnen</translation>
     </message>
+    <message>
+        <source>The engine on %1 can&apos;t be reached.</source>
+        <translation>Die Engine auf %1 ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>Attaching was canceled.</source>
+        <translation>Das Verbinden wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Attaching to the engine…</source>
+        <translation>Verbindung zur Engine wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ActionQuestionDialog</name>
@@ -5570,6 +5593,37 @@
     <message>
         <source>Next attempt at %1</source>
         <translation>Nächster Versuch: %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AttachDialog</name>
+    <message>
+        <source>Attach to a remote engine</source>
+        <translation>Mit einer entfernten Engine verbinden</translation>
+    </message>
+    <message>
+        <source>Millrace connects with ssh, using your keys and SSH configuration. The engine must be running there.</source>
+        <translation>Millrace verbindet sich über ssh, mit Ihren Schlüsseln und Ihrer SSH-Konfiguration. Die Engine muss dort laufen.</translation>
+    </message>
+    <message>
+        <source>&amp;Host:</source>
+        <translation>&amp;Host:</translation>
+    </message>
+    <message>
+        <source>&amp;Workspace folder:</source>
+        <translation>&amp;Ordner des Arbeitsbereichs:</translation>
+    </message>
+    <message>
+        <source>&amp;Program:</source>
+        <translation>&amp;Programm:</translation>
+    </message>
+    <message>
+        <source>It must run as the engine&apos;s user, for example: %1</source>
+        <translation>Es muss unter dem Benutzer der Engine laufen, zum Beispiel: %1</translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation>Verbinden</translation>
     </message>
 </context>
 <context>
@@ -7984,6 +8038,18 @@
         <source>Recover edits</source>
         <translation>Änderungen wiederherstellen</translation>
     </message>
+    <message>
+        <source>The configuration map was changed elsewhere.</source>
+        <translation>Die Konfigurations-Map wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Saving overwrites those changes.</source>
+        <translation>Speichern überschreibt diese Änderungen.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ConnectionsPanel</name>
@@ -9388,6 +9454,10 @@
         <source>Nothing was exported.</source>
         <translation>Es wurde nichts exportiert.</translation>
     </message>
+    <message>
+        <source>An existing file is replaced.</source>
+        <translation>Eine vorhandene Datei wird ersetzt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ExchangeView</name>
@@ -10635,6 +10705,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <source>Writes one file per message into the archive and encrypts it with AES-256. File names stay readable.</source>
         <translation>Schreibt je Nachricht eine Datei in das Archiv und verschlüsselt sie mit AES-256. Die Dateinamen bleiben lesbar.</translation>
     </message>
+    <message>
+        <source>Writes to this path on %1. Existing files are replaced.</source>
+        <translation>Schreibt in diesen Pfad auf %1. Vorhandene Dateien werden ersetzt.</translation>
+    </message>
+    <message>
+        <source>Give an absolute path on %1.</source>
+        <translation>Geben Sie einen absoluten Pfad auf %1 an.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::KeysPage</name>
@@ -11424,6 +11502,54 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Send a large file between two local AS4 partners</source>
         <translation>Eine große Datei zwischen zwei lokalen AS4-Partnern senden</translation>
+    </message>
+    <message>
+        <source>Attach to &amp;remote engine…</source>
+        <translation>Mit &amp;entfernter Engine verbinden…</translation>
+    </message>
+    <message>
+        <source>Work with the engine on another machine, through SSH</source>
+        <translation>Über SSH mit der Engine auf einem anderen Rechner arbeiten</translation>
+    </message>
+    <message>
+        <source>Quit and leave the engine running</source>
+        <translation>Beenden und die Engine weiterlaufen lassen</translation>
+    </message>
+    <message>
+        <source>Attached to a local engine</source>
+        <translation>Mit lokaler Engine verbunden</translation>
+    </message>
+    <message>
+        <source>Attached to %1</source>
+        <translation>Verbunden mit %1</translation>
+    </message>
+    <message>
+        <source>attach</source>
+        <translation>verbinden</translation>
+    </message>
+    <message>
+        <source>The engine can&apos;t be reached.</source>
+        <translation>Die Engine ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>Trying again. What you see may be out of date; unsaved edits are kept.</source>
+        <translation>Es wird erneut versucht. Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Saving them overwrites whatever others have saved since.</source>
+        <translation>Sie zu speichern überschreibt, was andere seither gespeichert haben.</translation>
+    </message>
+    <message>
+        <source>The edits can&apos;t be saved now.</source>
+        <translation>Die Änderungen können jetzt nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>You can recover them when you attach to this engine again.</source>
+        <translation>Sie können sie wiederherstellen, wenn Sie sich wieder mit dieser Engine verbinden.</translation>
+    </message>
+    <message>
+        <source>Keep the edits and %1</source>
+        <translation>Änderungen behalten und %1</translation>
     </message>
 </context>
 <context>
@@ -15079,8 +15205,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sicherung</translation>
     </message>
     <message>
-        <source>Exports everything except messages to one file, which can be imported into another workspace or OIE.</source>
-        <translation>Alles im Arbeitsbereich außer Nachrichten, als eine Datei. Ein Import bringt es in einen anderen Arbeitsbereich; auch OIE nimmt sie an.</translation>
+        <source>Exports what OIE&apos;s server configuration has to one file, for another workspace or OIE. It is no backup: it lacks messages, certificates, tests, and the broker&apos;s and AS4&apos;s configuration.</source>
+        <translation>Exportiert, was die Serverkonfiguration von OIE enthält, in eine Datei für einen anderen Arbeitsbereich oder OIE. Das ist keine Sicherung: Nachrichten, Zertifikate, Tests und die Konfiguration von Broker und AS4 fehlen.</translation>
     </message>
     <message>
         <source>Export workspace…</source>
@@ -15285,6 +15411,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>An index finds a text or a custom metadata value quickly among millions of messages. It needs disk space and processor time. Changes apply at once.</source>
         <translation>Ein Index findet einen Text oder einen Wert eigener Metadaten schnell unter Millionen von Nachrichten. Er braucht Speicherplatz und Rechenzeit. Änderungen gelten sofort.</translation>
+    </message>
+    <message>
+        <source>The settings were changed elsewhere.</source>
+        <translation>Die Einstellungen wurden anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Saving overwrites those changes.</source>
+        <translation>Speichern überschreibt diese Änderungen.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
 </context>
 <context>

@@ -15,6 +15,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -263,9 +264,11 @@ void TransferView::exportSourceMessage()
 {
     const as4::TransferId id = m_detail.transfer.id;
     // The service refuses an existing file, so the dialog must not offer to replace one.
-    const QString path = QFileDialog::getSaveFileName(this, tr("Export source message"),
-                                                      u"source-%1.mime"_s.arg(id), {}, nullptr,
-                                                      QFileDialog::DontConfirmOverwrite);
+    const QString path = askForEnginePath(this, [&] {
+        return QFileDialog::getSaveFileName(this, tr("Export source message"),
+                                            u"source-%1.mime"_s.arg(id), {}, nullptr,
+                                            QFileDialog::DontConfirmOverwrite);
+    });
     if (path.isEmpty())
         return;
     m_context.bar.show(MessageBar::Kind::Info, tr("Exporting to %1…").arg(path));

@@ -333,7 +333,9 @@ void SummaryView::showLibraries()
 
 void SummaryView::setLibrary(const QString &id, bool on)
 {
-    std::vector<CodeTemplateLibrary> libraries = m_configurationService.codeTemplateLibraries();
+    auto &libraries = m_sentLibraries
+        ? *m_sentLibraries
+        : m_sentLibraries.emplace(m_configurationService.codeTemplateLibraries());
     for (CodeTemplateLibrary &library : libraries) {
         if (library.id == id)
             library.setEnabledFor(m_document.id(), on);
@@ -407,7 +409,8 @@ void SummaryView::showTags()
 
 void SummaryView::setTag(const QString &id, bool on)
 {
-    std::vector<ChannelTag> tags = m_configurationService.channelTags();
+    auto &tags = m_sentTags ? *m_sentTags
+                            : m_sentTags.emplace(m_configurationService.channelTags());
     for (ChannelTag &tag : tags) {
         if (tag.id != id)
             continue;
@@ -421,7 +424,8 @@ void SummaryView::setTag(const QString &id, bool on)
 
 void SummaryView::writeTag(const QString &name)
 {
-    std::vector<ChannelTag> tags = m_configurationService.channelTags();
+    auto &tags = m_sentTags ? *m_sentTags
+                            : m_sentTags.emplace(m_configurationService.channelTags());
     const auto same = std::find_if(tags.begin(), tags.end(), [&](const ChannelTag &tag) {
         return tag.name.compare(name, Qt::CaseInsensitive) == 0;
     });
@@ -437,7 +441,12 @@ void SummaryView::writeTag(const QString &name)
 
 void SummaryView::reportSaved(const QFuture<Result<void>> &saved)
 {
+    ++m_pendingSaves;
     whenReady(this, saved, [this](const Result<void> &done) {
+        if (--m_pendingSaves == 0) {
+            m_sentLibraries.reset();
+            m_sentTags.reset();
+        }
         m_saveProblem->setVisible(!done.ok());
         if (!done)
             m_saveProblem->setText(done.error().message);

@@ -69,6 +69,10 @@ private:
 
     ChannelDocument &m_document;
     ConfigurationService &m_configurationService;
+    // While saves are under way, the next change builds on what was last sent.
+    int m_pendingSaves = 0;
+    std::optional<std::vector<CodeTemplateLibrary>> m_sentLibraries;
+    std::optional<std::vector<ChannelTag>> m_sentTags;
     const ChannelList &m_channels;
     std::vector<DataTypeDescription> m_types;
     std::vector<PropertyForm *> m_forms;

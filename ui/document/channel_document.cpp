@@ -120,6 +120,7 @@ void ChannelDocument::save()
                   const bool savesAgain = std::exchange(m_savesAgain, false);
                   if (!outcome) {
                       Q_EMIT saveFailed(outcome.error());
+                      compareWithStored(); // It may have failed for a change made elsewhere.
                       return;
                   }
                   if (const auto stored = m_channelService.channelConfig(id()))

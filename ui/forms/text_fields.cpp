@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/engine_path.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -143,16 +144,21 @@ bool LineField::insertVariable(const QString &text)
 
 void LineField::choosePath(const QString &title)
 {
+    const auto take = [this](const QString &path) {
+        if (path.isEmpty())
+            return;
+        m_line->setText(path);
+        Q_EMIT edited();
+        Q_EMIT left();
+    };
+    if (!engineHost(*this).isEmpty())
+        return take(askForEnginePath(this, {}));
     auto *dialog = new QFileDialog(this, title, m_line->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     const bool isFolder = spec().kind == PropertyKind::Folder;
     dialog->setFileMode(isFolder ? QFileDialog::Directory : QFileDialog::ExistingFile);
     dialog->setOption(QFileDialog::ShowDirsOnly, isFolder);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        m_line->setText(path);
-        Q_EMIT edited();
-        Q_EMIT left();
-    });
+    connect(dialog, &QFileDialog::fileSelected, this, take);
     dialog->open();
 }
 

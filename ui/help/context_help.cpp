@@ -11,7 +11,7 @@ namespace {
 
 // The heading that describes a page, or a tab as "page/tab". The first match counts.
 constexpr std::pair<const char *, const char *> pageHeadings[] = {
-    {"start", "User interface"},
+    {"start", "User guide"},
     {"dashboard", "Dashboard"},
     {"messages", "Message Browser"},
     {"compare", "Comparing messages"},

@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/selection_highlight.h"
 
@@ -118,8 +119,9 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->addStretch();
 
     connect(choose, &QAction::triggered, this, [this] {
-        const QString folder = QFileDialog::getExistingDirectory(this, tr("Link a folder"),
-                                                                 m_status.folder);
+        const QString folder = askForEnginePath(this, [&] {
+            return QFileDialog::getExistingDirectory(this, tr("Link a folder"), m_status.folder);
+        });
         if (!folder.isEmpty())
             link(folder);
     });

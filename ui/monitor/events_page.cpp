@@ -10,6 +10,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -121,8 +122,13 @@ QWidget *EventsPage::makeFilterRow()
         connect(box, &QComboBox::currentIndexChanged, this, &EventsPage::search);
     connect(refresh, &QAction::triggered, this, &EventsPage::search);
     connect(m_export, &QAction::triggered, this, [this] {
-        const QString fileName = QFileDialog::getSaveFileName(
-            this, tr("Export the matching events"), u"events.csv"_s, tr("CSV files (*.csv)"));
+        const QString fileName = askForEnginePath(
+            this,
+            [&] {
+                return QFileDialog::getSaveFileName(this, tr("Export the matching events"),
+                                                    u"events.csv"_s, tr("CSV files (*.csv)"));
+            },
+            tr("An existing file is replaced."));
         if (!fileName.isEmpty())
             exportFile(fileName);
     });

@@ -242,6 +242,10 @@ void ConfigurationPage::save()
     whenReady(this, m_configurationService.saveConfigurationMap(saved),
               [this, saved](const Result<void> &outcome) {
                   m_isSaving = false;
+                  if (!outcome && outcome.error().code == ErrorCode::Busy)
+                      m_savesAgain = false; // That would overwrite someone else's change.
+                  if (outcome)
+                      m_stored = saved;
                   if (m_savesAgain) {
                       save();
                       return;
@@ -250,6 +254,7 @@ void ConfigurationPage::save()
                       m_bar->show(MessageBar::Kind::Error,
                                   tr("The configuration map was not saved."),
                                   outcome.error().message);
+                      reload();
                       return;
                   }
                   m_bar->dismiss();
@@ -340,12 +345,25 @@ void ConfigurationPage::showMap(const ConfigurationMap &map)
 // Shows external changes unless there are unsaved edits.
 void ConfigurationPage::reload()
 {
-    if (isModified() || m_isSaving || m_model->map() == m_configurationService.configurationMap()) {
-        refresh();
-        return;
+    const auto take = [this] {
+        m_undo->clear();
+        showMap(m_configurationService.configurationMap());
+    };
+    if (!m_isSaving) {
+        const ConfigurationMap stored = m_configurationService.configurationMap();
+        const bool isChanged = std::exchange(m_stored, stored) != stored;
+        if (m_model->map() != stored && !isModified())
+            return take();
+        if (m_model->map() != stored && isChanged) {
+            m_bar->show(MessageBar::Kind::Warning,
+                        tr("The configuration map was changed elsewhere."),
+                        tr("Saving overwrites those changes."), {{tr("Reload"), [this, take] {
+                                                                      m_bar->dismiss();
+                                                                      take();
+                                                                  }}});
+        }
     }
-    m_undo->clear();
-    showMap(m_configurationService.configurationMap());
+    refresh();
 }
 
 void ConfigurationPage::refresh()

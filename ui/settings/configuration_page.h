@@ -66,6 +66,7 @@ private:
     ConfigurationModel *m_model;
     QTableView *m_view;
     bool m_isSaving = false;
+    ConfigurationMap m_stored; ///< The last that this page has seen or saved.
     bool m_savesAgain = false; ///< Another save was requested during this one.
     QWidget *m_empty;
     MessageBar *m_bar;

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/error_line.h"
 
 #include <QAction>
@@ -61,8 +62,9 @@ ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResou
     form->addRow(m_buttons);
 
     connect(browse, &QAction::triggered, this, [this, browse] {
-        const QString folder = QFileDialog::getExistingDirectory(this, browse->text(),
-                                                                 m_directory->text());
+        const QString folder = askForEnginePath(this, [&] {
+            return QFileDialog::getExistingDirectory(this, browse->text(), m_directory->text());
+        });
         if (!folder.isEmpty())
             m_directory->setText(folder);
     });

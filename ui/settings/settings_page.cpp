@@ -128,7 +128,8 @@ SettingsPage::SettingsPage(MessageService &messageService,
     connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SettingsPage::reload);
-    showState({configurationService.workspaceSettings(), {}});
+    m_stored = configurationService.workspaceSettings();
+    showState({m_stored, {}});
     reload();
 }
 
@@ -454,8 +455,9 @@ void SettingsPage::makeBackupSection(QVBoxLayout *layout, StorageService &storag
                   "it is written."));
     layout->addWidget(new StoragePanel(storageService, this));
     addSection(layout, tr("Export"),
-               tr("Exports everything except messages to one file, which can be imported into "
-                  "another workspace or OIE."));
+               tr("Exports what OIE's server configuration has to one file, for another workspace "
+                  "or OIE. It is no backup: it lacks messages, certificates, tests, and the "
+                  "broker's and AS4's configuration."));
     auto *row = new QHBoxLayout;
     auto *button = new QPushButton(tr("Export workspace…"), this);
     button->setObjectName(u"exportWorkspace"_s);
@@ -549,6 +551,17 @@ void SettingsPage::edited()
 // Shows external changes unless there are unsaved edits.
 void SettingsPage::reload()
 {
+    const WorkspaceSettings stored = m_configurationService.workspaceSettings();
+    if (m_savesLeft == 0 && std::exchange(m_stored, stored) != stored && isModified()
+        && stored != m_state.workspace) {
+        const auto take = [this] {
+            m_bar->dismiss();
+            m_undo->clear();
+            reload();
+        };
+        m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
+                    tr("Saving overwrites those changes."), {{tr("Reload"), take}});
+    }
     whenReady(this, m_messageService.prunerSettings(),
               [this](const Result<PrunerSettings> &pruner) {
                   if (isModified() || m_savesLeft > 0)
@@ -590,6 +603,10 @@ void SettingsPage::save()
 void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
 {
     --m_savesLeft;
+    if (outcome && !isPruner)
+        m_stored = m_configurationService.workspaceSettings();
+    if (!outcome && outcome.error().code == ErrorCode::Busy)
+        m_savesAgain = false; // That would overwrite someone else's change.
     m_saveFailed = m_saveFailed || !outcome;
     if (!outcome && isPruner && outcome.error().message.contains(QLatin1String("schedule")))
         showScheduleProblem(outcome.error().message);
@@ -603,7 +620,7 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
     if (m_savesAgain)
         save();
     else if (m_saveFailed)
-        return;
+        reload();
     else if (m_state == m_saving)
         m_undo->setClean();
     else

@@ -104,6 +104,7 @@ private:
     bool m_showing = false;
     State m_saving;
     int m_savesLeft = 0;
+    WorkspaceSettings m_stored; ///< The last that this page has seen or saved.
     bool m_saveFailed = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -115,8 +116,9 @@ void StoragePanel::exportKey(const QString &path)
 
 void StoragePanel::chooseBackup()
 {
-    const QString folder = QFileDialog::getExistingDirectory(this,
-                                                             tr("Choose where to put the backup"));
+    const QString folder = askForEnginePath(this, [&] {
+        return QFileDialog::getExistingDirectory(this, tr("Choose where to put the backup"));
+    });
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s);
     if (!folder.isEmpty())
         backUp(QDir(folder).filePath(u"millrace-"_s + time));
@@ -124,19 +126,24 @@ void StoragePanel::chooseBackup()
 
 void StoragePanel::chooseRestore()
 {
-    const QString backup = QFileDialog::getExistingDirectory(this, tr("Choose a backup"));
+    const QString backup = askForEnginePath(
+        this, [&] { return QFileDialog::getExistingDirectory(this, tr("Choose a backup")); });
     if (backup.isEmpty())
         return;
-    const QString folder = QFileDialog::getExistingDirectory(
-        this, tr("Choose an empty folder for the restored workspace"));
+    const QString folder = askForEnginePath(this, [&] {
+        return QFileDialog::getExistingDirectory(
+            this, tr("Choose an empty folder for the restored workspace"));
+    });
     if (!folder.isEmpty())
         restore(backup, folder);
 }
 
 void StoragePanel::chooseKeyFile()
 {
-    const QString path = QFileDialog::getSaveFileName(this, tr("Export key"), u"millrace.key"_s, {},
-                                                      nullptr, QFileDialog::DontConfirmOverwrite);
+    const QString path = askForEnginePath(this, [&] {
+        return QFileDialog::getSaveFileName(this, tr("Export key"), u"millrace.key"_s, {}, nullptr,
+                                            QFileDialog::DontConfirmOverwrite);
+    });
     if (!path.isEmpty())
         exportKey(path);
 }

@@ -31,6 +31,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         millrace_ui_start
         millrace_ui_testing
     SOURCES
+        attach_dialog.cpp
         bad_frame_dialog.cpp
         bottom_panel.cpp
         channel_dialogs.cpp

@@ -59,7 +59,7 @@ void EngineStatus::paintEvent(QPaintEvent *)
     const Tokens &tokens = Tokens::of(palette());
     const double dot = scaled(8, this);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(tokens[Token::Good]);
+    painter.setBrush(tokens[isEnabled() ? Token::Good : Token::Text2]);
     painter.drawEllipse(QRectF(0, (height() - dot) / 2, dot, dot));
     const QRect rect(int(dot) + scaled(8, this), 0, width(), height());
     painter.setPen(tokens[Token::Text2]);

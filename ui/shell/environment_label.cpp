@@ -17,12 +17,15 @@ EnvironmentLabel::EnvironmentLabel(QWidget *parent) : QLabel(parent)
     setContentsMargins(scaled(24, this), scaled(4, this), scaled(24, this), scaled(4, this));
 }
 
-void EnvironmentLabel::showSettings(const WorkspaceSettings &settings)
+void EnvironmentLabel::showSettings(const WorkspaceSettings &settings, const QString &place)
 {
     hide(); // A menu bar lays out its corner widget only when that is shown or hidden.
     m_color = QColor(settings.environmentColor);
-    setText(fontMetrics().elidedText(settings.environmentName.simplified(), Qt::ElideRight,
-                                     scaled(320, this)));
+    QStringList parts{fontMetrics().elidedText(settings.environmentName.simplified(),
+                                               Qt::ElideRight, scaled(320, this)),
+                      place};
+    parts.removeAll(QString());
+    setText(parts.join(u" · "_s));
     setVisible(m_color.isValid() || !text().isEmpty());
 }
 

@@ -7,14 +7,15 @@
 
 namespace millrace::ui {
 
-/// Shows the workspace's environment name on its color. It is hidden if neither is set. No
+/// Shows the workspace's environment name on its color. It is hidden if it has neither. No
 /// operation can fail. UI thread only.
 class EnvironmentLabel : public QLabel
 {
 public:
     explicit EnvironmentLabel(QWidget *parent);
 
-    void showSettings(const WorkspaceSettings &settings);
+    /// `place` follows the name, and says where an attached engine runs.
+    void showSettings(const WorkspaceSettings &settings, const QString &place = {});
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -30,6 +30,7 @@
 #include "ui/shell/workspace_pane.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/message_bar.h"
@@ -74,13 +75,15 @@ const NavigationTarget dashboardTarget{u"dashboard"_s, {}, {}};
 
 } // namespace
 
-MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
-    : QMainWindow(parent), m_services(services), m_language(*qApp), m_theme(*qApp),
-      m_channels(services.channels, services.configuration), m_activity(m_channels),
+MainWindow::MainWindow(const EngineServices &services,
+                       const std::optional<AttachedEngine> &attached)
+    : m_services(services), m_attached(attached),
+      m_localFolder(attached ? attached->localFolder : services.dataDir), m_language(*qApp),
+      m_theme(*qApp), m_channels(services.channels, services.configuration), m_activity(m_channels),
       m_commands(services.channels, services.deployment, services.messages, m_channels),
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
               services.publisher, m_channels),
-      m_documents(services.channels, services.dataDir, services.recoveryKey),
+      m_documents(services.channels, m_localFolder, services.recoveryKey),
       m_problems(services.channels, services.configuration, m_documents),
       m_previews({services.channels, services.messages, services.configuration, services.preview,
                   services.tests},
@@ -91,6 +94,8 @@ MainWindow::MainWindow(const EngineServices &services, QWidget *parent)
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
     setAcceptDrops(true);
+    if (attached)
+        setEngineHost(*this, attached->host);
     m_commands.setDocuments(&m_documents);
     makeCentralWidget();
     makeCommands();
@@ -168,6 +173,9 @@ void MainWindow::makeCentralWidget()
     m_workspace = new WorkspacePane(m_channels, m_commands, m_newChannelMenu, m_columns);
     m_workspace->setMinimumWidth(scaled(160, this));
     auto *right = new QWidget(m_columns);
+    m_connection = new MessageBar(right);
+    m_connection->setObjectName(u"connection"_s);
+    m_connection->setDismissable(false);
     m_recovery = new MessageBar(right);
     m_recovery->setObjectName(u"recovery"_s);
     m_importQuestion = new MessageBar(right);
@@ -184,12 +192,13 @@ void MainWindow::makeCentralWidget()
                             m_maker, *m_registry, m_problems, m_previews, deployGuard},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
-    m_pageRecovery = new PageRecovery(m_pages, m_services.dataDir, m_services.recoveryKey);
+    m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
     m_bottom->setObjectName(u"bottom"_s);
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(m_connection);
     layout->addWidget(m_recovery);
     layout->addWidget(m_importQuestion);
     layout->addWidget(m_question);
@@ -225,8 +234,19 @@ void MainWindow::makeCommands()
         u"file.openWorkspace"_s,
         {tr("&Open workspace…"), u"folder"_s, u"Ctrl+O"_s, tr("Open another workspace folder")},
         [this] { chooseWorkspace(); });
-    m_registry->add(u"file.quit"_s, {tr("&Quit"), {}, u"Ctrl+Q"_s, tr("Stop the engine and quit")},
-                    [this] { close(); });
+    m_registry->add(u"file.attach"_s,
+                    {tr("Attach to &remote engine…"),
+                     {},
+                     {},
+                     tr("Work with the engine on another machine, through SSH")},
+                    [this] { chooseRemoteEngine(); });
+    m_registry->add(
+        u"file.quit"_s,
+        {tr("&Quit"),
+         {},
+         u"Ctrl+Q"_s,
+         m_attached ? tr("Quit and leave the engine running") : tr("Stop the engine and quit")},
+        [this] { close(); });
     m_registry->add(u"view.dashboard"_s,
                     {tr("&Dashboard"), u"columns"_s, u"Ctrl+Alt+D"_s,
                      tr("All channels with state and counters")},
@@ -478,8 +498,14 @@ void MainWindow::addEnvironmentLabel()
     menuBar()->setCornerWidget(label);
     const auto refresh = [this, label] {
         const WorkspaceSettings settings = m_services.configuration.workspaceSettings();
-        label->showSettings(settings);
         QString name = QDir(m_services.dataDir).dirName();
+        QString place;
+        if (m_attached) {
+            place = m_attached->host.isEmpty() ? tr("Attached to a local engine")
+                                               : tr("Attached to %1").arg(m_attached->host);
+            label->setToolTip(m_services.dataDir);
+        }
+        label->showSettings(settings, place);
         if (!label->text().isEmpty())
             name = u"%1 (%2)"_s.arg(label->text(), name);
         setWindowTitle(tr("%1 – Millrace").arg(name));
@@ -655,7 +681,9 @@ void MainWindow::askToRecover(const QString &name, const QDateTime &written,
     const QString time = QLocale().toString(written, QLocale::ShortFormat);
     m_recovery->setDismissable(false);
     m_recovery->show(MessageBar::Kind::Warning,
-                     tr("Unsaved edits of %1 from %2 can be recovered.").arg(name, time), {},
+                     tr("Unsaved edits of %1 from %2 can be recovered.").arg(name, time),
+                     m_attached ? tr("Saving them overwrites whatever others have saved since.")
+                                : QString(),
                      {{tr("Recover"), onRecover}, {tr("Discard"), onDiscard}});
 }
 
@@ -668,10 +696,39 @@ void MainWindow::chooseWorkspace()
                         [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
 }
 
+void MainWindow::chooseRemoteEngine()
+{
+    auto *dialog = new AttachDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        confirmShutdown(tr("attach"),
+                        [this, address = dialog->address()] { Q_EMIT attachRequested(address); });
+    });
+    dialog->open();
+}
+
+void MainWindow::setConnectionProblem(const QString &problem)
+{
+    findChild<EngineStatus *>()->setEnabled(problem.isEmpty());
+    if (problem.isEmpty()) {
+        m_connection->dismiss();
+        return;
+    }
+    writeRecoveryCopies(); // Saving is not possible for now.
+    if (!m_connection->isVisible() || !m_connection->text().endsWith(problem)) {
+        m_connection->show(
+            MessageBar::Kind::Error, tr("The engine can't be reached."),
+            tr("Trying again. What you see may be out of date; unsaved edits are kept.") + u'\n'
+                + problem);
+    }
+}
+
 // Describes what stops with the engine. Returns an empty string if no channel is running.
 QString MainWindow::shutdownConsequence()
 {
     constexpr qsizetype maxListed = 8;
+    if (m_attached)
+        return {};
     m_channels.reload();
     QStringList running;
     QStringList queues;
@@ -698,6 +755,18 @@ QString MainWindow::shutdownConsequence()
 // Asks one question about unsaved edits and running channels, if there are any.
 void MainWindow::confirmShutdown(const QString &actionText, const std::function<void()> &then)
 {
+    if (m_connection->isVisible() && !m_pages->modifiedPages().isEmpty()) {
+        const auto keep = [this, then] {
+            m_question->dismiss();
+            writeRecoveryCopies();
+            then();
+        };
+        m_question->show(MessageBar::Kind::Warning, tr("The edits can't be saved now."),
+                         tr("You can recover them when you attach to this engine again."),
+                         {{tr("Keep the edits and %1").arg(actionText), keep},
+                          {tr("Cancel"), [this] { m_question->dismiss(); }}});
+        return;
+    }
     const QString consequence = shutdownConsequence();
     if (consequence.isEmpty() || !m_pages->modifiedPages().isEmpty()) {
         m_unsaved->whenAllIsSaved(actionText, then, consequence);
@@ -763,7 +832,7 @@ void MainWindow::restoreLayout()
 QString MainWindow::sessionKey() const
 {
     return u"session/"_s
-        + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_services.dataDir).absolutePath()));
+        + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_localFolder).absolutePath()));
 }
 
 void MainWindow::layOutRows()

@@ -10,6 +10,8 @@
 #include "ui/document/channel_documents.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
+#include "ui/shell/attach_dialog.h"
+#include "ui/shell/attached_engine.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
 
@@ -43,7 +45,9 @@ class MainWindow : public QMainWindow
     Q_OBJECT
 
 public:
-    explicit MainWindow(const EngineServices &services, QWidget *parent = nullptr);
+    /// `attached` is set if the engine runs in another process, and so outlives the window.
+    explicit MainWindow(const EngineServices &services,
+                        const std::optional<AttachedEngine> &attached = {});
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
@@ -60,8 +64,12 @@ public:
     void openFiles(const QStringList &fileNames);
     /// Copies all unsaved edits now, so that the next start offers to recover them.
     void writeRecoveryCopies();
+    /// Shows why the attached engine can't be reached. An empty text says that it can.
+    void setConnectionProblem(const QString &problem);
 
 Q_SIGNALS:
+    /// Asks the application to switch to the engine on another machine.
+    void attachRequested(const millrace::ui::RemoteAddress &address);
     /// Asks the application to switch to the workspace in `folder`.
     void openWorkspaceRequested(const QString &folder);
     /// Asks the application to recreate the window because the scale or language changed.
@@ -98,6 +106,7 @@ private:
                       const std::function<Result<void>()> &recover,
                       const std::function<void()> &discard);
     void chooseWorkspace();
+    void chooseRemoteEngine();
     QString shutdownConsequence();
     void confirmShutdown(const QString &actionText, const std::function<void()> &then);
     void showAbout();
@@ -108,6 +117,8 @@ private:
     QString sessionKey() const;
 
     const EngineServices m_services;
+    const std::optional<AttachedEngine> m_attached;
+    const QString m_localFolder; ///< Where unsaved edits are kept.
     Language m_language; ///< Must be constructed before anything that has translated text.
     Theme m_theme;
     ChannelList m_channels;
@@ -131,6 +142,7 @@ private:
     MessageBar *m_question = nullptr;
     MessageBar *m_importQuestion = nullptr;
     MessageBar *m_recovery = nullptr;
+    MessageBar *m_connection = nullptr;
     PageArea *m_pages = nullptr;
     PageRecovery *m_pageRecovery = nullptr;
     BottomPanel *m_bottom = nullptr;

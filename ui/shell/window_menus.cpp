@@ -17,8 +17,9 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     : QObject(window), m_window(window), m_registry(registry), m_newChannelMenu(newChannelMenu)
 {
     QMenu *file = addMenu(tr("&File"),
-                          {"file.newChannel", "file.import", "-", "file.openWorkspace", "-",
-                           "file.save", "file.saveAll", "-", "window.closeTab", "file.quit"});
+                          {"file.newChannel", "file.import", "-", "file.openWorkspace",
+                           "file.attach", "-", "file.save", "file.saveAll", "-", "window.closeTab",
+                           "file.quit"});
     file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
     addMenu(tr("&Edit"),
             {"edit.undo", "edit.redo", "-", "edit.search", "edit.definition", "edit.usages", "-",

@@ -7,6 +7,7 @@
 #include "ui/start/start_choice.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/link_button.h"
@@ -262,6 +263,8 @@ QBoxLayout *StartPage::makeFacts()
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_folder)); });
     folderRow->addWidget(folder);
     folderRow->addWidget(show);
+    if (!engineHost(*this).isEmpty())
+        show->hide();
     folderRow->addStretch();
     facts->addLayout(folderRow, 1, 1);
     facts->addWidget(secondary(tr("Messages"), parent), 2, 0);

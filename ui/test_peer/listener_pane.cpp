@@ -142,6 +142,7 @@ void ListenerPane::startOrStop()
     if (!isNumber)
         return setState(State::Stopped, tr("The port must be a number."));
     setState(State::Switching);
+    applyReply(); // The engine may have restarted since the last change.
     whenReady(this, m_service.startListener(address), [this](const Result<void> &started) {
         if (!started)
             return setState(State::Stopped, started.error().message);
@@ -183,6 +184,9 @@ void ListenerPane::readNews()
 {
     whenReady(this, m_service.listenerNews(m_revision),
               [this](const Result<TestListenerNews> &news) {
+                  // The listener ends with the connection to an attached engine.
+                  if (!news && m_state == State::Listening)
+                      return setState(State::Stopped, news.error().message);
                   if (!news || news->revision <= m_revision)
                       return;
                   m_revision = news->revision;

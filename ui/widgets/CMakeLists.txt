@@ -8,6 +8,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         cell_delegates.cpp
         revision_text.cpp
         elided_label.cpp
+        engine_path.cpp
         error_line.cpp
         filter_edit.cpp
         focus_target.cpp

@@ -8,6 +8,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
@@ -338,8 +339,9 @@ void JobPanel::addExport()
 // Files, archives and folders need different default names.
 void JobPanel::suggestExportPath()
 {
-    m_path->setText(unusedExportPath(
-        m_channel.name, exportsToFolder() ? QString() : m_archive->currentData().toString()));
+    const QString suffix = exportsToFolder() ? QString() : m_archive->currentData().toString();
+    if (engineHost(*this).isEmpty())
+        m_path->setText(unusedExportPath(m_channel.name, suffix));
     describe();
 }
 
@@ -497,7 +499,7 @@ bool JobPanel::exportsToFolder() const
 
 bool JobPanel::replacesFile() const
 {
-    return m_job == Job::Export && !exportsToFolder()
+    return m_job == Job::Export && !exportsToFolder() && engineHost(*this).isEmpty()
         && QFileInfo(m_path->text().trimmed()).isFile();
 }
 
@@ -506,7 +508,8 @@ QString JobPanel::describeExport()
     m_start->setText(replacesFile() ? tr("Replace file") : tr("Export %1").arg(messagesText()));
     m_meaning->setColorToken(replacesFile() ? Token::Error : Token::Text);
     const QString path = m_path->text().trimmed();
-    const QFileInfo target(path);
+    const QString host = engineHost(*this);
+    const QFileInfo target(host.isEmpty() ? path : QString());
     const bool isFolder = exportsToFolder();
     const bool lacksPattern = m_how->checkedId() == SingleContent
         && m_fileName->text().trimmed().isEmpty();
@@ -518,6 +521,12 @@ QString JobPanel::describeExport()
         m_password->clear();
     if (path.isEmpty())
         return isFolder ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
+    if (!host.isEmpty() && QDir::isRelativePath(path)) {
+        m_start->setEnabled(false);
+        return tr("Give an absolute path on %1.").arg(host);
+    }
+    if (!host.isEmpty())
+        return tr("Writes to this path on %1. Existing files are replaced.").arg(host);
     if (isFolder)
         return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
                                : tr("Writes the stored bytes, one file per message, in ID order. "

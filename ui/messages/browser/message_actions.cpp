@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -111,15 +112,20 @@ void MessageActions::trigger(Command command)
 void MessageActions::browse(JobPanel::Job job, bool isFolder)
 {
     if (job == JobPanel::Job::Import) {
-        const QStringList files = QFileDialog::getOpenFileNames(m_browser, tr("Import messages"));
+        const QStringList files = askForEnginePath(m_browser, [this] {
+                                      return QFileDialog::getOpenFileNames(m_browser,
+                                                                           tr("Import messages"))
+                                          .join(QChar::Null);
+                                  }).split(QChar::Null, Qt::SkipEmptyParts);
         if (!files.isEmpty())
             m_panel->setFiles(files);
         return;
     }
-    const QString path = isFolder
-        ? QFileDialog::getExistingDirectory(m_browser, tr("Export to a folder"))
-        : QFileDialog::getSaveFileName(m_browser, tr("Export to a file"), {}, {}, nullptr,
-                                       QFileDialog::DontConfirmOverwrite);
+    const QString path = askForEnginePath(m_browser, [&] {
+        return isFolder ? QFileDialog::getExistingDirectory(m_browser, tr("Export to a folder"))
+                        : QFileDialog::getSaveFileName(m_browser, tr("Export to a file"), {}, {},
+                                                       nullptr, QFileDialog::DontConfirmOverwrite);
+    });
     if (!path.isEmpty())
         m_panel->setPath(path);
 }
@@ -296,10 +302,13 @@ void MessageActions::exportMessages(const ExportRequest &request)
     run<qint64>(
         tr("Exporting…"), m_messageService.exportMessages(request),
         [this, path = request.path, folder](const qint64 &count) {
+            std::vector<MessageBar::Link> links;
+            if (engineHost(*m_browser).isEmpty())
+                links.push_back({tr("Open the folder"), [folder] {
+                                     QDesktopServices::openUrl(QUrl::fromLocalFile(folder));
+                                 }});
             m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path),
-                        {}, {{tr("Open the folder"), [folder] {
-                                  QDesktopServices::openUrl(QUrl::fromLocalFile(folder));
-                              }}});
+                        {}, links);
         },
         isFolder ? tr("Files already written are kept.") : tr("The file was not written."));
 }

@@ -160,17 +160,16 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
     showChosen();
     if (!m_shown->streamed || m_shown->streamed->size() > maxStreamedPreviewBytes)
         return;
-    runInlineOrAsync(
-        this, m_shown->streamed->size(),
-        [whole = *attachment]() -> Result<Attachment> {
-            const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
-            if (!bytes)
-                return bytes.error();
-            return Attachment{whole.id, whole.type, *bytes};
-        },
-        [this, message, id](const Result<Attachment> &loaded) {
-            showContent(message, id, loaded);
-        });
+    // Even a small one may have to come from another machine.
+    const auto read = [whole = *attachment]() -> Result<Attachment> {
+        const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
+        if (!bytes)
+            return bytes.error();
+        return Attachment{whole.id, whole.type, *bytes};
+    };
+    whenReady(this, QtConcurrent::run(read), [this, message, id](const Result<Attachment> &loaded) {
+        showContent(message, id, loaded);
+    });
 }
 
 void AttachmentsPage::showChosen()
