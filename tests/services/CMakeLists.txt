@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(services_tests
     DEPENDS
+        millrace_attachable
         millrace_authoring
         millrace_services
         Qt6::Network
@@ -16,3 +17,4 @@ set_tests_properties(
     PROPERTIES TIMEOUT 600)
 # <QTest> checks this macro, and the precompiled header was built without it.
 target_compile_options(services_tests PRIVATE -UQT_NETWORK_LIB)
+millrace_add_attached_tests(services_tests tst_engine tst_history tst_monitoring tst_preview)

@@ -892,6 +892,8 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
 
 void tst_Operations::auditsReadsOnce()
 {
+    if (qEnvironmentVariableIsSet("MILLRACE_TEST_ATTACH"))
+        QSKIP("An attached client cannot pose as another user");
     make({.name = u"a"_s, .needs = {}});
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
     QVERIFY(send(u"a"_s, "Doe"));

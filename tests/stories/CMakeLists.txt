@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(stories_tests
     DEPENDS
+        millrace_attachable
         millrace_ui_shell
         millrace_services
         Qt6::Network
@@ -25,3 +26,4 @@ set_tests_properties(
     PROPERTIES TIMEOUT 600)
 target_compile_definitions(stories_tests PRIVATE MILLRACE_MLLP_LOAD="$<TARGET_FILE:mllp_load>")
 add_dependencies(stories_tests mllp_load)
+millrace_add_attached_tests(stories_tests tst_first_channel)
