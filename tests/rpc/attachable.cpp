@@ -82,8 +82,10 @@ void wrapDestroy(Engine *engine)
     std::unique_lock lock(attachmentsMutex);
     const auto entry = attachments.extract(engine);
     lock.unlock();
-    if (entry)
+    if (entry) {
+        entry.mapped()->remote.refresh(); // Calls without a future may still be on their way.
         delete entry.mapped();
+    }
     realDestroy(engine);
 }
 

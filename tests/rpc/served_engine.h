@@ -17,14 +17,13 @@ class ServedEngine
 public:
     ServedEngine(const EngineServices &services, const QString &path)
     {
-        std::promise<void> listening;
         m_thread.reset(QThread::create([&] {
             rpc::Server server(services);
             need(server.listen(path));
-            listening.set_value();
+            m_listening.set_value();
             QEventLoop().exec();
         }));
-        const std::future<void> isListening = listening.get_future();
+        const std::future<void> isListening = m_listening.get_future();
         m_thread->start();
         isListening.wait();
     }
@@ -36,6 +35,7 @@ public:
     }
 
 private:
+    std::promise<void> m_listening;
     std::unique_ptr<QThread> m_thread;
 };
 

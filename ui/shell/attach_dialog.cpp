@@ -32,7 +32,7 @@ AttachDialog::AttachDialog(QWidget *parent) : QDialog(parent)
         return field;
     };
     const RemoteAddress usual;
-    m_host = addField(tr("&Host:"), u"host"_s, usual.host);
+    m_host = addField(tr("&Host:"), u"sshHost"_s, usual.host);
     m_host->setPlaceholderText(u"user@host"_s);
     m_dataDir = addField(tr("&Workspace folder:"), u"dataDir"_s, usual.dataDir);
     m_program = addField(tr("&Program:"), u"program"_s, usual.program);

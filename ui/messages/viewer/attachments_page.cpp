@@ -9,6 +9,7 @@
 #include "ui/messages/viewer/save_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
@@ -160,16 +161,18 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
     showChosen();
     if (!m_shown->streamed || m_shown->streamed->size() > maxStreamedPreviewBytes)
         return;
-    // Even a small one may have to come from another machine.
-    const auto read = [whole = *attachment]() -> Result<Attachment> {
-        const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
-        if (!bytes)
-            return bytes.error();
-        return Attachment{whole.id, whole.type, *bytes};
-    };
-    whenReady(this, QtConcurrent::run(read), [this, message, id](const Result<Attachment> &loaded) {
-        showContent(message, id, loaded);
-    });
+    // However small it is, content from another machine can take long.
+    runInlineOrAsync(
+        this, engineHost(*this).isEmpty() ? m_shown->streamed->size() : maxInlineBytes + 1,
+        [whole = *attachment]() -> Result<Attachment> {
+            const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
+            if (!bytes)
+                return bytes.error();
+            return Attachment{whole.id, whole.type, *bytes};
+        },
+        [this, message, id](const Result<Attachment> &loaded) {
+            showContent(message, id, loaded);
+        });
 }
 
 void AttachmentsPage::showChosen()
