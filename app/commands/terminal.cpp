@@ -37,10 +37,10 @@ QString elided(QString text, int width)
     if (displayWidth(text) <= width)
         return text;
     qsizetype length = 0;
-    int room = width - 3;
+    int remaining = width - 3;
     for (const uint character : text.toUcs4()) {
-        room -= characterWidth(character);
-        if (room < 0)
+        remaining -= characterWidth(character);
+        if (remaining < 0)
             break;
         length += QChar::requiresSurrogates(character) ? 2 : 1;
     }
