@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.22)
-project(millrace VERSION 0.1.0 LANGUAGES C CXX
+project(millrace VERSION 1.0.0 LANGUAGES C CXX
     DESCRIPTION "A workbench that builds, runs and debugs healthcare message channels")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -58,8 +58,7 @@ add_compile_definitions(
     QT_NO_CAST_FROM_ASCII
     QT_NO_FOREACH
     QT_NO_KEYWORDS
-    QT_WARN_DEPRECATED_UP_TO=0x060400
-    MILLRACE_VERSION="${PROJECT_VERSION}")
+    QT_WARN_DEPRECATED_UP_TO=0x060400)
 
 add_subdirectory(engine)
 add_subdirectory(ui)

@@ -63,6 +63,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         ssh_dialer.cpp
         workspace_actions.cpp
 )
+target_compile_definitions(millrace_commands PRIVATE MILLRACE_VERSION="${PROJECT_VERSION}")
 
 add_executable(millrace-server server_main.cpp)
 target_link_libraries(millrace-server PRIVATE millrace_commands)

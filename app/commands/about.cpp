@@ -4,12 +4,14 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
+#include <QCoreApplication>
+
 namespace millrace::commands {
 
 ExitCode version(const CommandLine &)
 {
     printOut(u"Millrace %1\nQt %2\nSQLite %3"_s
-                 .arg(QStringLiteral(MILLRACE_VERSION), QString::fromLatin1(qVersion()),
+                 .arg(QCoreApplication::applicationVersion(), QString::fromLatin1(qVersion()),
                       Engine::databaseVersion())
                  .toUtf8());
     return ExitCode::Done;

@@ -788,7 +788,7 @@ void MainWindow::showAbout()
         tr("Millrace %1\nQt %2\n\nA workbench that builds, runs and debugs healthcare message "
            "channels.\n"
            "Free software under the GNU General Public License, version 3 or later.")
-            .arg(QLatin1String(MILLRACE_VERSION), QLatin1String(qVersion())),
+            .arg(QCoreApplication::applicationVersion(), QLatin1String(qVersion())),
         QMessageBox::Close, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
