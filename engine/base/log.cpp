@@ -287,11 +287,6 @@ void Log::setLevel(LogLevel level)
     sinks().level = level;
 }
 
-void Log::setStderrLevel(LogLevel level)
-{
-    sinks().console->set_level(spdlogLevel(level));
-}
-
 bool Log::toFile(const QString &folder)
 {
     try {

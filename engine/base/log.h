@@ -88,10 +88,9 @@ inline void error(const char *logger, const QString &text, std::initializer_list
 enum class ConfidentialFields { Withheld, Written };
 /// Applies to future entries. The default is Withheld.
 void setConfidentialFields(ConfidentialFields fields);
-/// Discards future entries below `level`. The default is Info.
+/// Discards future entries below `level`. The default is Info. Only warnings and errors go to
+/// stderr.
 void setLevel(LogLevel level);
-/// Sets an additional minimum level for stderr. The default is Warning.
-void setStderrLevel(LogLevel level);
 /// Also writes to `millrace.log` in `folder`, rotating at 5 MiB and keeping three files. Returns
 /// false if the file cannot be opened.
 bool toFile(const QString &folder);

@@ -10,12 +10,6 @@ QByteArray writeChannel(const ChannelConfig &channel)
     return writeProperties(channel.document).chopped(1);
 }
 
-void setId(ChannelConfig &channel, const ChannelId &id)
-{
-    channel.id = id;
-    channel.document.set("id", id.toUtf8());
-}
-
 void setName(ChannelConfig &channel, const QString &name)
 {
     channel.name = name;

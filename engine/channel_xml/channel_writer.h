@@ -14,7 +14,6 @@ namespace millrace {
 /// or a final line break.
 QByteArray writeChannel(const ChannelConfig &channel);
 
-void setId(ChannelConfig &channel, const ChannelId &id);
 void setName(ChannelConfig &channel, const QString &name);
 void setRevision(ChannelConfig &channel, int revision);
 void setNextMetaDataId(ChannelConfig &channel, MetaDataId next);

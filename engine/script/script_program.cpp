@@ -39,7 +39,6 @@ void ScriptProgram::addFunction(const std::vector<ScriptFragment> &fragments)
     append("function () {\n");
     append(fragments);
     append("},\n");
-    ++m_functionCount;
 }
 
 const ScriptProgram::Section *ScriptProgram::sectionAt(int line) const

@@ -39,7 +39,6 @@ public:
     /// Returns the program. It evaluates to an array of the functions or, if there is shared code,
     /// to a function that runs that code and returns the array.
     QByteArray source() const { return m_source + (m_hasShared ? "]})" : "]"); }
-    int functionCount() const { return m_functionCount; }
 
     /// Maps a 1-based line of source(). A generated line maps to the last line of the preceding
     /// fragment, or to an unknown location if there is none.
@@ -63,7 +62,6 @@ private:
 
     QByteArray m_source = "[";
     int m_line = 1;
-    int m_functionCount = 0;
     bool m_hasShared = false;
     std::vector<Section> m_sections; // Sorted by line.
 };

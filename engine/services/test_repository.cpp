@@ -60,14 +60,6 @@ TestRepository::Files TestRepository::files(const ChannelId &id) const
     return {};
 }
 
-Result<void> TestRepository::replaceFiles(const ChannelId &id, const Files &files)
-{
-    const std::lock_guard lock(m_changeMutex);
-    if (const Result<Files> stored = read(id); stored && *stored == files)
-        return {};
-    return write(id, files);
-}
-
 Result<void> TestRepository::modify(const ChannelId &id,
                                     const std::function<Result<void>(Files &)> &change)
 {

@@ -29,11 +29,9 @@ public:
     Result<Files> read(const ChannelId &id) const;
     /// Like read(), but logs an error and then returns no files.
     Files files(const ChannelId &id) const;
-    /// Replaces all files of a channel at once. Fails with Invalid if a path is absolute or leads
-    /// out of the folder.
-    Result<void> replaceFiles(const ChannelId &id, const Files &files);
     /// Reads, changes and replaces a channel's files without another change in between. Stores
-    /// nothing if `change` fails.
+    /// nothing if `change` fails. Fails with Invalid if a path is absolute or leads out of the
+    /// folder.
     Result<void> modify(const ChannelId &id, const std::function<Result<void>(Files &)> &change);
     /// Returns a number that grows with each change.
     int version() const { return m_version; }

@@ -441,14 +441,12 @@ void TestChannelReader::changesSettings()
     Result<ImportFile> file = readChannels(testFile("adt_mllp_basic.xml"));
     QVERIFY(file.ok());
     ChannelConfig &channel = file->channels.front();
-    setId(channel, u"new-id"_s);
     setName(channel, u"A & B"_s);
     setRevision(channel, 7);
     setEnabled(channel, false);
     const Result<ImportFile> again = readChannels(writeChannel(channel));
     QVERIFY(again.ok());
     const ChannelConfig &read = again->channels.front();
-    QCOMPARE(read.id, u"new-id"_s);
     QCOMPARE(read.name, u"A & B"_s);
     QCOMPARE(read.revision, 7);
     QVERIFY(!read.enabled);

@@ -86,9 +86,7 @@ void TestE4xRuntime::text()
     E4xRuntime runtime;
     const JSValue xml = e4x::xmlFromText(runtime.context(), "<a b='1'>x &amp; y</a>");
     QVERIFY(e4x::isXmlValue(xml));
-    QVERIFY(e4x::xmlHasSimpleContent(runtime.context(), xml));
     QCOMPARE(e4x::xmlToText(runtime.context(), xml), QByteArray("<a b=\"1\">x &amp; y</a>"));
-    QCOMPARE(e4x::xmlToPlainText(runtime.context(), xml), QByteArray("x & y"));
     JS_FreeValue(runtime.context(), xml);
 }
 

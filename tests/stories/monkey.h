@@ -34,7 +34,6 @@ public:
 
     /// Returns the distinct problems found so far.
     const QStringList &findings() const { return m_findings; }
-    QStringList lastSteps() const { return m_trail; }
     qint64 slowestMillis() const { return m_slowest; }
     QString slowestStep() const { return m_slowestStep; }
 
@@ -99,7 +98,6 @@ private:
     QString m_slowestStep;
     QStringList m_trail;
     QStringList m_findings;
-    QSet<QString> m_named; ///< Locations whose widgets have been checked.
 };
 
 } // namespace millrace::ui::test

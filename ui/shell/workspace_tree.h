@@ -41,7 +41,6 @@ public:
     QStandardItem *findChannel(const ChannelId &id) const;
     /// Returns the row that opens the page type `page`.
     QStandardItem *findPageItem(const QString &page) const;
-    int channelCount() const { return int(m_channels.all().size()); }
 
 Q_SIGNALS:
     /// Emitted when the user edits a group's name in the tree.

@@ -179,21 +179,6 @@ QByteArray xmlToText(JSContext *ctx, JSValueConst value)
     return bytes(text);
 }
 
-QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value)
-{
-    refreshValue(value);
-    return bytes(plainTextOf(targetOf(value), E4xState::of(ctx).settings));
-}
-
-bool xmlHasSimpleContent(JSContext *, JSValueConst value)
-{
-    refreshValue(value);
-    if (XmlList *list = listOf(value))
-        return listHasSimpleContent(*list);
-    const XmlNode *node = nodeOf(value);
-    return node && hasSimpleContent(*node);
-}
-
 std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueConst value)
 {
     if (!isXmlValue(value))

@@ -76,9 +76,6 @@ bool isXmlValue(JSValueConst value);
 /// Returns toXMLString() as UTF-8, or an empty array if `value` is not XML. Unlike in a script, a
 /// single node has its original values.
 QByteArray xmlToText(JSContext *ctx, JSValueConst value);
-/// Returns toString() as UTF-8, or an empty array if `value` is not XML.
-QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value);
-bool xmlHasSimpleContent(JSContext *ctx, JSValueConst value);
 
 /// Returns an object through which other runtimes and threads can use the XML, or null if `value`
 /// is not XML. Its text() is the present result of toString().

@@ -52,7 +52,6 @@ public:
     void clear(const QString &notice);
 
     void setPaneLayout(PaneLayout layout);
-    PaneLayout paneLayout() const { return m_layoutKind; }
     /// Shows one pane per stage, keeping at least one pane and at most maxPanes.
     void setStages(const std::vector<StageKey> &stages);
     std::vector<StageKey> stages() const;
