@@ -131,6 +131,33 @@ PropertySpec charsetSpec()
         .help = SpecText::tr("The character set of the external data. DEFAULT_ENCODING is UTF-8.")};
 }
 
+PropertySpec usernameSpec(const QByteArray &flagKey)
+{
+    return {.key = "username",
+            .kind = PropertyKind::Text,
+            .defaultValue = "",
+            .label = SpecText::tr("Username"),
+            .help = SpecText::tr("The username for authentication."),
+            .use = PropertyUse::Template,
+            .shownWhenKey = flagKey,
+            .shownWhenValues = {"true"},
+            .group = PropertyGroup::Authentication,
+            .target = TemplateTarget::UserName};
+}
+
+PropertySpec passwordSpec(const QByteArray &flagKey)
+{
+    return {.key = "password",
+            .kind = PropertyKind::Password,
+            .defaultValue = "",
+            .label = SpecText::tr("Password"),
+            .help = SpecText::tr("The password for authentication."),
+            .use = PropertyUse::Template,
+            .shownWhenKey = flagKey,
+            .shownWhenValues = {"true"},
+            .group = PropertyGroup::Authentication};
+}
+
 ConnectorActionInfo testConnectionAction(const QByteArray &afterKey)
 {
     return {.id = "test-connection",

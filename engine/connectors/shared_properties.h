@@ -37,6 +37,10 @@ std::vector<PropertySpec> pollConnectorSpecs();
 std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &defaults = {});
 /// Returns the spec of `<charsetEncoding>`.
 PropertySpec charsetSpec();
+/// Return the specs of a destination's `<username>` and `<password>`, which are templates and are
+/// shown while the setting `flagKey` is on.
+PropertySpec usernameSpec(const QByteArray &flagKey);
+PropertySpec passwordSpec(const QByteArray &flagKey);
 /// Describes the Test Connection action, whose button follows the setting `afterKey`.
 ConnectorActionInfo testConnectionAction(const QByteArray &afterKey);
 

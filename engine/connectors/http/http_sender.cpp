@@ -221,25 +221,8 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"Basic"},
          .rank = PropertyRank::Rare,
          .group = PropertyGroup::Authentication},
-        {.key = "username",
-         .kind = PropertyKind::Text,
-         .defaultValue = "",
-         .label = SpecText::tr("Username"),
-         .help = SpecText::tr("The username for authentication."),
-         .use = PropertyUse::Template,
-         .shownWhenKey = "useAuthentication",
-         .shownWhenValues = {"true"},
-         .group = PropertyGroup::Authentication,
-         .target = TemplateTarget::UserName},
-        {.key = "password",
-         .kind = PropertyKind::Password,
-         .defaultValue = "",
-         .label = SpecText::tr("Password"),
-         .help = SpecText::tr("The password for authentication."),
-         .use = PropertyUse::Template,
-         .shownWhenKey = "useAuthentication",
-         .shownWhenValues = {"true"},
-         .group = PropertyGroup::Authentication},
+        usernameSpec("useAuthentication"),
+        passwordSpec("useAuthentication"),
         {.key = "content",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "",
@@ -281,7 +264,6 @@ std::vector<PropertySpec> contentSpecs()
     };
 }
 
-// OIE deploys such a destination, which is often one that no message reaches.
 Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
 {
     const PropertyTree &properties = request.properties;

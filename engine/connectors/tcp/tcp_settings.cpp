@@ -87,6 +87,17 @@ Result<FrameFormat> readFrameFormat(const PropertyTree &properties)
     return FrameFormat{*start, *end};
 }
 
+PropertySpec bufferSizeSpec()
+{
+    return {.key = "bufferSize",
+            .kind = PropertyKind::Number,
+            .defaultValue = "65536",
+            .label = SpecText::tr("Buffer size"),
+            .help = SpecText::tr("The maximum number of bytes read from a connection at a time."),
+            .validate = numberBetween(1, 16 << 20),
+            .rank = PropertyRank::Rare};
+}
+
 Result<qint64> readBufferSize(const PropertyTree &properties)
 {
     return readNumber(properties, "bufferSize", 65536, 1, 16 << 20);

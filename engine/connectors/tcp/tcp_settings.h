@@ -20,6 +20,8 @@ std::vector<PropertySpec> frameSpecs();
 /// Reads the frame delimiters. Fails with Invalid, naming the property, for an unknown mode,
 /// malformed hexadecimal bytes or MLLP release 2.
 Result<FrameFormat> readFrameFormat(const PropertyTree &properties);
+/// Returns the spec of `<bufferSize>`.
+PropertySpec bufferSizeSpec();
 /// Reads the socket buffer size in bytes. Fails with Invalid if it is out of range.
 Result<qint64> readBufferSize(const PropertyTree &properties);
 
