@@ -94,7 +94,7 @@ CommitTicket WatchedStore::submit(WriteBatch batch, Durability durability)
     const QString name = transactionName(batch.transaction());
     m_world.at(name + u" begins"_s);
     batch.whenCommitted([this, name] { m_world.at(name + u" committed"_s); });
-    return m_real.submit(std::move(batch), durability);
+    return ForwardingStore::submit(std::move(batch), durability);
 }
 
 void configure(PipelineHarness &harness, const Shape &shape, World &world)

@@ -7,6 +7,7 @@
 /// recover from each snapshot. tests/tools/kill_under_load.py kills the real program instead.
 
 #include "engine/store/message_store.h"
+#include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/power_loss_vfs.h"
 
@@ -86,40 +87,13 @@ private:
 };
 
 /// Calls World::at() before each commit, and again after it before processing continues.
-class WatchedStore : public MessageStore
+class WatchedStore : public ForwardingStore
 {
 public:
-    WatchedStore(MessageStore &real, World &world) : m_real(real), m_world(world) {}
+    WatchedStore(MessageStore &real, World &world) : ForwardingStore(real), m_world(world) {}
     CommitTicket submit(WriteBatch batch, Durability durability) override;
 
-    Result<void> openChannel(const ChannelId &id,
-                             const std::vector<MetaDataColumn> &columns) override
-    {
-        return m_real.openChannel(id, columns);
-    }
-    Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override
-    {
-        return m_real.nextMessageId(id);
-    }
-    Result<void> wait(const CommitTicket &ticket) override { return m_real.wait(ticket); }
-    ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override
-    {
-        return m_real.removeAllMessages(id);
-    }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
-    {
-        return m_real.removeMessages(removal);
-    }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
-    {
-        return m_real.clearStatistics(clearing);
-    }
-    std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
-
 private:
-    MessageStore &m_real;
     World &m_world;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests message processing: statuses, storage modes, destination chains, responses and failures.
 #include "engine/base/literals.h"
+#include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -31,48 +32,21 @@ Send counted(std::atomic<int> &calls, Response response)
 }
 
 // Fails the n-th commit that is waited for (from 1) and all after, as a full disk does.
-class FullDiskStore : public MessageStore
+class FullDiskStore : public ForwardingStore
 {
 public:
-    explicit FullDiskStore(MessageStore &real) : m_real(real) {}
-    Result<void> openChannel(const ChannelId &id,
-                             const std::vector<MetaDataColumn> &columns) override
-    {
-        return m_real.openChannel(id, columns);
-    }
-    Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override
-    {
-        return m_real.nextMessageId(id);
-    }
+    explicit FullDiskStore(MessageStore &real) : ForwardingStore(real) {}
     CommitTicket submit(WriteBatch batch, Durability durability) override
     {
-        return full ? CommitTicket() : m_real.submit(std::move(batch), durability);
+        return full ? CommitTicket() : ForwardingStore::submit(std::move(batch), durability);
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.isValid() ? m_real.wait(ticket)
+        return ticket.isValid() ? ForwardingStore::wait(ticket)
                                 : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
-    ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override
-    {
-        return m_real.removeAllMessages(id);
-    }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
-    {
-        return m_real.removeMessages(removal);
-    }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
-    {
-        return m_real.clearStatistics(clearing);
-    }
-    std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
     std::atomic<bool> full = false;
-
-private:
-    MessageStore &m_real;
 };
 
 } // namespace

@@ -2,6 +2,7 @@
 // Tests that messages left unfinished by a crash are completed once, in order, on start.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -166,20 +167,11 @@ qint64 lastLogged()
 }
 
 // Refuses what a message's source has become (T2).
-class RefusingStore : public MessageStore
+class RefusingStore : public ForwardingStore
 {
 public:
-    RefusingStore(MessageStore &real, MessageId refused) : m_real(real), m_refused(refused) {}
-    Result<void> openChannel(const ChannelId &id,
-                             const std::vector<MetaDataColumn> &columns) override
-    {
-        return m_real.openChannel(id, columns);
-    }
-    Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override
-    {
-        return m_real.nextMessageId(id);
-    }
+    RefusingStore(MessageStore &real, MessageId refused) : ForwardingStore(real), m_refused(refused)
+    {}
     CommitTicket submit(WriteBatch batch, Durability durability) override
     {
         for (const WriteBatch::Operation &operation : batch.operations()) {
@@ -187,31 +179,16 @@ public:
             if (update && update->messageId == m_refused)
                 return {};
         }
-        return m_real.submit(std::move(batch), durability);
+        return ForwardingStore::submit(std::move(batch), durability);
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
         return ticket.isValid()
-            ? m_real.wait(ticket)
+            ? ForwardingStore::wait(ticket)
             : Result<void>(Error{ErrorCode::Corrupt, u"the page is malformed"_s});
     }
-    ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override
-    {
-        return m_real.removeAllMessages(id);
-    }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
-    {
-        return m_real.removeMessages(removal);
-    }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
-    {
-        return m_real.clearStatistics(clearing);
-    }
-    std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
 private:
-    MessageStore &m_real;
     const MessageId m_refused;
 };
 

@@ -86,6 +86,18 @@ protected:
             cells << model->index(row, index).data().toString();
         return cells;
     }
+    // Returns the classes of the controls for which a screen reader has no name.
+    QByteArrayList unnamedControls() const
+    {
+        QByteArrayList classes;
+        for (const QWidget *widget : m_page->findChildren<QWidget *>()) {
+            if (widget->isVisible() && widget->focusPolicy() & Qt::TabFocus
+                && widget->accessibleName().isEmpty()
+                && widget->property("text").toString().isEmpty())
+                classes << widget->metaObject()->className();
+        }
+        return classes;
+    }
     // Returns the content and the properties on display.
     QString shownText() const
     {

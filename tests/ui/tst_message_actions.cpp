@@ -7,6 +7,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
+#include "tests/ui/browser_fixture.h"
 #include "tests/ui/screens.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
@@ -74,14 +75,17 @@ auto named(const QString &text)
 
 } // namespace
 
-class tst_MessageActions : public QObject
+class tst_MessageActions : public QObject, ui::test::BrowserFixture
 {
     Q_OBJECT
 
+public:
+    tst_MessageActions() : BrowserFixture({1400, 900}) {}
+
 private Q_SLOTS:
     void initTestCase();
-    void init();
-    void cleanup();
+    void init() { startEngine(); }
+    void cleanup() { stopEngine(); }
     void reprocessesAsNewMessages();
     void newOnesAreThoseOfThisRun();
     void reprocessesInPlace();
@@ -102,10 +106,7 @@ private Q_SLOTS:
     void nothingToDoWithoutMessages();
 
 private:
-    void send(int first, int last);
-    void open();
     void savePreprocessor(const char *script);
-    void type(const QString &text);
     void select(const std::vector<int> &rows);
     template<typename T>
     T *find(const char *name) const
@@ -118,13 +119,7 @@ private:
     QString barText() const { return m_browser->messageActions()->bar()->text(); }
     QString meaning() const { return find<QLabel>("jobMeaning")->text(); }
     QString startText() const { return find<QPushButton>("jobStart")->text(); }
-    MessageTableModel *model() const { return m_browser->table()->messages(); }
     void openTableMenu(MessageTableModel::Column column, int row);
-
-    std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Engine> m_engine;
-    ChannelId m_channel;
-    std::unique_ptr<MessageBrowser> m_browser;
 };
 
 void tst_MessageActions::initTestCase()
@@ -132,56 +127,6 @@ void tst_MessageActions::initTestCase()
     QCoreApplication::setOrganizationName(u"millrace-test"_s);
     QCoreApplication::setApplicationName(u"tst_message_actions"_s);
     ui::test::useTheme();
-}
-
-void tst_MessageActions::init()
-{
-    QSettings().clear();
-    m_folder = std::make_unique<QTemporaryDir>();
-    auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
-    QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
-    m_engine = std::move(*engine);
-    trackEngine(*m_engine);
-    const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
-    QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
-    m_channel = imported->channels.front();
-    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result();
-    QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
-}
-
-void tst_MessageActions::cleanup()
-{
-    m_browser.reset();
-    m_engine.reset();
-}
-
-void tst_MessageActions::open()
-{
-    m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
-                                                 m_engine->messages(), m_channel);
-    m_browser->resize(1400, 900);
-    m_browser->show();
-    QApplication::setActiveWindow(m_browser.get());
-    QVERIFY(QTest::qWaitForWindowActive(m_browser.get()));
-}
-
-void tst_MessageActions::send(int first, int last)
-{
-    for (int number = first; number <= last; ++number) {
-        RawMessage message;
-        message.content = adt(number);
-        const auto sent = m_engine->messages().send(m_channel, message).result();
-        QVERIFY2(sent, sent ? "" : qPrintable(sent.error().message));
-    }
-}
-
-void tst_MessageActions::type(const QString &text)
-{
-    auto *line = find<QLineEdit>("filterLine");
-    line->setFocus();
-    line->selectAll();
-    QTest::keyClicks(line, text);
-    QTest::keyClick(line, Qt::Key_Return);
 }
 
 void tst_MessageActions::select(const std::vector<int> &rows)

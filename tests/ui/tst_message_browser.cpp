@@ -5,6 +5,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
+#include "tests/ui/browser_fixture.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/core/channel_list.h"
 #include "ui/messages/browser/message_browser.h"
@@ -38,14 +39,17 @@ using ui::test::adt;
 using ui::test::adtChannel;
 using ui::test::await;
 
-class tst_MessageBrowser : public QObject
+class tst_MessageBrowser : public QObject, ui::test::BrowserFixture
 {
     Q_OBJECT
 
+public:
+    tst_MessageBrowser() : BrowserFixture({1400, 800}) {}
+
 private Q_SLOTS:
     void initTestCase();
-    void init();
-    void cleanup();
+    void init() { startEngine(); }
+    void cleanup() { stopEngine(); }
     void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
@@ -61,73 +65,12 @@ private Q_SLOTS:
     void errorLeadsToItsScript();
     void copiesInTheOtherForm();
     void channelThatIsRemoved();
-
-private:
-    void send(int first, int last);
-    QLineEdit *line() const { return m_browser->findChild<QLineEdit *>(u"filterLine"_s); }
-    MessageTableModel *model() const { return m_browser->table()->messages(); }
-    void type(const QString &text);
-    void open();
-
-    std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Engine> m_engine;
-    ChannelId m_channel;
-    std::unique_ptr<MessageBrowser> m_browser;
 };
 
 void tst_MessageBrowser::initTestCase()
 {
     QCoreApplication::setOrganizationName(u"millrace-test"_s);
     QCoreApplication::setApplicationName(u"tst_message_browser"_s);
-}
-
-void tst_MessageBrowser::init()
-{
-    QSettings().clear();
-    m_folder = std::make_unique<QTemporaryDir>();
-    auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
-    QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
-    m_engine = std::move(*engine);
-    trackEngine(*m_engine);
-    const auto imported = m_engine->channels().importXml(adtChannel(m_folder->path())).result();
-    QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
-    m_channel = imported->channels.front();
-    const auto deployed = m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result();
-    QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
-}
-
-void tst_MessageBrowser::cleanup()
-{
-    m_browser.reset();
-    m_engine.reset();
-}
-
-void tst_MessageBrowser::open()
-{
-    m_browser = std::make_unique<MessageBrowser>(m_engine->channels(), m_engine->deployment(),
-                                                 m_engine->messages(), m_channel);
-    m_browser->resize(1400, 800);
-    m_browser->show();
-    QApplication::setActiveWindow(m_browser.get());
-    QVERIFY(QTest::qWaitForWindowActive(m_browser.get()));
-}
-
-void tst_MessageBrowser::send(int first, int last)
-{
-    for (int number = first; number <= last; ++number) {
-        RawMessage message;
-        message.content = adt(number);
-        const auto sent = m_engine->messages().send(m_channel, message).result();
-        QVERIFY2(sent, sent ? "" : qPrintable(sent.error().message));
-    }
-}
-
-void tst_MessageBrowser::type(const QString &text)
-{
-    line()->setFocus();
-    line()->selectAll();
-    QTest::keyClicks(line(), text);
-    QTest::keyClick(line(), Qt::Key_Return);
 }
 
 void tst_MessageBrowser::showsEmptyChannelNotice()

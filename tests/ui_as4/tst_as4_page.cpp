@@ -333,12 +333,7 @@ private Q_SLOTS:
             show(tab);
             QCOMPARE(m_page->size(), QSize(720, 480));
             QCOMPARE(cutTexts(*m_page), QStringList());
-            for (const QWidget *widget : m_page->findChildren<QWidget *>()) {
-                const bool takesFocus = widget->isVisible() && widget->focusPolicy() & Qt::TabFocus;
-                QVERIFY2(!takesFocus || !widget->accessibleName().isEmpty()
-                             || !widget->property("text").toString().isEmpty(),
-                         widget->metaObject()->className());
-            }
+            QCOMPARE(unnamedControls(), QByteArrayList());
         }
     }
 
