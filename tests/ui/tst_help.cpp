@@ -121,6 +121,34 @@ private Q_SLOTS:
         QCOMPARE(view->position().file, u"README.md"_s);
     }
 
+    void imagesFitTheWidth()
+    {
+        const HelpLibrary library;
+        HelpView view(library, nullptr);
+        view.show();
+        int images = 0;
+        for (const HelpTopic &topic : library.topics()) {
+            if (!topic.markdown.contains(u"!["))
+                continue;
+            view.showPosition({topic.file});
+            for (const int width : {700, 400}) {
+                view.resize(width, 600);
+                QVERIFY(waitForIdle());
+                QTextDocument *text = view.document();
+                const QString mark(QChar::ObjectReplacementCharacter);
+                for (QTextCursor at = text->find(mark); !at.isNull(); at = text->find(mark, at)) {
+                    const QString name = at.charFormat().toImageFormat().name();
+                    const int shown = text->resource(QTextDocument::ImageResource, QUrl(name))
+                                          .value<QPixmap>()
+                                          .width();
+                    QVERIFY2(shown > width * 2 / 3 && shown < width, qPrintable(name));
+                    ++images;
+                }
+            }
+        }
+        QVERIFY(images >= 10);
+    }
+
     void searchesAllTopics()
     {
         ExampleWindow window;

@@ -21,7 +21,7 @@ bool containsAll(const QString &text, const QStringList &words)
 
 QString withoutMarkup(QString markdown)
 {
-    static const QRegularExpression link(uR"(\[([^\]]+)\]\([^) ]+\))"_s);
+    static const QRegularExpression link(uR"(!?\[([^\]]+)\]\([^) ]+\))"_s);
     static const QRegularExpression marks(uR"(`+|\*\*|(\|-+)+\||\| | \|)"_s);
     return markdown.replace(link, uR"(\1)"_s)
         .replace(u" | "_s, u" · "_s)
@@ -38,10 +38,10 @@ QString headingAnchor(const QString &heading)
     return anchor;
 }
 
-HelpLibrary::HelpLibrary(const QString &folder)
+HelpLibrary::HelpLibrary(const QString &folder) : m_folder(folder.isEmpty() ? u":/docs"_s : folder)
 {
     useResources();
-    const QDir root(folder.isEmpty() ? u":/docs"_s : folder);
+    const QDir root(m_folder);
     QDirIterator files(root.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         if (QFile file(files.next()); file.open(QIODevice::ReadOnly))
@@ -96,6 +96,11 @@ std::optional<HelpLink> HelpLibrary::resolve(const QString &file, const QString 
     if (!topic(target))
         return std::nullopt;
     return HelpLink{target, reference.section(u'#', 1)};
+}
+
+QString HelpLibrary::imagePath(const QString &file, const QString &reference) const
+{
+    return QDir::cleanPath(u"%1/%2/../%3"_s.arg(m_folder, file, reference));
 }
 
 std::vector<HelpSection> HelpLibrary::search(const QStringList &words) const

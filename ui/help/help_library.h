@@ -49,6 +49,8 @@ public:
     const HelpTopic *topic(const QString &file) const;
     /// Returns the target of the link `reference` in `file`, if that is in the library.
     std::optional<HelpLink> resolve(const QString &file, const QString &reference) const;
+    /// Returns the path of the image that `reference` in `file` names.
+    QString imagePath(const QString &file, const QString &reference) const;
     /// Returns the sections that contain all `words`, those with more of them in their heading
     /// first.
     std::vector<HelpSection> search(const QStringList &words) const;
@@ -58,6 +60,7 @@ public:
 private:
     void addSections(HelpTopic &topic);
 
+    QString m_folder;
     std::vector<HelpTopic> m_topics;
     std::vector<HelpSection> m_sections; ///< Their text is still Markdown.
 };

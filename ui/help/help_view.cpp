@@ -18,6 +18,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double maxTextWidth = 880;
+constexpr double textMargin = 20;
 constexpr qsizetype maxMarks = 500;
 
 bool isWebLink(const QString &reference)
@@ -87,7 +88,7 @@ void HelpView::load()
     text->setMarkdown(m_library.topic(m_position.file)->markdown,
                       QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectGitHub)
                           | QTextDocument::MarkdownNoHTML);
-    text->setDocumentMargin(scaled(20, this));
+    text->setDocumentMargin(scaled(textMargin, this));
     text->setIndentWidth(scaled(24, this));
     for (QTextBlock block = text->begin(); block.isValid(); block = block.next())
         styleBlock(block);
@@ -95,6 +96,7 @@ void HelpView::load()
         if (auto *table = qobject_cast<QTextTable *>(frame))
             styleTable(*table, *this);
     }
+    fitImages(*text);
     setExtraSelections({});
     if (document()->parent() == this)
         document()->deleteLater();
@@ -114,15 +116,14 @@ void HelpView::styleBlock(const QTextBlock &block) const
     } else if (format.headingLevel() > 0) {
         format.setTopMargin(scaled(20, this));
         format.setBottomMargin(scaled(8, this));
-    } else if (!cursor.currentTable()) {
+    } else if (!cursor.currentTable()
+               && !block.text().contains(QChar::ObjectReplacementCharacter)) {
         format.setLineHeight(120, QTextBlockFormat::ProportionalHeight);
     }
     cursor.setBlockFormat(format);
 
     const QStringList codeFamilies{editorFont().family()};
-    QList<QTextLayout::FormatRange> ranges = block.textFormats();
-    std::ranges::reverse(ranges); // Removing an image moves the ranges after it.
-    for (const QTextLayout::FormatRange &range : std::as_const(ranges)) {
+    for (const QTextLayout::FormatRange &range : block.textFormats()) {
         QTextCharFormat style = range.format;
         const QString reference = style.anchorHref();
         if (style.isAnchor() && !isWebLink(reference)
@@ -139,10 +140,39 @@ void HelpView::styleBlock(const QTextBlock &block) const
         }
         cursor.setPosition(block.position() + range.start);
         cursor.setPosition(cursor.position() + range.length, QTextCursor::KeepAnchor);
-        if (style.isImageFormat()) // Screenshots are not compiled in.
-            cursor.removeSelectedText();
-        else if (style != range.format)
+        if (style != range.format)
             cursor.setCharFormat(style);
+    }
+}
+
+// Changes in steps, so that resizing the window does not scale the images for each pixel.
+int HelpView::imageWidth() const
+{
+    constexpr int step = 40;
+    const int width = std::min(viewport()->width(), scaled(maxTextWidth, this))
+        - 2 * scaled(textMargin, this);
+    return std::max(width / step, 1) * step;
+}
+
+// QTextDocument would scale them without smoothing, which makes a screenshot unreadable.
+void HelpView::fitImages(QTextDocument &text)
+{
+    m_imageWidth = imageWidth();
+    for (QTextBlock block = text.begin(); block.isValid(); block = block.next()) {
+        for (const QTextLayout::FormatRange &range : block.textFormats()) {
+            if (!range.format.isImageFormat())
+                continue;
+            QTextImageFormat format = range.format.toImageFormat();
+            const QPixmap image(m_library.imagePath(m_position.file, format.name()));
+            format.setWidth(std::min(m_imageWidth, image.width()));
+            text.addResource(QTextDocument::ImageResource, QUrl(format.name()),
+                             image.scaledToWidth(qRound(format.width() * devicePixelRatio()),
+                                                 Qt::SmoothTransformation));
+            QTextCursor cursor(block);
+            cursor.setPosition(block.position() + range.start);
+            cursor.setPosition(cursor.position() + range.length, QTextCursor::KeepAnchor);
+            cursor.setCharFormat(format);
+        }
     }
 }
 
@@ -185,6 +215,8 @@ void HelpView::resizeEvent(QResizeEvent *event)
         setLineWrapColumnOrWidth(limit);
         setLineWrapMode(mode);
     }
+    if (imageWidth() != m_imageWidth)
+        fitImages(*document());
     QTextBrowser::resizeEvent(event);
 }
 

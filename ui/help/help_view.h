@@ -34,12 +34,15 @@ protected:
 private:
     void load();
     void styleBlock(const QTextBlock &block) const;
+    int imageWidth() const;
+    void fitImages(QTextDocument &text);
     void markWords();
     void scrollToAnchor();
 
     const HelpLibrary &m_library;
     HelpLink m_position;
     QStringList m_words;
+    int m_imageWidth = 0; ///< What the images were last scaled to, in pixels.
     bool m_followsAnchor = false; ///< Until the user scrolls.
 };
 
