@@ -19,6 +19,8 @@ take() {
     cp "$MILLRACE_SCREENSHOTS/$2-light-1.png" "docs/images/$1.png"
 }
 
+take as4_transfer as4-transfer stories_tests tst_watch_messaging readsTheReceiptOfATransfer
+take broker_queue broker-queue stories_tests tst_watch_messaging readsAndPurgesAQueue
 take live_preview preview-values stories_tests tst_live_preview showsValuesChangesMapsAndLog
 take message_browser browser-1280 ui_tests tst_message_workflows contentGetsTheRoom:1280
 take preview_error preview-1-error stories_tests tst_fix_in_preview fixesFailedMessage

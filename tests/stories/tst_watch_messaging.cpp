@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The user follows messages on the Broker and AS4 pages, as the user guide describes.
+#include "engine/api/broker_service.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/adt_channel.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/admin/row_table.h"
+#include "ui/messages/viewer/content_pane.h"
+
+namespace tst_watch_messaging {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+// Returns false if no cell of the table has this text.
+bool selectRowWith(const ExampleWindow &window, const char *tableName, const QString &text)
+{
+    RowTable *table = window.find<RowTable>(tableName);
+    for (int column = 0; table && column < table->model()->columnCount(); ++column) {
+        for (int row = 0; row < table->model()->rowCount(); ++row) {
+            if (table->model()->index(row, column).data() == text) {
+                table->selectRow(row);
+                return waitForIdle();
+            }
+        }
+    }
+    return false;
+}
+
+bool showsContent(const ExampleWindow &window, const QString &text)
+{
+    return std::ranges::any_of(window->findChildren<ContentPane *>(), [&](const ContentPane *pane) {
+        return pane->isVisible() && pane->text()->toPlainText().contains(text);
+    });
+}
+
+class TestWatchMessaging : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void readsAndPurgesAQueue()
+    {
+        ExampleWindow window({1280, 720});
+        BrokerService &service = window.engine().services().broker;
+        QVERIFY(await(service.goOnline(0)));
+        for (int number = 1; number <= 3; ++number) {
+            AmqpMessage message;
+            message.header.isDurable = true;
+            message.bodyKind = AmqpMessage::BodyKind::Text;
+            message.body = adt(number);
+            QVERIFY(
+                await(service.send({broker::DestinationKind::Queue, u"admissions"_s}, message)));
+        }
+        QVERIFY(window.open(u"broker"_s));
+        QVERIFY(selectRowWith(window, "brokerMessages", u"2"_s));
+        QVERIFY(showsContent(window, u"MSH|"_s));
+        keepScreen(*window, u"broker-queue"_s);
+
+        QVERIFY(window.run(u"broker.purge"_s) && window.clickLink(u"Discard messages"_s));
+        QCOMPARE(window.find<RowTable>("brokerMessages")->model()->rowCount(), 0);
+    }
+
+    void readsTheReceiptOfATransfer()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window.run(u"help.as4Example"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(selectRowWith(window, "as4Transfers", u"Acknowledged"_s),
+                                 pollTimeoutMs);
+        keepScreen(*window, u"as4-transfer"_s);
+        QVERIFY(window.run(u"as4.showReceipt"_s));
+        QVERIFY(showsContent(window, u"Receipt"_s));
+    }
+};
+
+MILLRACE_GUI_TEST(TestWatchMessaging)
+
+} // namespace tst_watch_messaging
+
+#include "tst_watch_messaging.moc"
